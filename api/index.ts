@@ -156,5 +156,5 @@ export type { Address, Effects, Event, Role, Survived } from "../sim/kernel/role
 export type { Deployment, Plan, PostureNow, System, Zone } from "../sim/kernel/system.ts";
 export { place } from "../sim/kernel/topology.ts";
 export { carryOut, emptyStore, type ItemStore } from "../sim/parts/item-store.ts";
-export { meteredAnswer as answer } from "../sim/parts/metered-answer.ts";
+export { executeMeteredRequest as answer } from "../sim/parts/metered-request.ts";
 export { count, duration, onOff, share } from "../sim/parts/setting.ts";

@@ -8,36 +8,36 @@
 # If a released function changes its signature, point its entry to an adapter in api/compat/.
 
 properties/admission-measures:
-  properties/metrics/admission-measures.ts: paging, tenantFigures, throttling
+  properties/metrics/admission-metrics.ts: computePagingMetrics as paging, computeTenantMetrics as tenantFigures, computeThrottlingMetrics as throttling
 properties/admission/account:
-  properties/dynamodb/admission/account.ts: account, type Use
+  properties/dynamodb/admission/limit-usage.ts: chargeUsage as account, type LimitUsage as Use
 properties/admission/nodes-under:
-  properties/dynamodb/admission/nodes-under.ts: nodesUnder
+  properties/dynamodb/admission/admission-mode.ts: usesAdmissionMode as nodesUnder
 properties/admission/partition-limits:
-  properties/dynamodb/admission/partition-limits.ts: type Judged, watchPartitions
+  properties/dynamodb/admission/partition-limits.ts: type AdmissionDecision as Judged, watchPartitions
 properties/admission/passages:
-  properties/dynamodb/admission/admission-events.ts: type AdmissionEvent, followNodes, type AdmissionEvent as Passage, type Passed, type Request
+  properties/dynamodb/admission/admission-events.ts: type AdmissionEvent, getAdmissionTracker as followNodes, type AdmissionEvent as Passage, type NodeAdmissions as Passed, type AdmissionRequest as Request
 properties/admission/reference-bucket:
-  properties/dynamodb/admission/reference-bucket.ts: advance, mayPass, mustPass, type ReferenceBucket, referenceBucket
+  properties/dynamodb/admission/reference-bucket.ts: refillReferenceBucket as advance, mayAdmit as mayPass, mustAdmit as mustPass, type ReferenceBucket, createReferenceBucket as referenceBucket
 properties/always-on:
   api/compat/always-on.ts: alwaysOn
 properties/bill:
-  properties/metrics/cost-measures.ts: bill
+  properties/metrics/cost-measures.ts: measureConsumption as bill
 properties/bill-text:
-  properties/bill-text.ts: aboutCapacity, aboutPrices, billHeads, billRows
+  properties/bill-text.ts: describeBillCapacity as aboutCapacity, describeBillPrices as aboutPrices, billHeads, billRows
 properties/billed-units:
   properties/metrics/cost-measures.ts: billedUnits, type BilledUnits
 properties/bills:
   properties/bills.ts: type Bills, type CaseBill, type RegionalPrices
-  properties/dynamodb/billing/monthly-bill.ts: billsOf
+  properties/dynamodb/billing/monthly-bill.ts: computeBills as billsOf
 properties/capacity-figures:
-  properties/metrics/capacity-figures.ts: capacityFigures
+  properties/metrics/capacity-metrics.ts: computeCapacityMetrics as capacityFigures
 properties/cassandra/checks:
   properties/cassandra/checks.ts: cassandraChecks
 properties/cassandra/copies:
-  properties/cassandra/copies.ts: copiesOf, copiesWanted, countDivergent, doAgree
+  properties/cassandra/copies.ts: describeCassandraCopies as copiesOf, countExpectedReplicas as copiesWanted, countDivergent, doReplicasAgree as doAgree
 properties/cassandra/figures:
-  properties/cassandra/figures.ts: recordCassandra
+  properties/cassandra/metrics.ts: recordCassandra
 properties/cassandra/finals/cassandra-replicas-converge:
   properties/cassandra/finals/cassandra-replicas-converge.ts: cassandraReplicasConverge
 properties/cassandra/finals/cassandra-rows-are-as-written:
@@ -49,7 +49,7 @@ properties/cassandra/histories/no-stale-rows-in-queries:
 properties/cassandra/histories/serial-reads-settle:
   properties/cassandra/histories/serial-reads-settle.ts: serialReadsSettle
 properties/cassandra/histories/timed-out-writes:
-  properties/cassandra/histories/timed-out-writes.ts: timedOutWrites
+  properties/cassandra/histories/timed-out-writes.ts: findTimedOutWrites as timedOutWrites
 properties/cassandra/histories/timed-out-writes-do-nothing:
   properties/cassandra/histories/timed-out-writes-do-nothing.ts: timedOutWritesDoNothing
 properties/cassandra/invariants/cassandra-agreed-writes-are-seen:
@@ -63,33 +63,33 @@ properties/cassandra/invariants/cassandra-reads-see-acknowledged:
 properties/cassandra/invariants/cassandra-writes-reach-their-level:
   properties/cassandra/invariants/cassandra-writes-reach-their-level.ts: cassandraWritesReachTheirLevel
 properties/cassandra/pictures:
-  properties/cassandra/pictures.ts: copyAt, highlights, messageGroup, status
+  properties/cassandra/visualization.ts: copyAt, highlights, messageGroup, status
 properties/cassandra/rules/ballots:
-  properties/cassandra/rules/ballots.ts: isObeyed
+  properties/cassandra/rules/ballots.ts: mayAcceptBallot as isObeyed
 properties/cassandra/rules/enough-copies:
-  properties/cassandra/rules/enough-copies.ts: areEnough, type CopiesSeen, doOverlap
+  properties/cassandra/rules/quorums.ts: hasEnoughReplicas as areEnough, type ReplicaCounts as CopiesSeen, doLevelsOverlap as doOverlap
 properties/cassandra/rules/later-write:
-  properties/cassandra/rules/later-write.ts: latestStamp, wronglyKept
+  properties/cassandra/rules/last-write-wins.ts: getLatestTimestamp as latestStamp, findMergeError as wronglyKept
 properties/cassandra/written:
-  properties/cassandra/written.ts: type AcknowledgedReader, readAcknowledged, type WrittenRow
+  properties/cassandra/acknowledged-writes.ts: type AcknowledgedReader, readAcknowledged, type WrittenRow
 properties/comparison-result:
-  properties/comparison-result.ts: type Check, type ComparedOperation, type ComparedRequests, type ComparedSystem, type Comparison, type ComparisonOverSeeds, type CourseRow, type CourseWindow, type Interval, type Judged, type SystemOverSeeds, type TradeOff, type TradeOffs
+  properties/comparison-result.ts: type ComparedCheck as Check, type ComparedOperation, type ComparedRequests, type ComparedSystem, type Comparison, type ComparisonOverSeeds, type OutcomeSeries as CourseRow, type OutcomeWindow as CourseWindow, type Interval, type LinearizabilityResult as Judged, type SystemOverSeeds, type TradeOff, type TradeOffs
 properties/consumer-progress:
-  properties/result.ts: type ConsumerProgress, type ReadSoFar
+  properties/result.ts: type ConsumerProgress, type ConsumerPosition as ReadSoFar
 properties/count-before:
   properties/count-before.ts: countBefore
 properties/coverage/coverage-recorder:
   properties/coverage/coverage-recorder.ts: type CoverageRecorder, recordCoverage
 properties/coverage/features:
-  properties/coverage/features.ts: feature, featureCounts, inOrder, markFeature, marksOf
+  properties/coverage/features.ts: formatFeature as feature, countFeatures as featureCounts, sortFeatures as inOrder, formatMarkFeature as markFeature, extractMarks as marksOf
 properties/coverage/group-statuses:
   properties/coverage/coverage-recorder.ts: type GroupStatuses, recordGroupStatuses
 properties/coverage/marks-under-faults:
   properties/coverage/marks-under-faults.ts: type MarksUnderFaults, recordMarks
 properties/coverage/moves:
-  properties/coverage/moves.ts: type Moves, recordMoves, type Way
+  properties/coverage/transitions.ts: type TransitionRecorder as Moves, recordTransitions as recordMoves, type Transition as Way
 properties/coverage/numbered:
-  properties/coverage/marks-under-faults.ts: numbered, type Numbered
+  properties/coverage/marks-under-faults.ts: createNameTable as numbered, type NameTable as Numbered
 properties/dns-2025/checks:
   properties/dns-2025/checks.ts: dns2025Checks
 properties/dns-2025/finals/dns-clients-return:
@@ -99,37 +99,37 @@ properties/dns-2025/finals/dns-records-never-go-back:
 properties/dns-2025/finals/dns-regional-endpoint-resolves:
   properties/dns-2025/finals/dns-regional-endpoint-resolves.ts: dnsRegionalEndpointResolves
 properties/dns-2025/finals/dns-timeline:
-  properties/dns-2025/finals/dns-timeline.ts: causeOf, type DnsTimeline, dnsTimelineOf, isFinding, nothingHappened, phasesOf, refusals, unknown, when
+  properties/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, createUnknownFinding as unknown, formatLogTime as when
 properties/dns-2025/former:
-  properties/dns-2025/finals/dns-timeline.ts: causeOf, type DnsTimeline as Course, dnsTimelineOf as dnsCourseOf, type DnsTimeline, dnsTimelineOf, isFinding, nothingHappened, phasesOf, refusals, unknown, when
+  properties/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, createUnknownFinding as unknown, formatLogTime as when
 properties/dns-2025/invariants/active-plan-exists:
   properties/dns-2025/invariants/active-plan-exists.ts: activePlanExists
 properties/dns-2025/measures:
-  properties/dns-2025/measures.ts: dnsMeasures
+  properties/dns-2025/metrics.ts: computeDnsMetrics as dnsMeasures
 properties/dns-2025/pictures:
-  properties/dns-2025/pictures.ts: highlights, messageGroup, status
+  properties/dns-2025/visualization.ts: highlights, messageGroup, status
 properties/dns-measures:
-  properties/dns-2025/measures.ts: dnsMeasures
+  properties/dns-2025/metrics.ts: computeDnsMetrics as dnsMeasures
 properties/drawn:
-  properties/drawn.ts: type DrawnMark, type DrawnMessage, type Look, type MessageGroup, type StatusInterval, type Window
+  properties/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval, type Window
 properties/dynamo/acknowledged:
   properties/dynamo/acknowledged.ts: readAcknowledged, type WrittenVersion
 properties/dynamo/begun:
-  properties/dynamo/begun.ts: begunIn, type BegunVersion, storedIn
+  properties/dynamo/new-versions.ts: findCreatedVersion as begunIn, type NewVersion as BegunVersion, findStoredVersion as storedIn
 properties/dynamo/checks:
   properties/dynamo/checks.ts: dynamoChecks
 properties/dynamo/copies:
-  properties/dynamo/copies.ts: copiesOf
+  properties/dynamo/copies.ts: describeDynamoCopies as copiesOf
 properties/dynamo/figures:
-  properties/dynamo/figures.ts: recordDynamo
+  properties/dynamo/metrics.ts: recordDynamo
 properties/dynamo/finals/dynamo-replicas-converge:
   properties/dynamo/finals/dynamo-replicas-converge.ts: dynamoReplicasConverge
 properties/dynamo/finals/dynamo-ring-is-known:
   properties/dynamo/finals/dynamo-ring-is-known.ts: dynamoRingIsKnown
 properties/dynamo/histories/added-things-stay-in:
-  properties/dynamo/histories/added-things-stay-in.ts: addedThingsStayIn, additionsIn
+  properties/dynamo/histories/added-things-stay-in.ts: addedThingsStayIn, findCartAdditions as additionsIn
 properties/dynamo/histories/cart-changes:
-  properties/dynamo/histories/cart-changes.ts: type CartChange, cartChanges, isShown, shownBy
+  properties/dynamo/histories/cart-changes.ts: type CartChange, listCartChanges as cartChanges, isSuccessfulRead as isShown, getCartItems as shownBy
 properties/dynamo/histories/removed-things-stay-out:
   properties/dynamo/histories/removed-things-stay-out.ts: removedThingsStayOut
 properties/dynamo/invariants/dynamo-keeps-acknowledged:
@@ -143,49 +143,49 @@ properties/dynamo/invariants/dynamo-writes-descend-from-what-was-read:
 properties/dynamo/invariants/dynamo-writes-reach-w-disks:
   properties/dynamo/invariants/dynamo-writes-reach-w-disks.ts: dynamoWritesReachWDisks
 properties/dynamo/pictures:
-  properties/dynamo/pictures.ts: copyAt, highlights, messageGroup, status
+  properties/dynamo/visualization.ts: copyAt, highlights, messageGroup, status
 properties/dynamo/rules/has-seen:
-  properties/dynamo/rules/has-seen.ts: hasSeen
+  properties/dynamo/rules/vector-clock.ts: descendsFrom as hasSeen
 properties/dynamodb/admission/account:
-  properties/dynamodb/admission/account.ts: account, type Use
+  properties/dynamodb/admission/limit-usage.ts: chargeUsage as account, type LimitUsage as Use
 properties/dynamodb/admission/admission-events:
-  properties/dynamodb/admission/admission-events.ts: type AdmissionEvent, followNodes, type AdmissionEvent as Passage, type Passed, type Request
+  properties/dynamodb/admission/admission-events.ts: type AdmissionEvent, getAdmissionTracker as followNodes, type AdmissionEvent as Passage, type NodeAdmissions as Passed, type AdmissionRequest as Request
 properties/dynamodb/admission/nodes-under:
-  properties/dynamodb/admission/nodes-under.ts: nodesUnder
+  properties/dynamodb/admission/admission-mode.ts: usesAdmissionMode as nodesUnder
 properties/dynamodb/admission/partition-limits:
-  properties/dynamodb/admission/partition-limits.ts: type Judged, watchPartitions
+  properties/dynamodb/admission/partition-limits.ts: type AdmissionDecision as Judged, watchPartitions
 properties/dynamodb/admission/reference-bucket:
-  properties/dynamodb/admission/reference-bucket.ts: advance, mayPass, mustPass, type ReferenceBucket, referenceBucket
+  properties/dynamodb/admission/reference-bucket.ts: refillReferenceBucket as advance, mayAdmit as mayPass, mustAdmit as mustPass, type ReferenceBucket, createReferenceBucket as referenceBucket
 properties/dynamodb/batch-measures:
-  properties/dynamodb/batch-measures.ts: batchFigures
+  properties/dynamodb/batch-metrics.ts: computeBatchMetrics as batchFigures
 properties/dynamodb/billing/capacity:
-  properties/dynamodb/billing/capacity.ts: capacityOf, type Changed
+  properties/dynamodb/billing/capacity.ts: computeBilledCapacity as capacityOf, type CapacityChange as Changed
 properties/dynamodb/billing/consumption:
-  properties/dynamodb/billing/consumption.ts: type Consumption, consumptionOf, type Tables
+  properties/dynamodb/billing/consumption.ts: type Consumption, computeConsumption as consumptionOf, type Tables
 properties/dynamodb/billing/meter:
   properties/dynamodb/billing/meter.ts: meter
 properties/dynamodb/billing/paid-copies:
-  properties/dynamodb/billing/paid-copies.ts: paidCopies
+  properties/dynamodb/billing/billed-replicas.ts: listBilledReplicas as paidCopies
 properties/dynamodb/billing/stored-bytes:
-  properties/dynamodb/billing/stored-bytes.ts: storedIn
+  properties/dynamodb/billing/stored-bytes.ts: computeStoredBytes as storedIn
 properties/dynamodb/checks:
   properties/dynamodb/checks.ts: dynamodbChecks
 properties/dynamodb/commits:
   properties/dynamodb/commits.ts: readCommits
 properties/dynamodb/copies:
-  properties/dynamodb/checks.ts: copiesOf
+  properties/dynamodb/checks.ts: describeDynamodbCopies as copiesOf
 properties/dynamodb/every-invariant:
   properties/dynamodb/every-invariant.ts: invariants
 properties/dynamodb/exploration/group-environment:
-  properties/dynamodb/exploration/group-environment.ts: groupEnvironment
+  properties/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
 properties/dynamodb/exploration/group-judge:
-  properties/dynamodb/exploration/group-judge.ts: checks, type GroupStep, textAt
+  properties/dynamodb/exploration/group-invariants.ts: groupInvariants as checks, type GroupStep, describeRecordAt as textAt
 properties/dynamodb/exploration/group-memory:
   properties/model-checker/calls.ts: type Call
-  properties/dynamodb/exploration/group-memory.ts: freshMemory, type GroupMemory
+  properties/dynamodb/exploration/group-memory.ts: createGroupMemory as freshMemory, type GroupMemory
 properties/dynamodb/exploration/two-clients:
-  properties/model-checker/two-clients.ts: callsAfter, reader, theKey, writer
-  properties/dynamodb/exploration/group-environment.ts: nextAskings
+  properties/model-checker/two-clients.ts: updateCalls as callsAfter, reader, modelCheckKey as theKey, writer
+  properties/dynamodb/exploration/group-environment.ts: listNextForwardedRequests as nextAskings
 properties/dynamodb/finals/archive-is-whole:
   properties/dynamodb/finals/archive-is-whole.ts: archiveIsWhole
 properties/dynamodb/finals/collections-within-limit:
@@ -211,15 +211,15 @@ properties/dynamodb/finals/replicas-converge:
 properties/dynamodb/finals/routes-converge:
   properties/dynamodb/finals/routes-converge.ts: routesConverge
 properties/dynamodb/groups/fleet-groups:
-  properties/dynamodb/groups/fleet-groups.ts: type FleetGroup, fleetGroups
+  properties/dynamodb/groups/fleet-groups.ts: type FleetGroup, listFleetGroups as fleetGroups
 properties/dynamodb/groups/of-each-group:
-  properties/dynamodb/groups/of-each-group.ts: ofEachGroup
+  properties/dynamodb/groups/per-group-watcher.ts: watchEachGroup as ofEachGroup
 properties/dynamodb/groups/replicas-with:
-  properties/dynamodb/groups/replicas-with.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
+  properties/dynamodb/groups/replica-filters.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
 properties/dynamodb/groups/replication-groups:
-  properties/dynamodb/groups/replication-groups.ts: type ReplicationGroup, replicationGroups, type ReplicaView
+  properties/dynamodb/groups/replication-groups.ts: type ReplicationGroup, listReplicationGroups as replicationGroups, type ReplicaView
 properties/dynamodb/groups/tells-of-promise:
-  properties/dynamodb/groups/tells-of-promise.ts: tellsOfPromise
+  properties/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
 properties/dynamodb/headline:
   properties/dynamodb/headline.ts: headline
 properties/dynamodb/histories/refused-by-name:
@@ -227,16 +227,16 @@ properties/dynamodb/histories/refused-by-name:
 properties/dynamodb/histories/sessions-across-regions:
   properties/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
 properties/dynamodb/index-measures:
-  properties/dynamodb/index-measures.ts: indexFigures
+  properties/dynamodb/index-metrics.ts: computeIndexMetrics as indexFigures
 properties/dynamodb/indexes/entry-place:
-  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, placeOf, textOf
+  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf, formatEntryValue as textOf
 properties/dynamodb/indexes/entry-tracker:
-  properties/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isCreated, trackEntries
+  properties/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isIndexActiveAt as isCreated, trackEntries
 properties/dynamodb/indexes/expected-entry:
-  properties/dynamodb/indexes/expected-entry.ts: expectedEntry
-  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, placeOf
+  properties/dynamodb/indexes/expected-entry.ts: computeExpectedEntry as expectedEntry
+  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf
 properties/dynamodb/indexes/expected-of-document:
-  properties/dynamodb/indexes/expected-of-document.ts: expectedOfDocument, shownSize
+  properties/dynamodb/indexes/expected-document-entry.ts: computeExpectedDocumentEntry as expectedOfDocument, computeProjectedSize as shownSize
 properties/dynamodb/invariants/acknowledged-is-durable:
   properties/dynamodb/invariants/acknowledged-is-durable.ts: acknowledgedIsDurable
 properties/dynamodb/invariants/boosts-are-lowered:
@@ -256,7 +256,7 @@ properties/dynamodb/invariants/keys-have-one-owner:
 properties/dynamodb/invariants/leader-has-all-committed:
   properties/dynamodb/invariants/leader-has-all-committed.ts: leaderHasAllCommitted
 properties/dynamodb/invariants/lease-exclusion:
-  properties/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, serves
+  properties/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, isServingLeader as serves
 properties/dynamodb/invariants/logs-agree:
   properties/dynamodb/invariants/logs-agree.ts: logsAgree
 properties/dynamodb/invariants/newest-route-wins:
@@ -288,41 +288,41 @@ properties/dynamodb/invariants/tokens-within-capacity:
 properties/dynamodb/invariants/transactions-are-atomic:
   properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/dynamodb/measures:
-  properties/dynamodb/measures.ts: dynamodbMeasures
+  properties/dynamodb/measures.ts: computeDynamodbMetrics as dynamodbMeasures
   properties/metrics/measures.ts: type Observed
   api/compat/measures.ts: measuresOf
 properties/dynamodb/path-measures:
-  properties/dynamodb/path-measures.ts: requestPath
+  properties/dynamodb/path-metrics.ts: computePathMetrics as requestPath
 properties/dynamodb/pictures:
-  properties/dynamodb/pictures.ts: carriedBy, copyAt, highlights, messageGroup, status
+  properties/dynamodb/visualization.ts: carriedBy, copyAt, highlights, messageGroup, status
 properties/dynamodb/recorders/arrival-order:
   properties/dynamodb/recorders/arrival-order.ts: gaugeArrivalOrder
 properties/dynamodb/recorders/commit-latency:
-  properties/dynamodb/recorders/commit-latency.ts: gaugeCommits
+  properties/dynamodb/recorders/commit-latency.ts: createCommitLatencyGauge as gaugeCommits
 properties/dynamodb/recorders/committed-records:
-  properties/dynamodb/recorders/committed-records.ts: type Committed, followCommitted, isOfAnItem, type LookedAt, newlyCommitted
+  properties/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
 properties/dynamodb/recorders/consumer-progress:
   properties/dynamodb/recorders/consumer-progress.ts: watchConsumers
 properties/dynamodb/recorders/gauge:
   properties/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
 properties/dynamodb/recorders/group-figures:
-  properties/dynamodb/recorders/group-figures.ts: type GroupFigures, recordGroupFigures
+  properties/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures, recordGroupMetrics as recordGroupFigures
 properties/dynamodb/recorders/healing-times:
-  properties/dynamodb/recorders/healing-times.ts: gaugeHealing
+  properties/dynamodb/recorders/healing-times.ts: createHealingGauge as gaugeHealing
 properties/dynamodb/recorders/held-at-first:
-  properties/dynamodb/recorders/held-at-first.ts: heldAtFirst
+  properties/dynamodb/recorders/initial-items.ts: readInitialItems as heldAtFirst
 properties/dynamodb/recorders/index-figures:
-  properties/dynamodb/recorders/index-figures.ts: gaugeIndexes, type IndexGauge
+  properties/dynamodb/recorders/gsi-lag.ts: createIndexGauge as gaugeIndexes, type IndexGauge
 properties/dynamodb/recorders/path-recorder:
   properties/dynamodb/recorders/path-recorder.ts: type PathRecorder, type PathTraffic, recordPath
 properties/dynamodb/recorders/replica-lag:
-  properties/dynamodb/recorders/replica-lag.ts: gaugeReplicaLag
+  properties/dynamodb/recorders/replica-lag.ts: createReplicaLagGauge as gaugeReplicaLag
 properties/dynamodb/recorders/replication-figures:
-  properties/dynamodb/recorders/replication-figures.ts: recordReplication, type ReplicationFigures
+  properties/dynamodb/recorders/replication-metrics.ts: recordReplication, type ReplicationRecorder as ReplicationFigures
 properties/dynamodb/recorders/serving-overlap:
-  properties/dynamodb/recorders/serving-overlap.ts: gaugeServing
+  properties/dynamodb/recorders/serving-overlap.ts: createServingOverlapGauge as gaugeServing
 properties/dynamodb/recorders/stream-figures:
-  properties/dynamodb/recorders/stream-figures.ts: recordStreams, type StreamFigures
+  properties/dynamodb/recorders/stream-metrics.ts: recordStreams, type StreamRecorder as StreamFigures
 properties/dynamodb/recorders/table-changes:
   properties/dynamodb/recorders/table-changes.ts: recordTableChanges
 properties/dynamodb/recorders/token-levels:
@@ -330,47 +330,47 @@ properties/dynamodb/recorders/token-levels:
 properties/dynamodb/recorders/transaction-writes:
   properties/dynamodb/recorders/transaction-writes.ts: followTransactionWrites, type TransactionWrite
 properties/dynamodb/refusals:
-  properties/dynamodb/refusals.ts: refusals
+  properties/dynamodb/rejection-metrics.ts: countSizeLimitErrors as refusals
 properties/dynamodb/rules/capacity:
-  properties/dynamodb/rules/capacity.ts: queueHolds, takesAtOnce
+  properties/dynamodb/rules/capacity.ts: computeIndexQueueCapacity as queueHolds, computeInstantCapacity as takesAtOnce
 properties/dynamodb/rules/document-size:
   properties/dynamodb/rules/document-size.ts: documentSize
 properties/dynamodb/rules/expiry-in:
-  properties/dynamodb/rules/expiry-in.ts: expiryIn
+  properties/dynamodb/rules/item-expiry.ts: getItemExpiry as expiryIn
 properties/dynamodb/rules/key-range:
   properties/dynamodb/rules/key-range.ts: owns
 properties/dynamodb/rules/last-writer:
   properties/dynamodb/rules/last-writer.ts: isLater
 properties/dynamodb/rules/request-price:
-  properties/dynamodb/rules/request-price.ts: askedBy, sideOf, unitsAfter, unitsBefore
+  properties/dynamodb/rules/request-price.ts: getRequestDemand as askedBy, getCapacityDirection as sideOf, computeChargedUnits as unitsAfter, estimateRequestUnits as unitsBefore
 properties/dynamodb/rules/write-charge:
-  properties/dynamodb/rules/write-charge.ts: chargeByLog, entryBytes
+  properties/dynamodb/rules/write-charge.ts: computeChargeFromLog as chargeByLog, entryBytes
 properties/dynamodb/serves-until:
-  properties/dynamodb/serves-until.ts: servesUntil
+  properties/dynamodb/leader-lease-end.ts: servesUntil
 properties/dynamodb/staleness/region-reads:
   properties/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
 properties/dynamodb/transaction-measures:
-  properties/dynamodb/transaction-measures.ts: transactionFigures
+  properties/dynamodb/transaction-metrics.ts: computeTransactionMetrics as transactionFigures
 properties/exploration/group-environment:
-  properties/dynamodb/exploration/group-environment.ts: groupEnvironment
+  properties/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
 properties/exploration/group-judge:
-  properties/dynamodb/exploration/group-judge.ts: checks, type GroupStep, textAt
+  properties/dynamodb/exploration/group-invariants.ts: groupInvariants as checks, type GroupStep, describeRecordAt as textAt
 properties/exploration/group-memory:
   properties/model-checker/calls.ts: type Call
-  properties/dynamodb/exploration/group-memory.ts: freshMemory, type GroupMemory
+  properties/dynamodb/exploration/group-memory.ts: createGroupMemory as freshMemory, type GroupMemory
 properties/exploration/no-legal-order:
-  properties/model-checker/no-legal-order.ts: noLegalOrder
+  properties/model-checker/call-linearizability.ts: findLinearizabilityViolation as noLegalOrder
 properties/exploration/two-clients:
-  properties/model-checker/two-clients.ts: callsAfter, reader, theKey, writer
-  properties/dynamodb/exploration/group-environment.ts: nextAskings
+  properties/model-checker/two-clients.ts: updateCalls as callsAfter, reader, modelCheckKey as theKey, writer
+  properties/dynamodb/exploration/group-environment.ts: listNextForwardedRequests as nextAskings
 properties/figures/above:
   properties/figures/above.ts: above
 properties/figures/figures:
-  properties/figures/figures.ts: alike, said, timesThatOf, within
+  properties/figures/figures.ts: alike, formatMetricValue as said, timesThatOf, within
 properties/figures/splits-help:
   properties/figures/splits-help.ts: splitsHelp
 properties/film:
-  properties/film.ts: type CopyRead, type CutSeen, type Film, type FilmRole, type FilmStep, type LeaseHeld
+  properties/film.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Film, type FilmRole, type FilmStep, type LeaseChange as LeaseHeld
 properties/finals/archive-is-whole:
   properties/dynamodb/finals/archive-is-whole.ts: archiveIsWhole
 properties/finals/at-most:
@@ -384,7 +384,7 @@ properties/finals/consumers-caught-up:
 properties/finals/dns-clients-return:
   properties/dns-2025/finals/dns-clients-return.ts: dnsClientsReturn
 properties/finals/dns-course:
-  properties/dns-2025/finals/dns-timeline.ts: causeOf, type DnsTimeline as Course, dnsTimelineOf as dnsCourseOf, type DnsTimeline, dnsTimelineOf, isFinding, nothingHappened, phasesOf, refusals, unknown, when
+  properties/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, createUnknownFinding as unknown, formatLogTime as when
 properties/finals/dns-records-never-go-back:
   properties/dns-2025/finals/dns-records-never-go-back.ts: dnsRecordsNeverGoBack
 properties/finals/dns-regional-endpoint-resolves:
@@ -396,7 +396,7 @@ properties/finals/groups-are-whole:
 properties/finals/indexes-converge:
   properties/dynamodb/finals/indexes-converge.ts: indexesConverge
 properties/finals/metadata-figures:
-  properties/metadata-2015/finals/metadata-figures.ts: answeredInTime, awayAt, departures, type Fleet, fleetOf, isFinding, offeredLoad, percent, type Seconds, type ServerView, type ServiceView, unknown, wholeSeconds
+  properties/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, createUnknownFinding as unknown, toSecondRange as wholeSeconds
 properties/finals/metadata-fleet-recovers:
   properties/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
 properties/finals/metadata-leases-within-grants:
@@ -406,7 +406,7 @@ properties/finals/metadata-nobody-serves-without-a-lease:
 properties/finals/metadata-overload-ends:
   properties/metadata-2015/finals/metadata-overload-ends.ts: metadataOverloadEnds
 properties/finals/metadata-phases:
-  properties/metadata-2015/finals/metadata-phases.ts: phasesOf
+  properties/metadata-2015/finals/storm-phases.ts: describeStormPhases as phasesOf
 properties/finals/metadata-work-is-constant:
   properties/metadata-2015/finals/metadata-work-is-constant.ts: metadataWorkIsConstant
 properties/finals/no-item-is-prepared-forever:
@@ -422,114 +422,114 @@ properties/finals/replicas-converge:
 properties/finals/routes-converge:
   properties/dynamodb/finals/routes-converge.ts: routesConverge
 properties/former:
-  properties/generators/fault-parameters.ts: addedDelay, diskFactor, largestShare, lasting, longestHold, longestTail, oneLiarIn, pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
-  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type BucketLevels, type TokenTimeline, type ConsumerProgress, type ReadSoFar
-  properties/film.ts: type CopyRead, type CutSeen, type Film, type FilmRole, type FilmStep, type LeaseHeld
-  properties/recorders/window-recorder.ts: type Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
-  properties/drawn.ts: type DrawnMark, type DrawnMessage, type Look, type MessageGroup, type StatusInterval as Posture, type StatusInterval, type Window
+  properties/generators/fault-parameters.ts: addedDelay, diskFactor, maxAffectedShare as largestShare, faultDurations as lasting, maxPriorityDelay as longestHold, maxFaultFreeTail as longestTail, lyingDiskOdds as oneLiarIn, meanFaultGap as pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, toleratedClocks as tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
+  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type BucketLevels, type TokenTimeline, type ConsumerProgress, type ConsumerPosition as ReadSoFar
+  properties/film.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Film, type FilmRole, type FilmStep, type LeaseChange as LeaseHeld
+  properties/recorders/window-recorder.ts: type DiagramOptions as Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
+  properties/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval as Posture, type StatusInterval, type Window
   properties/recorders/invariant-monitor.ts: type InvariantMonitor as Guard, monitorInvariants as guard
-  properties/least-run.ts: type LeastRun, type NearestPass, type Parting
+  properties/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
   properties/property.ts: type Measure
   properties/linearizability/pruning-index.ts: PruningIndex as Outlook, type SearchMode as Temper
   api/compat/recorders.ts: type PostureRecorder, recordPostures
   properties/coverage/coverage-recorder.ts: type GroupStatuses as GroupCourses, recordGroupStatuses as recordGroupCourses
 properties/generators/draw:
-  properties/generators/draw.ts: eitherWay, lengthFrom, oneIn, pick, shareUpTo, shortLengthFrom, shuffled, wholeFrom
+  properties/generators/draw.ts: drawSign as eitherWay, drawDuration as lengthFrom, oneIn, pick, drawFraction as shareUpTo, drawShortDuration as shortLengthFrom, shuffled, drawInteger as wholeFrom
 properties/generators/draw-fault:
   properties/generators/draw-fault.ts: drawFault
 properties/generators/draw-priorities:
   properties/generators/draw-priorities.ts: drawPriorities
 properties/generators/fault-atlas:
-  properties/generators/fault-atlas.ts: destroyedBy, keepsLastCopies, keepsLeaseBound
+  properties/generators/fault-atlas.ts: getDestroyedMachine as destroyedBy, keepsLastCopies, keepsLeaseBound
 properties/generators/fault-parameters: properties/former
 properties/generators/fault-schedule:
-  properties/generators/fault-schedule.ts: drawSchedule, healedBy, honest, type ScheduleOptions
+  properties/generators/fault-schedule.ts: drawSchedule, computeHealDeadline as healedBy, withHonestFlushes as honest, type ScheduleOptions
 properties/generators/fault-schedules:
   properties/generators/fault-schedules.ts: faultSchedules
 properties/generators/fault-targets:
-  properties/generators/fault-targets.ts: drawBridge, drawDirection, drawGroups, drawLinks, hasTargetFor, type Machine, type Targets, targetsOf
+  properties/generators/fault-targets.ts: drawBridge, drawDirection, drawGroups, drawLinks, hasTargetFor, type Machine, type FaultTargets as Targets, findFaultTargets as targetsOf
 properties/generators/mutate-schedule:
-  properties/generators/mutate-schedule.ts: type Ground, mutateSchedule
+  properties/generators/mutate-schedule.ts: type ScheduleSetting as Ground, mutateSchedule
 properties/generators/operations:
   properties/generators/operations.ts: type OperationClass, type OperationOptions, operations, singleItemClasses
 properties/generators/setting-changes:
   properties/generators/setting-changes.ts: type ChangeOptions, settingChanges
 properties/generators/sound-part:
-  properties/generators/sound-part.ts: soundPart
+  properties/generators/safe-faults.ts: selectSafeFaults as soundPart
 properties/generators/workloads:
   properties/generators/workloads.ts: type DrawnOptions, drawnWorkloads, type WrittenOptions, writtenWorkload, writtenWorkloads
 properties/groups/fleet-groups:
-  properties/dynamodb/groups/fleet-groups.ts: type FleetGroup, fleetGroups
+  properties/dynamodb/groups/fleet-groups.ts: type FleetGroup, listFleetGroups as fleetGroups
 properties/groups/of-each-group:
-  properties/dynamodb/groups/of-each-group.ts: ofEachGroup
+  properties/dynamodb/groups/per-group-watcher.ts: watchEachGroup as ofEachGroup
 properties/groups/replicas-with:
-  properties/dynamodb/groups/replicas-with.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
+  properties/dynamodb/groups/replica-filters.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
 properties/groups/replication-groups:
-  properties/dynamodb/groups/replication-groups.ts: type ReplicationGroup, replicationGroups, type ReplicaView
+  properties/dynamodb/groups/replication-groups.ts: type ReplicationGroup, listReplicationGroups as replicationGroups, type ReplicaView
 properties/groups/tells-of-promise:
-  properties/dynamodb/groups/tells-of-promise.ts: tellsOfPromise
+  properties/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
 properties/histories/acknowledged-writes-survive:
-  properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive, finalReads, lostInParts, lostWrites
+  properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive, findFinalReads as finalReads, summarizeLostWrites as lostInParts, findLostWrites as lostWrites
 properties/histories/all-served:
   properties/histories/all-served.ts: allServed
 properties/histories/answered-within:
   properties/histories/answered-within.ts: answeredWithin
 properties/histories/any-regions:
-  properties/histories/any-regions.ts: anyRegions
+  properties/histories/global-item-name.ts: getRegionlessItemName as anyRegions
 properties/histories/by-item:
-  properties/histories/by-item.ts: partsByItem
+  properties/histories/by-item.ts: splitHistoryByItem as partsByItem
 properties/histories/causal-past:
-  properties/histories/causal-past.ts: causalPast, type CausalPast, isCausalityKnown
+  properties/histories/causal-past.ts: createCausalPast as causalPast, type CausalPast, canTrackCausality as isCausalityKnown
 properties/histories/expected-units:
-  properties/histories/expected-units.ts: eachExpected, expectedUnits
+  properties/histories/expected-units.ts: iterateExpectedUnits as eachExpected, computeExpectedUnits as expectedUnits
 properties/histories/known-versions:
-  properties/histories/known-versions.ts: type Known, knownBefore, note
+  properties/histories/known-versions.ts: type ObservedVersion as Known, findVersionBefore as knownBefore, recordObservedVersion as note
 properties/histories/linearizable:
-  properties/histories/linearizable.ts: inWords, linearizable, partsOf
+  properties/histories/linearizable.ts: describeOperation as inWords, linearizable, splitIntoKeyHistories as partsOf
 properties/histories/linearizable-in-the-log:
-  properties/histories/linearizable-in-the-log.ts: type InTheLog, judgedInTheLog, linearizableInTheLog
+  properties/histories/linearizable-in-the-log.ts: type LogOrderResult as InTheLog, checkLogOrder as judgedInTheLog, linearizableInTheLog
 properties/histories/money-moves-once:
   properties/histories/money-moves-once.ts: moneyMovesOnce
 properties/histories/never-back-in-time:
   properties/histories/never-back-in-time.ts: causalReads, neverBackInTime, writesInOrder
 properties/histories/no-lost-updates:
-  properties/histories/no-lost-updates.ts: lostIncrements, noLostUpdates
+  properties/histories/no-lost-updates.ts: countLostIncrements as lostIncrements, noLostUpdates
 properties/histories/no-stale-reads:
   properties/histories/no-stale-reads.ts: noStaleReads
 properties/histories/outage-at-most:
   properties/histories/outage-at-most.ts: outageAtMost
 properties/histories/overwritten-updates:
-  properties/histories/overwritten-updates.ts: overwrittenUpdates
+  properties/histories/overwritten-updates.ts: countOverwrittenUpdates as overwrittenUpdates
 properties/histories/parts-as-operations:
-  properties/histories/expected-units.ts: partsAsOperations, writesOf
+  properties/histories/expected-units.ts: toItemOperations as partsAsOperations, listTransactionWrites as writesOf
 properties/histories/positions:
-  properties/histories/positions.ts: saysPosition, withoutPositions
+  properties/histories/positions.ts: hasPosition as saysPosition, findItemsWithoutPositions as withoutPositions
 properties/histories/possible-writes:
-  properties/histories/possible-writes.ts: isPossible, itemOf, mayLeave, partitionName, type Possible, possibleWrites, writesByItem
+  properties/histories/possible-writes.ts: isPossibleValue as isPossible, getOperationItem as itemOf, mayProduce as mayLeave, getCollectionName as partitionName, type PossibleStates as Possible, findPossibleWrites as possibleWrites, groupWritesByItem as writesByItem
 properties/histories/queries-agree:
   properties/histories/queries-agree.ts: queriesAgree
 properties/histories/query-fault:
-  properties/histories/query-fault.ts: type Collection, type Fault, faultOf
+  properties/histories/query-page-errors.ts: type CollectionWrites as Collection, type PageError as Fault, findPageError as faultOf
 properties/histories/refused-by-name:
   properties/dynamodb/histories/refused-by-name.ts: refusedByName
 properties/histories/scans-are-whole:
   properties/histories/scans-are-whole.ts: scansAreWhole
 properties/histories/second-opinion:
-  properties/histories/second-opinion.ts: judgesAgree, secondOpinion
+  properties/histories/second-opinion.ts: judgesAgree, crossCheckLinearizability as secondOpinion
 properties/histories/served-from:
   properties/histories/served-from.ts: servedFrom
 properties/histories/session-reads:
-  properties/histories/session-reads.ts: type BackInTime, countSessionReads, type Guarantee, type SessionCounts, sessionReads, type SessionReads
+  properties/histories/session-reads.ts: type SessionViolation as BackInTime, countSessionReads, type SessionGuarantee as Guarantee, type SessionCounts, checkSessionGuarantees as sessionReads, type SessionReads
 properties/histories/sessions-across-regions:
   properties/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
 properties/histories/shown-items:
-  properties/histories/shown-items.ts: itemsShown, type ReadType, readTypeOf, readTypes
+  properties/histories/read-results.ts: listReturnedItems as itemsShown, type ReadType, getReadType as readTypeOf, readTypes
 properties/histories/singly:
-  properties/histories/singly.ts: requestsOf, singly
+  properties/histories/single-item-operations.ts: mergeTokenAttempts as requestsOf, splitTransactions as singly
 properties/histories/sort-order:
-  properties/histories/sort-order.ts: compareSorts, isWanted
+  properties/histories/sort-order.ts: compareSortKeys as compareSorts, matchesSortCondition as isWanted
 properties/histories/sums-are-constant:
-  properties/histories/sums-are-constant.ts: openingOf, sumsAreConstant
+  properties/histories/sums-are-constant.ts: findOpeningBalance as openingOf, sumsAreConstant
 properties/histories/transactions-serializable:
   properties/histories/transactions-serializable.ts: transactionsSerializable
 properties/histories/unanswered-writes-vanish:
@@ -540,12 +540,12 @@ properties/histories/writes-resume:
   sim/client/outage.ts: longestOutage, type Outage
   properties/histories/writes-resume.ts: writesResume
 properties/index-measures:
-  properties/dynamodb/index-measures.ts: indexFigures
+  properties/dynamodb/index-metrics.ts: computeIndexMetrics as indexFigures
 properties/indexes/entry-tracker:
-  properties/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isCreated, trackEntries
+  properties/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isIndexActiveAt as isCreated, trackEntries
 properties/indexes/expected-entry:
-  properties/dynamodb/indexes/expected-entry.ts: expectedEntry
-  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, placeOf
+  properties/dynamodb/indexes/expected-entry.ts: computeExpectedEntry as expectedEntry
+  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf
 properties/invariants/acknowledged-is-durable:
   properties/dynamodb/invariants/acknowledged-is-durable.ts: acknowledgedIsDurable
 properties/invariants/active-plan-exists:
@@ -567,7 +567,7 @@ properties/invariants/keys-have-one-owner:
 properties/invariants/leader-has-all-committed:
   properties/dynamodb/invariants/leader-has-all-committed.ts: leaderHasAllCommitted
 properties/invariants/lease-exclusion:
-  properties/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, serves
+  properties/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, isServingLeader as serves
 properties/invariants/logs-agree:
   properties/dynamodb/invariants/logs-agree.ts: logsAgree
 properties/invariants/messages-conserved:
@@ -601,36 +601,36 @@ properties/invariants/tokens-within-capacity:
 properties/invariants/transactions-are-atomic:
   properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/latencies:
-  properties/metrics/latencies.ts: latencies, quantiles
+  properties/metrics/latencies.ts: computeLatencyMetrics as latencies, computeQuantileMetrics as quantiles
   properties/metrics/quantile.ts: quantile
 properties/latency-around-faults:
-  properties/metrics/latency-around-faults.ts: latencyAroundFaults, type Span
+  properties/metrics/latency-around-faults.ts: computeLatencyAroundFaults as latencyAroundFaults, type Span
 properties/least-run:
-  properties/least-run.ts: type LeastRun, type NearestPass, type Parting
+  properties/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
 properties/linearizability/bit-window:
   properties/linearizability/bit-window.ts: BitWindow
 properties/linearizability/breach:
-  properties/linearizability/breach.ts: beginningOf, type Breach, breachOf
+  properties/linearizability/violation.ts: findLegalPrefix as beginningOf, type LinearizabilityViolation as Breach, explainViolation as breachOf
 properties/linearizability/brute-force:
   properties/linearizability/brute-force.ts: isLinearizable
 properties/linearizability/budget:
-  properties/linearizability/budget.ts: type Allowance, type Budget, isSpent, ordinaryBudget
+  properties/linearizability/budget.ts: type RemainingBudget as Allowance, type Budget, isSpent, defaultBudget as ordinaryBudget
 properties/linearizability/candidates:
-  properties/linearizability/candidates.ts: type Candidates, candidatesOf, noTwin, type Unfinished
+  properties/linearizability/candidates.ts: type Candidates, buildCandidates as candidatesOf, noTwin, type OptionalCalls as Unfinished
 properties/linearizability/check:
-  properties/linearizability/check.ts: type Answer, check, type Order
+  properties/linearizability/check.ts: type LinearizabilityResult as Answer, checkLinearizable as check, type Order
 properties/linearizability/core:
-  properties/linearizability/core.ts: type Contradicts, coreAround
+  properties/linearizability/core.ts: type Contradicts, findSimpleCore as coreAround
 properties/linearizability/explain:
-  properties/linearizability/explain.ts: explain
+  properties/linearizability/explain.ts: explainEarliestViolation as explain
 properties/linearizability/extract:
-  properties/linearizability/extract.ts: extract, type Extract, finishedCalls, owing
+  properties/linearizability/extract.ts: extract, type Subhistory as Extract, listFinishedCalls as finishedCalls, extractPrefix as owing
 properties/linearizability/frontier:
-  properties/linearizability/frontier.ts: type Frontier, frontierOf
+  properties/linearizability/frontier.ts: type Frontier, findFrontier as frontierOf
 properties/linearizability/inspection:
   properties/linearizability/inspection.ts: Inspection
 properties/linearizability/minimised:
-  properties/linearizability/minimised.ts: minimised
+  properties/linearizability/minimize.ts: minimize as minimised
 properties/linearizability/model:
   properties/linearizability/model.ts: anyFootprint, type Footprint, illegal, type Model
 properties/linearizability/models/bank:
@@ -642,7 +642,7 @@ properties/linearizability/models/counter:
 properties/linearizability/models/etcd:
   properties/linearizability/models/etcd.ts: etcd, type EtcdCall, type EtcdItem, type EtcdOperation, type EtcdRange, type EtcdRequest, type EtcdResult, type EtcdState, isReadOnly
 properties/linearizability/models/grow-set:
-  properties/linearizability/models/grow-set.ts: growSet, type Members, membersOf, type SetCall
+  properties/linearizability/models/grow-set.ts: growSet, type Members, encodeMembers as membersOf, type SetCall
 properties/linearizability/models/key-value:
   properties/linearizability/models/key-value.ts: keyValue
 properties/linearizability/models/multi-register:
@@ -650,24 +650,24 @@ properties/linearizability/models/multi-register:
 properties/linearizability/models/mutex:
   properties/linearizability/models/mutex.ts: mutex, type MutexCall
 properties/linearizability/models/queue:
-  properties/linearizability/models/queue.ts: mostValues, queue, type QueueCall
+  properties/linearizability/models/queue.ts: maxQueueValues as mostValues, queue, type QueueCall
 properties/linearizability/models/register:
   properties/linearizability/models/register.ts: register, type RegisterCall, type RegisterValue
 properties/linearizability/models/several:
-  properties/linearizability/models/several.ts: type CallOnOne, several
+  properties/linearizability/models/multi-object.ts: type ObjectCall as CallOnOne, createMultiObjectModel as several
 properties/linearizability/models/text:
   properties/linearizability/models/text.ts: text, type TextCall
 properties/linearizability/outlook: properties/former
 properties/linearizability/part:
-  properties/linearizability/part.ts: type Part, partOf, type Timed
+  properties/linearizability/part.ts: type Part, createPart as partOf, type TimedCall as Timed
 properties/linearizability/pruning-index:
   properties/linearizability/pruning-index.ts: PruningIndex, type SearchMode
 properties/linearizability/quick-order:
-  properties/linearizability/quick-order.ts: quickOrder
+  properties/linearizability/quick-order.ts: guessOrder as quickOrder
 properties/linearizability/record-set:
   properties/linearizability/record-set.ts: RecordSet
 properties/linearizability/refute:
-  properties/linearizability/refute.ts: impossibleBefore, isImpossible, widened
+  properties/linearizability/refute.ts: findImpossibleWindow as impossibleBefore, isImpossible, widenWindow as widened
 properties/linearizability/replay:
   properties/linearizability/replay.ts: replay
 properties/linearizability/search:
@@ -677,33 +677,33 @@ properties/linearizability/state-table:
 properties/linearizability/timeline:
   properties/linearizability/timeline.ts: isReturn, operationAt, Timeline
 properties/linearizability/trace:
-  properties/linearizability/trace.ts: type Trace
+  properties/linearizability/numbered-footprint.ts: type NumberedFootprint as Trace
 properties/linearizability/window:
   properties/linearizability/window.ts: type Window, Windows
 properties/linearizability/zobrist:
   properties/linearizability/zobrist.ts: zobrist
 properties/linearizability/zones:
-  properties/linearizability/zones.ts: placesOf, returnsAsSeen, type Zones, zonesOf
+  properties/linearizability/zones.ts: rankCalls as placesOf, tightenReturnTimes as returnsAsSeen, type Zones, computeZones as zonesOf
 properties/log-order/item-line:
-  properties/log-order/item-line.ts: type Breach, emptyLine, endOf, type ItemLine, place, positionOf
+  properties/log-order/item-order.ts: type LogOrderViolation as Breach, createItemOrder as emptyLine, getCompletionTime as endOf, type ItemOrder as ItemLine, insertByRank as place, getLogPosition as positionOf
 properties/log-order/lines-of:
-  properties/log-order/lines-of.ts: linesOf
+  properties/log-order/order-builder.ts: buildItemOrders as linesOf
 properties/log-order/place-loose:
-  properties/log-order/place-loose.ts: placeLoose
+  properties/log-order/unpositioned-operations.ts: checkUnpositioned as placeLoose
 properties/log-order/replay-line:
-  properties/log-order/replay-line.ts: replayLine
+  properties/log-order/log-replay.ts: replayItemOrder as replayLine
 properties/measures:
-  properties/dynamodb/measures.ts: dynamodbMeasures
+  properties/dynamodb/measures.ts: computeDynamodbMetrics as dynamodbMeasures
   properties/metrics/measures.ts: type Observed
   api/compat/measures.ts: measuresOf
 properties/measures-of-calls:
-  properties/metrics/measures-of-calls.ts: callFigures
+  properties/metrics/request-metrics.ts: computeRequestMetrics as callFigures
 properties/message-groups:
   properties/message-groups.ts: messageGroups
 properties/metadata-2015/checks:
   properties/metadata-2015/checks.ts: metadata2015Checks
 properties/metadata-2015/finals/metadata-figures:
-  properties/metadata-2015/finals/metadata-figures.ts: answeredInTime, awayAt, departures, type Fleet, fleetOf, isFinding, offeredLoad, percent, type Seconds, type ServerView, type ServiceView, unknown, wholeSeconds
+  properties/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, createUnknownFinding as unknown, toSecondRange as wholeSeconds
 properties/metadata-2015/finals/metadata-fleet-recovers:
   properties/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
 properties/metadata-2015/finals/metadata-leases-within-grants:
@@ -713,31 +713,31 @@ properties/metadata-2015/finals/metadata-nobody-serves-without-a-lease:
 properties/metadata-2015/finals/metadata-overload-ends:
   properties/metadata-2015/finals/metadata-overload-ends.ts: metadataOverloadEnds
 properties/metadata-2015/finals/metadata-phases:
-  properties/metadata-2015/finals/metadata-phases.ts: phasesOf
+  properties/metadata-2015/finals/storm-phases.ts: describeStormPhases as phasesOf
 properties/metadata-2015/finals/metadata-work-is-constant:
   properties/metadata-2015/finals/metadata-work-is-constant.ts: metadataWorkIsConstant
 properties/metadata-2015/pictures:
-  properties/metadata-2015/pictures.ts: highlights, messageGroup, status
+  properties/metadata-2015/visualization.ts: highlights, messageGroup, status
 properties/model-checker/calls:
-  properties/model-checker/calls.ts: type Call, callsText, freshCalls
+  properties/model-checker/calls.ts: type Call, serializeCalls as callsText, createCalls as freshCalls
 properties/model-checker/client-environment:
   properties/model-checker/client-environment.ts: clientEnvironment
 properties/model-checker/no-legal-order:
-  properties/model-checker/no-legal-order.ts: noLegalOrder
+  properties/model-checker/call-linearizability.ts: findLinearizabilityViolation as noLegalOrder
 properties/model-checker/one-of-each:
-  properties/model-checker/one-of-each.ts: oneOfEach
+  properties/model-checker/interner.ts: createInterner as oneOfEach
 properties/model-checker/two-clients:
-  properties/model-checker/two-clients.ts: callsAfter, nextAskings, reader, theKey, writer
+  properties/model-checker/two-clients.ts: updateCalls as callsAfter, listNextRequests as nextAskings, reader, modelCheckKey as theKey, writer
 properties/mongodb/acknowledged:
   properties/mongodb/acknowledged.ts: type Acknowledged, readAcknowledged
 properties/mongodb/checks:
   properties/mongodb/checks.ts: mongodbChecks
 properties/mongodb/copies:
-  properties/mongodb/copies.ts: copiesIn, copiesOf, setsOf
+  properties/mongodb/copies.ts: describeReplicaSetCopies as copiesIn, describeMongodbCopies as copiesOf, groupReplicaSets as setsOf
 properties/mongodb/entry-times:
-  properties/mongodb/entry-times.ts: type EntryName, entryName, opTimeText, setName, timeOf
+  properties/mongodb/entry-times.ts: type EntryName, getEntryName as entryName, formatOpTime as opTimeText, getReplicaSetName as setName, toOpTime as timeOf
 properties/mongodb/figures:
-  properties/mongodb/figures.ts: recordMongodb
+  properties/mongodb/metrics.ts: recordMongodb
 properties/mongodb/finals/mongodb-members-converge:
   properties/mongodb/finals/mongodb-members-converge.ts: mongodbMembersConverge
 properties/mongodb/invariants/mongodb-majority-stays:
@@ -751,22 +751,22 @@ properties/mongodb/invariants/mongodb-priority-0-never-leads:
 properties/mongodb/invariants/mongodb-writes-reach-their-concern:
   properties/mongodb/invariants/mongodb-writes-reach-their-concern.ts: mongodbWritesReachTheirConcern
 properties/mongodb/pictures:
-  properties/mongodb/pictures.ts: copyAt, highlights, messageGroup, status
+  properties/mongodb/visualization.ts: copyAt, highlights, messageGroup, status
 properties/mongodb/rules/enough-members:
-  properties/mongodb/rules/enough-members.ts: areEnough, type MembersSeen, usualConcern
+  properties/mongodb/rules/write-concern.ts: satisfiesWriteConcern as areEnough, type WriteHolders as MembersSeen, getDefaultWriteConcern as usualConcern
 properties/monthly-bill:
   properties/dynamodb/billing/monthly-bill.ts: monthlyBill
-  properties/bills.ts: type BothWays, type Committed, type MonthlyBill, type MonthlyLine
+  properties/bills.ts: type CostByMode as BothWays, type CommitmentCost as Committed, type MonthlyBill, type MonthlyLine
 properties/nines:
-  properties/metrics/nines.ts: nines
+  properties/metrics/nines.ts: computeNines as nines
 properties/now-on-disk:
-  properties/now-on-disk.ts: nowOnDisk
+  properties/durable-records.ts: listDurableRecords as nowOnDisk
 properties/number-text:
   properties/number-text.ts: bytesText, countOf, countText, dollarText, instantText, lengthText, linkText, measureText, nameText, plainText, shareText, valueText
 properties/pace:
-  properties/metrics/pace.ts: pace
+  properties/metrics/request-rates.ts: computeRateMetrics as pace
 properties/path-measures:
-  properties/dynamodb/path-measures.ts: requestPath
+  properties/dynamodb/path-metrics.ts: computePathMetrics as requestPath
 properties/property:
   properties/property.ts: type Figure, type FinalProperty, type Finding, type HistoryProperty, type Invariant, type Measure, type Measures, type Property, type Sometimes, type Verdict, type Watcher
   sim/kernel/observer.ts: type Move, type RoleView, type Step, type World
@@ -775,68 +775,68 @@ properties/provisioned-bill:
 properties/reaching/coverage-recorder:
   properties/coverage/coverage-recorder.ts: type CoverageRecorder, recordCoverage
 properties/reaching/features:
-  properties/coverage/features.ts: feature, featureCounts, inOrder, markFeature, marksOf
+  properties/coverage/features.ts: formatFeature as feature, countFeatures as featureCounts, sortFeatures as inOrder, formatMarkFeature as markFeature, extractMarks as marksOf
 properties/reaching/group-courses: properties/former
 properties/reaching/marks-under-faults:
   properties/coverage/marks-under-faults.ts: type MarksUnderFaults, recordMarks
 properties/reaching/moves:
-  properties/coverage/moves.ts: type Moves, recordMoves, type Way
+  properties/coverage/transitions.ts: type TransitionRecorder as Moves, recordTransitions as recordMoves, type Transition as Way
 properties/reaching/numbered:
-  properties/coverage/marks-under-faults.ts: numbered, type Numbered
+  properties/coverage/marks-under-faults.ts: createNameTable as numbered, type NameTable as Numbered
 properties/recorders/begun-operation:
-  properties/recorders/begun-operation.ts: begun
+  properties/recorders/pending-operation.ts: createPendingOperation as begun
 properties/recorders/changes:
-  properties/recorders/changes.ts: answerChanges, changesDocuments, hasUnknownEffect, leaves, leftBy, never, type SizeOf, type Writable
+  properties/recorders/document-changes.ts: recordChangeResponse as answerChanges, changesDocuments, hasUnknownEffect, recordLoggedResult as leaves, toResultingWrite as leftBy, unsatisfiableCondition as never, type ItemSizer as SizeOf, type MutableOperation as Writable
 properties/recorders/drawn-messages:
-  properties/recorders/drawn-messages.ts: drawnMessages, groupOf
+  properties/recorders/message-display.ts: createMessageFormatter as drawnMessages, getMessageGroup as groupOf
 properties/recorders/film-recorder:
-  properties/recorders/film-recorder.ts: type Filmed, type FilmRecorder, messageName, recordFilm
+  properties/recorders/animation-recorder.ts: type AnimationScope as Filmed, type AnimationRecorder as FilmRecorder, getMessageId as messageName, recordAnimation as recordFilm
 properties/recorders/history-recorder:
   properties/recorders/history-recorder.ts: type HistoryRecorder, recordHistory
 properties/recorders/invariant-monitor:
   properties/recorders/invariant-monitor.ts: type InvariantMonitor, monitorInvariants
 properties/recorders/kept-operations:
-  properties/recorders/kept-operations.ts: keepOperations, type KeptOperations
+  properties/recorders/operation-buffer.ts: createOperationBuffer as keepOperations, type OperationBuffer as KeptOperations
 properties/recorders/operation-row:
-  properties/recorders/operation-row.ts: column, columns, type OperationRows, RowFormat
+  properties/recorders/operation-row.ts: column, columnCount as columns, type OperationRows, RowFormat
 properties/recorders/partitions-seen:
-  properties/recorders/partitions-seen.ts: partitionsSeen, type PartitionsSeen
+  properties/recorders/message-partitions.ts: trackMessagePartitions as partitionsSeen, type MessagePartitionTracker as PartitionsSeen
 properties/recorders/role-status:
-  properties/recorders/role-status.ts: statusReader
+  properties/recorders/role-status.ts: createStatusReader as statusReader
 properties/recorders/status-recorder:
   properties/recorders/status-recorder.ts: recordStatuses, type StatusRecorder
 properties/recorders/stored-operations:
   properties/recorders/stored-operations.ts: StoredOperations
 properties/recorders/window-recorder:
-  properties/recorders/window-recorder.ts: type Drawing, type Interval, recordWindow, type WindowRecorder
+  properties/recorders/window-recorder.ts: type DiagramOptions as Drawing, type Interval, recordWindow, type WindowRecorder
 properties/recording/arrival-order:
   properties/dynamodb/recorders/arrival-order.ts: gaugeArrivalOrder
 properties/recording/commit-latency:
-  properties/dynamodb/recorders/commit-latency.ts: gaugeCommits
+  properties/dynamodb/recorders/commit-latency.ts: createCommitLatencyGauge as gaugeCommits
 properties/recording/committed-records:
-  properties/dynamodb/recorders/committed-records.ts: type Committed, followCommitted, isOfAnItem, type LookedAt, newlyCommitted
+  properties/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
 properties/recording/gauge:
   properties/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
 properties/recording/group-figures:
-  properties/dynamodb/recorders/group-figures.ts: type GroupFigures, recordGroupFigures
+  properties/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures, recordGroupMetrics as recordGroupFigures
 properties/recording/guard: properties/former
 properties/recording/healing-times:
-  properties/dynamodb/recorders/healing-times.ts: gaugeHealing
+  properties/dynamodb/recorders/healing-times.ts: createHealingGauge as gaugeHealing
 properties/recording/history-recorder:
   properties/recorders/history-recorder.ts: type HistoryRecorder, recordHistory
 properties/recording/index-figures:
-  properties/dynamodb/recorders/index-figures.ts: gaugeIndexes, type IndexGauge
+  properties/dynamodb/recorders/gsi-lag.ts: createIndexGauge as gaugeIndexes, type IndexGauge
 properties/recording/path-recorder:
   properties/dynamodb/recorders/path-recorder.ts: type PathRecorder, type PathTraffic, recordPath
 properties/recording/posture-recorder: properties/former
 properties/recording/replica-lag:
-  properties/dynamodb/recorders/replica-lag.ts: gaugeReplicaLag
+  properties/dynamodb/recorders/replica-lag.ts: createReplicaLagGauge as gaugeReplicaLag
 properties/recording/replication-figures:
-  properties/dynamodb/recorders/replication-figures.ts: recordReplication, type ReplicationFigures
+  properties/dynamodb/recorders/replication-metrics.ts: recordReplication, type ReplicationRecorder as ReplicationFigures
 properties/recording/serving-overlap:
-  properties/dynamodb/recorders/serving-overlap.ts: gaugeServing
+  properties/dynamodb/recorders/serving-overlap.ts: createServingOverlapGauge as gaugeServing
 properties/recording/stream-figures:
-  properties/dynamodb/recorders/stream-figures.ts: recordStreams, type StreamFigures
+  properties/dynamodb/recorders/stream-metrics.ts: recordStreams, type StreamRecorder as StreamFigures
 properties/recording/transaction-writes:
   properties/dynamodb/recorders/transaction-writes.ts: followTransactionWrites, type TransactionWrite
 properties/recording/window-recorder: properties/former
@@ -845,9 +845,9 @@ properties/relational/acknowledged:
 properties/relational/checks:
   properties/relational/checks.ts: relationalChecks
 properties/relational/copies:
-  properties/relational/copies.ts: copiesOf
+  properties/relational/copies.ts: describeRelationalCopies as copiesOf
 properties/relational/figures:
-  properties/relational/figures.ts: recordRelational
+  properties/relational/metrics.ts: recordRelational
 properties/relational/finals/relational-indexes-whole:
   properties/relational/finals/relational-indexes-whole.ts: relationalIndexesWhole
 properties/relational/finals/relational-servers-converge:
@@ -863,54 +863,54 @@ properties/relational/invariants/relational-one-primary-a-timeline:
 properties/relational/invariants/relational-synchronous-commits-stay:
   properties/relational/invariants/relational-synchronous-commits-stay.ts: relationalSynchronousCommitsStay
 properties/relational/lock-waits:
-  properties/relational/lock-waits.ts: readLockWaits
+  properties/relational/lock-waits.ts: trackLockWaits as readLockWaits
 properties/relational/pictures:
-  properties/relational/pictures.ts: copyAt, highlights, messageGroup, status
+  properties/relational/visualization.ts: copyAt, highlights, messageGroup, status
 properties/relational/places:
-  properties/relational/places.ts: lsnOf, placeOf, placeText
+  properties/relational/log-positions.ts: getLsn as lsnOf, toWalPosition as placeOf, formatWalPosition as placeText
 properties/relational/rules/enough-servers:
-  properties/relational/rules/enough-servers.ts: areEnough, type ServersSeen
+  properties/relational/rules/commit-level.ts: satisfiesCommitLevel as areEnough, type CommitHolders as ServersSeen
 properties/relational/semi-sync:
-  properties/relational/semi-sync.ts: readSemiSync
+  properties/relational/semi-sync.ts: trackSemiSyncFallback as readSemiSync
 properties/requests-served:
-  properties/metrics/requests-served.ts: requestsServed
+  properties/metrics/requests-served.ts: computeServedMetrics as requestsServed
 properties/result: properties/former
 properties/rules/capacity-units:
   properties/rules/capacity-units.ts: readUnits, writeUnits
 properties/rules/condition:
-  properties/rules/condition.ts: isMet
+  properties/rules/condition.ts: isConditionMet as isMet
 properties/rules/majority:
   properties/rules/majority.ts: isMajority
 properties/session-measures:
-  properties/metrics/session-measures.ts: sessions
+  properties/metrics/session-metrics.ts: computeSessionMetrics as sessions
 properties/single-copy/checks:
   properties/single-copy/checks.ts: singleCopyChecks
 properties/staleness/acknowledged:
-  properties/staleness/acknowledged.ts: type Acknowledged, acknowledgedWrites, type AcknowledgedWrites, lastBefore, type Missed, missedBy, versionsShown
+  properties/staleness/acknowledged-writes.ts: type AcknowledgedWrite as Acknowledged, indexAcknowledgedWrites as acknowledgedWrites, type AcknowledgedWrites, findLastAcknowledgedBefore as lastBefore, type MissedWrites as Missed, findMissedWrites as missedBy, createVersionResolver as versionsShown
 properties/staleness/by-value:
-  properties/staleness/by-value.ts: freshnessOf
+  properties/staleness/freshness-by-value.ts: classifyFreshness as freshnessOf
 properties/staleness/curves:
-  properties/staleness/curves.ts: stalenessCurves
+  properties/staleness/curves.ts: computeStalenessCurves as stalenessCurves
 properties/staleness/region-reads:
   properties/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
 properties/staleness/staleness-measures:
-  properties/staleness/staleness-measures.ts: staleness
+  properties/staleness/staleness-metrics.ts: computeStalenessMetrics as staleness
 properties/staleness/tally:
-  properties/staleness/tally.ts: type Tally, tallyOf
+  properties/staleness/tally.ts: type StalenessTally as Tally, createStalenessTally as tallyOf
 properties/stored/awdit-text:
   properties/stored/awdit-text.ts: awditLine, readAwditText
 properties/stored/call-in-words:
-  properties/stored/call-in-words.ts: callInWords
+  properties/stored/call-description.ts: describeStoredCall as callInWords
 properties/stored/check-text:
-  properties/stored/check-text.ts: type Asked, checkDbcop, type Checked, checkEtcd, checkOwn, checkText
+  properties/stored/check-text.ts: type HistoryCheckOptions as Asked, checkDbcop, type HistoryCheckResult as Checked, checkEtcd, checkQuorateHistory as checkOwn, checkText
 properties/stored/checked-calls:
-  properties/stored/checked-calls.ts: checkEvents, knossos, nothing, nothingDone, printed
+  properties/stored/event-checker.ts: checkEvents, knossosDialect as knossos, emptyHistoryVerdict as nothing, nothingCompletedVerdict as nothingDone, oldJepsenLogDialect as printed
 properties/stored/chosen-model:
-  properties/stored/chosen-model.ts: modelFor, type ModelName, models
+  properties/stored/model-detection.ts: detectModel as modelFor, type ModelName, historyModels as models
 properties/stored/data-events:
   properties/stored/data-events.ts: readDataEvents
 properties/stored/datum:
-  properties/stored/datum.ts: type Datum, type DatumMap, datumText, isList, isMap, wholeNumber
+  properties/stored/datum.ts: type Datum, type DatumMap, formatEdn as datumText, isList, isMap, parseExactInteger as wholeNumber
 properties/stored/datum-reader:
   properties/stored/datum-reader.ts: DatumReader
 properties/stored/dbcop-binary:
@@ -918,147 +918,147 @@ properties/stored/dbcop-binary:
 properties/stored/etcd-operations:
   properties/stored/etcd-operations.ts: type EtcdEvent, type EtcdRecord, type EtcdReport, readEtcdReport
 properties/stored/format-error:
-  properties/stored/format-error.ts: FormatError, quoted
+  properties/stored/format-error.ts: FormatError, quoteExcerpt as quoted
 properties/stored/jepsen-log:
   properties/stored/jepsen-log.ts: isOldLog, jepsenLine, readJepsenLog
 properties/stored/json-objects:
-  properties/stored/json-objects.ts: isLineEach, objectsApart, objectsIn
+  properties/stored/json-objects.ts: isOneObjectPerLine as isLineEach, parseMultilineObjects as objectsApart, parseJsonObjects as objectsIn
 properties/stored/judged-object:
-  properties/stored/judged-object.ts: judgedObject, judgedObjects, type ObjectVerdict
+  properties/stored/object-verdict.ts: checkObjectHistory as judgedObject, checkObjectHistories as judgedObjects, type ObjectVerdict
 properties/stored/judged-transactions:
-  properties/stored/judged-transactions.ts: judgedTransactions, type Level, levels, type NamedAnomaly, type Told, type TransactionVerdict
+  properties/stored/transaction-verdict.ts: toTransactionVerdict as judgedTransactions, type ReportedIsolationLevel as Level, reportedIsolationLevels as levels, type NamedAnomaly, type HistoryFacts as Told, type TransactionVerdict
 properties/stored/object-history:
-  properties/stored/object-history.ts: type Contradiction, type Dialect, objectHistory, type ObjectHistory
+  properties/stored/object-history.ts: type Contradiction, type Dialect, buildHistoryByObject as objectHistory, type ObjectHistory
 properties/stored/objects/banks:
-  properties/stored/objects/banks.ts: bankOf
+  properties/stored/objects/banks.ts: buildBankHistory as bankOf
 properties/stored/objects/counters:
-  properties/stored/objects/counters.ts: counterOf
+  properties/stored/objects/counters.ts: buildCounterHistory as counterOf
 properties/stored/objects/etcd-stores:
-  properties/stored/objects/etcd-stores.ts: type EtcdFile, etcdStoreOf, missingWriters
+  properties/stored/objects/etcd-stores.ts: type EtcdFile, buildEtcdHistory as etcdStoreOf, describeMissingWriters as missingWriters
 properties/stored/objects/items:
-  properties/stored/objects/items.ts: itemsOf
+  properties/stored/objects/items.ts: buildItemHistory as itemsOf
 properties/stored/objects/multi-registers:
-  properties/stored/objects/multi-registers.ts: multiRegistersOf, numberOf
+  properties/stored/objects/multi-registers.ts: buildMultiRegisterHistory as multiRegistersOf, internName as numberOf
 properties/stored/objects/mutexes:
-  properties/stored/objects/mutexes.ts: mutexesOf
+  properties/stored/objects/mutexes.ts: buildMutexHistory as mutexesOf
 properties/stored/objects/queues:
-  properties/stored/objects/queues.ts: queueOf
+  properties/stored/objects/queues.ts: buildQueueHistory as queueOf
 properties/stored/objects/registers:
-  properties/stored/objects/registers.ts: registersOf, registerValue, unknownTo
+  properties/stored/objects/registers.ts: buildRegisterHistory as registersOf, toRegisterValue as registerValue, createUnsupportedOperationError as unknownTo
 properties/stored/objects/sets:
-  properties/stored/objects/sets.ts: setOf
+  properties/stored/objects/sets.ts: buildSetHistory as setOf
 properties/stored/objects/texts:
-  properties/stored/objects/texts.ts: textsOf
+  properties/stored/objects/texts.ts: buildTextHistory as textsOf
 properties/stored/own-history:
-  properties/stored/own-history.ts: isOwnByLine, readOwnHistory, type StoredCase
+  properties/stored/quorate-history.ts: isLineDelimitedQuorateHistory as isOwnByLine, readQuorateHistory as readOwnHistory, type StoredCase
 properties/stored/paired:
-  properties/stored/paired.ts: answersAlone, paired
+  properties/stored/event-pairing.ts: callsFromResponses as answersAlone, pairEvents as paired
 properties/stored/plume-text:
   properties/stored/plume-text.ts: plumeLine, readPlumeText
 properties/stored/recognised:
-  properties/stored/recognised.ts: type Format, formats, recognised
+  properties/stored/format-detection.ts: type HistoryFormat as Format, historyFormats as formats, detectHistoryFormat as recognised
 properties/stored/stored-call:
   properties/stored/stored-call.ts: type StoredCall, type StoredEvent
 properties/stored/transactions-of:
-  properties/stored/transactions-of.ts: hasOperation, listHistoryOf, registerHistoryOf, withoutTimes
+  properties/stored/transaction-conversion.ts: hasOperation, toListHistory as listHistoryOf, toRegisterHistory as registerHistoryOf, withoutTimes
 properties/stored/unheard-of:
-  properties/stored/unheard-of.ts: withUnheardOf
+  properties/stored/implied-writes.ts: addImpliedWrites as withUnheardOf
 properties/system-checks:
-  properties/system-checks.ts: checksOf, type CommitReader, type CommittedWrite, type Consumed, type DrawnRecorder, driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
+  properties/system-checks.ts: getSystemChecks as checksOf, type CommitReader, type CommittedWrite, type ConsumedUnits as Consumed, type VisualRecorder as DrawnRecorder, getSystemDriver as driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type ObservedRun as RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
 properties/token-levels:
   properties/result.ts: type BucketLevels, type TokenTimeline
 properties/transaction-measures:
-  properties/dynamodb/transaction-measures.ts: transactionFigures
+  properties/dynamodb/transaction-metrics.ts: computeTransactionMetrics as transactionFigures
 properties/transactions/anomalies:
-  properties/transactions/anomalies.ts: Anomalies, reportOn
+  properties/transactions/anomalies.ts: Anomalies, createTransactionReport as reportOn
 properties/transactions/append-index:
-  properties/transactions/list-append/append-index.ts: indexOf, type ListIndex, type ListKey, type ListReads
+  properties/transactions/list-append/append-index.ts: buildListIndex as indexOf, type ListIndex, type ListKey, type ListReads
 properties/transactions/brute-force:
-  properties/transactions/brute-force.ts: modelsOf, type SmallHistory
+  properties/transactions/brute-force.ts: findModelsByBruteForce as modelsOf, type SmallHistory
 properties/transactions/causal-clocks:
   properties/transactions/causal-clocks.ts: addCausalWriters, hasRoomForClocks
 properties/transactions/causal-past:
-  properties/transactions/causal-past.ts: causalViolationOf
+  properties/transactions/causal-past.ts: findCausalViolation as causalViolationOf
 properties/transactions/closure:
   properties/transactions/graph/closure.ts: Closure
 properties/transactions/commit-order:
   properties/transactions/commit-order.ts: addCommitCycles, type CommitLevel
 properties/transactions/components:
-  properties/transactions/graph/components.ts: type Components, componentsOf, cyclicComponents
+  properties/transactions/graph/components.ts: type Components, findStrongComponents as componentsOf, listCyclicComponents as cyclicComponents
 properties/transactions/cycle-names:
-  properties/transactions/graph/cycle-names.ts: nameOf
+  properties/transactions/graph/cycle-names.ts: classifyCycle as nameOf
 properties/transactions/cycle-search:
-  properties/transactions/graph/cycle-search.ts: shortestCycle, type Walk
+  properties/transactions/graph/cycle-search.ts: findShortestCycle as shortestCycle, type Walk
 properties/transactions/cycles:
   properties/transactions/graph/cycles.ts: addCycles, type CycleSearch as CycleHunt, type CycleSearch
 properties/transactions/dependency-graph:
-  properties/transactions/graph/dependency-graph.ts: cutOut, data, Dependencies, type Digraph, process, realtime, rw, through, withoutNeighbouringRw, wr, ww
+  properties/transactions/graph/dependency-graph.ts: extractSubgraph as cutOut, data, Dependencies, type Digraph, process, realtime, rw, through, excludeAdjacentRw as withoutNeighbouringRw, wr, ww
 properties/transactions/event-plan:
-  properties/transactions/event-plan.ts: beginning, type EventPlan, type PlannedEvent, serialPlan, snapshotPlan
+  properties/transactions/event-plan.ts: initialStateEvent as beginning, type EventPlan, type PlannedEvent, buildSerialPlan as serialPlan, buildSnapshotPlan as snapshotPlan
 properties/transactions/event-state:
   properties/transactions/event-state.ts: EventState
 properties/transactions/followers:
-  properties/transactions/followers.ts: Followers
+  properties/transactions/unordered-writers.ts: UnorderedWriters as Followers
 properties/transactions/footprints:
-  properties/transactions/footprints.ts: type Footprints, footprintsOf, type Place
+  properties/transactions/footprints.ts: type Footprints, collectFootprints as footprintsOf, type VersionPosition as Place
 properties/transactions/fractured-reads:
-  properties/transactions/fractured-reads.ts: fracturedReadsOf, missedOf
+  properties/transactions/fractured-reads.ts: findFracturedReads as fracturedReadsOf, findMissedWrite as missedOf
 properties/transactions/judge:
-  properties/transactions/judge.ts: judge, type TransactionOptions
+  properties/transactions/version-order-checker.ts: checkVersionOrder as judge, type TransactionOptions
 properties/transactions/known-versions:
   properties/transactions/known-versions.ts: checkKnownVersions
 properties/transactions/likely-order:
-  properties/transactions/likely-order.ts: likelyOrder
+  properties/transactions/likely-order.ts: guessEventOrder as likelyOrder
 properties/transactions/list-anomalies:
   properties/transactions/list-append/list-anomalies.ts: addListAnomalies
 properties/transactions/list-append:
   properties/transactions/list-append/list-append.ts: checkListAppend
 properties/transactions/list-reads:
-  properties/transactions/list-append/list-reads.ts: judgeIntermediate, judgeInternal, judgeOwnFuture
+  properties/transactions/list-append/list-reads.ts: checkIntermediateRead as judgeIntermediate, checkListInternalConsistency as judgeInternal, checkFutureRead as judgeOwnFuture
 properties/transactions/lost-update:
-  properties/transactions/lost-update.ts: judgeLostUpdate
+  properties/transactions/lost-update.ts: checkLostUpdate as judgeLostUpdate
 properties/transactions/missed:
-  properties/transactions/missed.ts: type Missed
+  properties/transactions/missed-version.ts: type MissedVersion as Missed
 properties/transactions/observed:
-  properties/transactions/observed.ts: type KeyVersions, notAmong, type Observed, type ReadColumns, unknownWriter, type VersionRead
+  properties/transactions/observed-versions.ts: type KeyVersions, incompatiblePosition as notAmong, type ObservedVersions as Observed, type ReadColumns, unknownWriter, type VersionRead
 properties/transactions/order-edges:
   properties/transactions/order-edges.ts: addProcessOrder, addRealtimeOrder, overlaps
 properties/transactions/order-search:
   properties/transactions/order-search.ts: OrderSearch
 properties/transactions/register-index:
-  properties/transactions/register-index.ts: type RegisterIndex, registerIndexOf, type RegisterWrites, type Sessions, writesTo
+  properties/transactions/register-index.ts: type RegisterIndex, buildRegisterIndex as registerIndexOf, type RegisterWrites, type Sessions, writesTo
 properties/transactions/register-inference:
-  properties/transactions/register-inference.ts: addLostUpdates, inferredDependencies, versionsSeen
+  properties/transactions/register-inference.ts: addLostUpdates, inferDependencies as inferredDependencies, listVersionsRead as versionsSeen
 properties/transactions/register-reads:
-  properties/transactions/register-reads.ts: type RegisterOptions, type RegisterReads, registerReadsOf
+  properties/transactions/register-reads.ts: type RegisterOptions, type RegisterReads, resolveRegisterReads as registerReadsOf
 properties/transactions/registers:
   properties/transactions/registers.ts: checkRegisters, type RegisterCheckOptions
 properties/transactions/saturation:
-  properties/transactions/saturation.ts: saturate, type Saturated
+  properties/transactions/saturation.ts: saturate, type SaturatedOrder as Saturated
 properties/transactions/seen-writers:
-  properties/transactions/seen-writers.ts: addSeenWriters, membersOf, type Precede
+  properties/transactions/visible-writers.ts: addVisibleWriters as addSeenWriters, listSessionMembers as membersOf, type AddPrecedence as Precede
 properties/transactions/serial-order:
-  properties/transactions/serial-order.ts: findOrder, type OrderAnswer
+  properties/transactions/serial-order.ts: findOrder, type OrderSearchResult as OrderAnswer
 properties/transactions/snapshot-order:
-  properties/transactions/snapshot-order.ts: snapshotVerdict
+  properties/transactions/snapshot-order.ts: decideSnapshotOrder as snapshotVerdict
 properties/transactions/transaction-history:
-  properties/transactions/transaction-history.ts: type Anomaly, type AnomalyName, type CycleStep, type DependencyKind, type Key, type ListHistory, type ListOperation, type RegisterHistory, type RegisterOperation, type Transaction, type TransactionHistory, type TransactionModel, transactionModels, type TransactionReport, type Written
+  properties/transactions/transaction-history.ts: type Anomaly, type AnomalyName, type CycleStep, type DependencyKind, type Key, type ListHistory, type ListOperation, type RegisterHistory, type RegisterOperation, type Transaction, type TransactionHistory, type TransactionModel, transactionModels, type TransactionReport, type WrittenValue as Written
 properties/transactions/value-index:
-  properties/transactions/value-index.ts: severalWrites, type ValueIndex, valueIndexOf
+  properties/transactions/value-index.ts: severalWrites, type ValueIndex, buildValueIndex as valueIndexOf
 properties/transactions/version-edges:
   properties/transactions/version-edges.ts: addVersionOrder
 properties/transactions/version-index:
-  properties/transactions/version-index.ts: severalWriters, type VersionColumns, type VersionIndex, versionIndexOf, type VersionKey
+  properties/transactions/version-index.ts: severalWriters, type VersionColumns, type VersionIndex, buildVersionIndex as versionIndexOf, type VersionKey
 properties/transactions/version-reads:
-  properties/transactions/version-reads.ts: judgeVersionRead, judgeWriters
+  properties/transactions/version-reads.ts: checkVersionRead as judgeVersionRead, checkDuplicateVersionWriters as judgeWriters
 properties/transactions/visibility:
-  properties/transactions/visibility.ts: addInvisible
+  properties/transactions/visibility.ts: addVisibilityAnomalies as addInvisible
 properties/transactions/words:
-  properties/transactions/words.ts: becauseOf, listed, nameIn, stepOf, stepsOf, type Subjects, told
+  properties/transactions/explanations.ts: explainDependency as becauseOf, formatValueList as listed, createTransactionNamer as nameIn, toCycleStep as stepOf, toCycleSteps as stepsOf, type ExplanationContext as Subjects, describeTransactionOperation as told
 properties/turning-points:
-  properties/turning-points.ts: turningPoints
+  properties/turning-points.ts: findTurningPoints as turningPoints
 properties/usage:
-  properties/bills.ts: type BoughtCapacity, type Purpose, type Usage, type UsedUnits
+  properties/bills.ts: type BilledCapacity as BoughtCapacity, type UsageCategory as Purpose, type Usage, type UsedUnits
 scenarios/a-batch-that-is-done-in-part:
   scenarios/catalog/throttling/batch-write-unprocessed-items.ts: default
 scenarios/a-burst-on-saved-capacity:
@@ -1114,19 +1114,19 @@ scenarios/auto-increment-ids:
 scenarios/billing:
   scenarios/catalog/cost/billing.ts: default
 scenarios/bug-search/bug-report:
-  scenarios/engine/bug-search/bug-report.ts: type BugReport, type Effort, type GeneralEffort, reportOn, type SearchOptions, type ShrunkRun
+  scenarios/engine/bug-search/bug-report.ts: type BugReport, type SearchCost as Effort, type GeneralSearchCost as GeneralEffort, buildBugReport as reportOn, type SearchOptions, type ShrunkRun
 scenarios/bug-search/every-order:
-  scenarios/engine/bug-search/every-order.ts: inEveryOrder, type ModelChecked
+  scenarios/engine/bug-search/exhaustive-search.ts: modelCheckBug as inEveryOrder, type ModelCheckCost as ModelChecked
 scenarios/bug-search/guided-search:
-  scenarios/engine/bug-search/guided-search.ts: guidedByCoverage
+  scenarios/engine/bug-search/guided-search.ts: createGuidedRunner as guidedByCoverage
 scenarios/bug-search/injected-bug:
-  scenarios/engine/bug-search/injected-bug.ts: type BugCatalogue, type InjectedBug, reproductionOf, withBug
+  scenarios/engine/bug-search/injected-bug.ts: type BugCatalog as BugCatalogue, type InjectedBug, buildReproduction as reproductionOf, withBug
 scenarios/bug-search/released-report:
-  scenarios/engine/bug-search/released-report.ts: releasedReport
+  scenarios/engine/bug-search/released-report.ts: toPublicBugReport as releasedReport
 scenarios/bug-search/run-reproduction:
   scenarios/engine/bug-search/run-reproduction.ts: type BugRun, runReproduction
 scenarios/bug-search/search:
-  scenarios/engine/bug-search/search.ts: type Search, searches, type Searches, seedBySeed, type SeedRunner
+  scenarios/engine/bug-search/search.ts: type SeedSearchResult as Search, runSearches as searches, type SearchSummary as Searches, createIndependentRunner as seedBySeed, type SeedRunner
 scenarios/choosing-a-consistency-level:
   scenarios/catalog/consistency/choosing-a-consistency-level.ts: default
 scenarios/claims:
@@ -1136,43 +1136,43 @@ scenarios/clock-drift-against-a-lease:
 scenarios/commits-lost-at-a-standby:
   scenarios/catalog/failover/commits-lost-at-a-standby.ts: default
 scenarios/comparison/at-level:
-  scenarios/comparison/at-level.ts: atLevel, type Level, levelNamed, levelsOf
+  scenarios/comparison/consistency-level.ts: withConsistencyLevel as atLevel, type ConsistencyLevel as Level, parseConsistencyLevel as levelNamed, listConsistencyLevels as levelsOf
 scenarios/comparison/availability:
-  scenarios/comparison/availability.ts: availability, type Watched
+  scenarios/comparison/availability.ts: computeAvailability as availability, type AvailabilityContext as Watched
 scenarios/comparison/comparable:
-  scenarios/comparison/comparable.ts: whyNotCompared
+  scenarios/comparison/comparable.ts: explainNotComparable as whyNotCompared
 scenarios/comparison/compare:
   scenarios/comparison/compare.ts: compare, type CompareOptions, type Contender
 scenarios/comparison/consistency:
-  scenarios/comparison/consistency.ts: divergentKeys, isAnsweredRead, judgeLinearizable, staleReads
+  scenarios/comparison/consistency.ts: countDivergentKeys as divergentKeys, isAnsweredRead, checkLinearizable as judgeLinearizable, findStaleReads as staleReads
 scenarios/comparison/course:
-  scenarios/comparison/course.ts: courseOf
+  scenarios/comparison/availability-timeline.ts: buildAvailabilityTimeline as courseOf
 scenarios/comparison/cuts:
-  scenarios/comparison/cuts.ts: type Cut, cutsOf, sideOf
+  scenarios/comparison/zone-partitions.ts: type ZonePartition as Cut, findZonePartitions as cutsOf, findPartitionSide as sideOf
 scenarios/comparison/over-seeds:
-  scenarios/comparison/over-seeds.ts: intervalOf, overSeeds, type SeedCollector
+  scenarios/comparison/seed-statistics.ts: computeConfidenceInterval as intervalOf, createSeedCollector as overSeeds, type SeedCollector
 scenarios/comparison/requests:
-  scenarios/comparison/requests.ts: type Asked, isServed, isUnsupported, requestsIn
+  scenarios/comparison/requests.ts: type LogicalRequest as Asked, isServed, isUnsupported, groupIntoRequests as requestsIn
 scenarios/comparison/same-faults:
-  scenarios/comparison/same-faults.ts: sameFaults, type SameFaults
+  scenarios/comparison/fault-translation.ts: translateFaults as sameFaults, type TranslatedFaults as SameFaults
 scenarios/comparison/shared-world:
-  scenarios/comparison/shared-world.ts: ownCase, sharedWorld, type SharedWorld
+  scenarios/comparison/shared-world.ts: findCaseForSystem as ownCase, buildSharedWorld as sharedWorld, type SharedWorld
 scenarios/comparison/systems:
-  scenarios/systems/databases.ts: type AskedIndex, type ListedSystem, listedSystems
+  scenarios/systems/databases.ts: type QueriedIndex as AskedIndex, type ListedSystem, listedSystems
 scenarios/comparison/trade-offs:
-  scenarios/comparison/trade-offs.ts: tradeOffs
+  scenarios/comparison/trade-offs.ts: measureTradeOffs as tradeOffs
 scenarios/comparison/watch:
-  scenarios/comparison/watch.ts: type Seen, type Watch, watched, watchRun
+  scenarios/comparison/run-monitor.ts: type RunObservations as Seen, type RunMonitor as Watch, withRunMonitor as watched, createRunMonitor as watchRun
 scenarios/comparison/what-came-out:
-  scenarios/comparison/what-came-out.ts: whatCameOut
+  scenarios/comparison/system-summary.ts: summarizeSystemRun as whatCameOut
 scenarios/comparison/without-writes:
-  scenarios/comparison/without-writes.ts: hasWritten, isChange, onlyChanges, withoutWrites
+  scenarios/comparison/write-outage.ts: hasWritten, isChange, hasOnlyWrites as onlyChanges, measureWriteOutage as withoutWrites
 scenarios/conditional-writes:
   scenarios/catalog/transactions/conditional-writes.ts: default
 scenarios/counts-that-are-too-high:
   scenarios/catalog/indexes/mongodb-orphaned-documents.ts: default
 scenarios/described/dynamodb-table:
-  scenarios/inputs/tables/dynamodb-table.ts: askersOf, attributesOf, changesOf, placesOf, readersOf, tableSpecOf
+  scenarios/inputs/tables/dynamodb-table.ts: createRegionalTenants as askersOf, buildItemAttributes as attributesOf, listTableChanges as changesOf, buildTableTopology as placesOf, createStreamConsumers as readersOf, buildTableSpec as tableSpecOf
 scenarios/described/table:
   scenarios/engine/described-table.ts: type DescribedCapacity, type DescribedIndex, type DescribedReader, type DescribedScaling, type DescribedTable, type DescribedUpdate, type StreamView
 scenarios/dns-outage-of-2025:
@@ -1184,12 +1184,12 @@ scenarios/eventual-reads:
 scenarios/expiring-items:
   scenarios/catalog/streams/expiring-items.ts: default
 scenarios/exploring/explore:
-  scenarios/engine/model-checker/explore.ts: type BrokenPromise, type Exploration, type ExploreOptions
+  scenarios/engine/model-checker/explore.ts: type ModelCheckFailure as BrokenPromise, type Exploration, type ExploreOptions
   api/compat/exploring.ts: explore
 scenarios/exploring/group-of:
   api/compat/exploring.ts: groupOf
 scenarios/exploring/step-in-words:
-  scenarios/engine/model-checker/step-in-words.ts: stepInWords
+  scenarios/engine/model-checker/step-format.ts: formatSearchStep as stepInWords
 scenarios/four-write-concerns-and-one-split:
   scenarios/catalog/operations/mongodb-write-concerns.ts: default
 scenarios/github-cut-of-2018:
@@ -1203,9 +1203,9 @@ scenarios/global-table-strong:
 scenarios/gray-failure-of-a-leader:
   scenarios/catalog/failover/gray-failure-of-a-leader.ts: default
 scenarios/guided-search/guide:
-  scenarios/engine/guided-search/guide.ts: type Guide, guideOf, underFaults
+  scenarios/engine/guided-search/guide.ts: type CoverageGuide as Guide, createCoverageGuide as guideOf, withExtraFaults as underFaults
 scenarios/guiding/guide:
-  scenarios/engine/guided-search/guide.ts: type Guide, guideOf, underFaults
+  scenarios/engine/guided-search/guide.ts: type CoverageGuide as Guide, createCoverageGuide as guideOf, withExtraFaults as underFaults
 scenarios/half-a-transfer-is-committed:
   scenarios/catalog/transactions/mysql-lock-wait-timeout.ts: default
 scenarios/healing-time-by-size:
@@ -1220,22 +1220,22 @@ scenarios/hunting/delegation-grounds:
   scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions as delegationGrounds
 scenarios/hunting/exhaust:
   api/compat/hunting.ts: exhaust
-  scenarios/engine/bug-search/every-order.ts: type ModelChecked as Exhaustion
+  scenarios/engine/bug-search/exhaustive-search.ts: type ModelCheckCost as Exhaustion
 scenarios/hunting/exhibit:
-  scenarios/engine/bug-search/bug-report.ts: type Effort, type GeneralEffort as EffortInWeather, type ShrunkRun as Least
+  scenarios/engine/bug-search/bug-report.ts: type SearchCost as Effort, type GeneralSearchCost as EffortInWeather, type ShrunkRun as Least
   api/compat/hunting.ts: exhibit, type Exhibit, type ExhibitOptions
 scenarios/hunting/fleet-grounds:
   api/compat/hunting.ts: fleetGroundOf, huntedInAFleet
 scenarios/hunting/gallery:
   api/compat/hunting.ts: canary, gallery, type Mistake
 scenarios/hunting/global-grounds:
-  scenarios/systems/dynamodb/bugs/global-tables.ts: worldReproductions as worldGrounds
+  scenarios/systems/dynamodb/bugs/global-tables.ts: globalTableAndTtlReproductions as worldGrounds
 scenarios/hunting/ground:
   scenarios/systems/dynamodb/bugs/reproduction.ts: type Reproduction as Ground
 scenarios/hunting/grounds:
   api/compat/hunting.ts: groundOf
 scenarios/hunting/guided-hunter:
-  scenarios/engine/bug-search/guided-search.ts: guidedByCoverage as guidedHunter
+  scenarios/engine/bug-search/guided-search.ts: createGuidedRunner as guidedHunter
 scenarios/hunting/healing-grounds:
   scenarios/systems/dynamodb/bugs/healing.ts: healingReproductions as healingGrounds
 scenarios/hunting/hunt:
@@ -1248,7 +1248,7 @@ scenarios/hunting/index-grounds:
 scenarios/hunting/path-grounds:
   scenarios/systems/dynamodb/bugs/request-path.ts: pathReproductions as pathGrounds
 scenarios/hunting/search:
-  scenarios/engine/bug-search/search.ts: type SeedRunner as Hunter, type Search, searches, type Searches, seedBySeed as steadyHunter
+  scenarios/engine/bug-search/search.ts: type SeedRunner as Hunter, type SeedSearchResult as Search, runSearches as searches, type SearchSummary as Searches, createIndependentRunner as steadyHunter
 scenarios/hunting/split-grounds:
   scenarios/systems/dynamodb/bugs/splits.ts: splitReproductions as splitGrounds
 scenarios/hunting/stream-grounds:
@@ -1300,11 +1300,11 @@ scenarios/metadata-storm-of-2015:
 scenarios/minority-cut:
   scenarios/catalog/partitions/network-partition.ts: default
 scenarios/model-checker/explore:
-  scenarios/engine/model-checker/explore.ts: type BrokenPromise, type Exploration, explore, type ExploreOptions
+  scenarios/engine/model-checker/explore.ts: type ModelCheckFailure as BrokenPromise, type Exploration, explore, type ExploreOptions
 scenarios/model-checker/small-group:
-  scenarios/engine/model-checker/small-group.ts: type LaidOutGroup, smallGroupOf
+  scenarios/engine/model-checker/small-group.ts: type ExplorableGroup as LaidOutGroup, buildSmallGroup as smallGroupOf
 scenarios/model-checker/step-in-words:
-  scenarios/engine/model-checker/step-in-words.ts: stepInWords
+  scenarios/engine/model-checker/step-format.ts: formatSearchStep as stepInWords
 scenarios/money-moves-once:
   scenarios/catalog/transactions/money-moves-once.ts: default
 scenarios/my-table:
@@ -1338,42 +1338,42 @@ scenarios/ranges-that-move-in-use:
 scenarios/reads-back-in-time:
   scenarios/catalog/consistency/session-guarantees.ts: default
 scenarios/released/exploring:
-  scenarios/engine/model-checker/explore.ts: type BrokenPromise, type Exploration, type ExploreOptions
+  scenarios/engine/model-checker/explore.ts: type ModelCheckFailure as BrokenPromise, type Exploration, type ExploreOptions
   api/compat/exploring.ts: explore, groupOf
-  scenarios/engine/model-checker/step-in-words.ts: stepInWords
+  scenarios/engine/model-checker/step-format.ts: formatSearchStep as stepInWords
 scenarios/released/hunting:
-  scenarios/engine/bug-search/bug-report.ts: type BugReport, type Effort, type GeneralEffort as EffortInWeather, type ShrunkRun as Least
+  scenarios/engine/bug-search/bug-report.ts: type BugReport, type SearchCost as Effort, type GeneralSearchCost as EffortInWeather, type ShrunkRun as Least
   api/compat/hunting.ts: canary, type Catch, dnsGroundOf, exhaust, exhibit, type Exhibit, type ExhibitOptions, fleetGroundOf, gallery, groundOf, hunt, huntedInAFleet, huntOn, metadataGroundOf, type Mistake
   scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions as delegationGrounds
-  scenarios/engine/bug-search/every-order.ts: type ModelChecked as Exhaustion
+  scenarios/engine/bug-search/exhaustive-search.ts: type ModelCheckCost as Exhaustion
   scenarios/systems/dynamodb/bugs/reproduction.ts: type Reproduction as Ground
-  scenarios/engine/bug-search/guided-search.ts: guidedByCoverage as guidedHunter
+  scenarios/engine/bug-search/guided-search.ts: createGuidedRunner as guidedHunter
   scenarios/systems/dynamodb/bugs/healing.ts: healingReproductions as healingGrounds
   scenarios/engine/bug-search/run-reproduction.ts: type BugRun as Hunted
-  scenarios/engine/bug-search/search.ts: type SeedRunner as Hunter, type Search, type Searches, searches, seedBySeed as steadyHunter
+  scenarios/engine/bug-search/search.ts: type SeedRunner as Hunter, type SeedSearchResult as Search, type SearchSummary as Searches, runSearches as searches, createIndependentRunner as steadyHunter
   scenarios/systems/dynamodb/bugs/indexes.ts: indexReproductions as indexGrounds
   scenarios/systems/dynamodb/bugs/request-path.ts: pathReproductions as pathGrounds
   scenarios/systems/dynamodb/bugs/splits.ts: splitReproductions as splitGrounds
   scenarios/systems/dynamodb/bugs/streams.ts: streamReproductions as streamGrounds
   scenarios/systems/dynamodb/bugs/transactions.ts: transactionReproductions as transactionGrounds
-  scenarios/systems/dynamodb/bugs/global-tables.ts: worldReproductions as worldGrounds
+  scenarios/systems/dynamodb/bugs/global-tables.ts: globalTableAndTtlReproductions as worldGrounds
 scenarios/released/running:
-  scenarios/engine/runner/assemble.ts: assemble, type Assembled, type Changes, forgetBeginning
-  scenarios/engine/runner/final-read-keys.ts: finalReadKeys as auditKeys
-  scenarios/engine/overrides/under-random-faults.ts: byPriorities, underRandomFaults as inAnyWeather, isSound
-  scenarios/engine/runner/client-places.ts: clientGroupsOf, clientPlacements, machinesOf
-  scenarios/engine/runner/client-settings.ts: clientSettingsOf
+  scenarios/engine/runner/assemble.ts: assemble, type Assembled, type AssemblyOptions as Changes, releaseInitialState as forgetBeginning
+  scenarios/engine/runner/final-read-keys.ts: listFinalReadKeys as auditKeys
+  scenarios/engine/overrides/under-random-faults.ts: withRandomPriorities as byPriorities, underRandomFaults as inAnyWeather, isSound
+  scenarios/engine/runner/client-placement.ts: buildClientGroups as clientGroupsOf, placeClients as clientPlacements, createClientMachines as machinesOf
+  scenarios/engine/runner/client-settings.ts: resolveClientSettings as clientSettingsOf
   api/compat/running.ts: partiesOf, type Party, windowsOf
-  scenarios/engine/runner/random-faults.ts: randomFaultsOf as weatherOf
+  scenarios/engine/runner/random-faults.ts: drawRandomFaults as weatherOf
 scenarios/released/shrinking:
-  scenarios/engine/shrinking/script.ts: clientName, peersOf, type Script, type ScriptClient, type ScriptOperation, type ScriptTenant, type ScriptClient as Seat, clientName as seatName
+  scenarios/engine/shrinking/script.ts: clientName, indexClients as peersOf, type Script, type ScriptClient, type ScriptOperation, type ScriptTenant, type ScriptClient as Seat, clientName as seatName
 scenarios/released/steps:
-  scenarios/engine/step-scripts/hand-kernel.ts: type Actor, addActor, createStage, type Flying, happen, type Occasion, say, type Stage, start
-  scenarios/engine/step-scripts/words.ts: actorNamed, countAtEnd, isCount, lengthOf, runningActor, timeText
-  scenarios/systems/dynamodb/step-scripts/requests.ts: again, drain, get, put, remove, update
-  scenarios/engine/step-scripts/script.ts: type Block, commandsOf, formatScript, parseScript, type Remark, type Script
+  scenarios/engine/step-scripts/manual-kernel.ts: type Actor, addActor, createStage, type InFlightMessage as Flying, dispatchEvent as happen, type UntimedEvent as Occasion, printLine as say, type Stage, startActor as start
+  scenarios/engine/step-scripts/command-arguments.ts: findActor as actorNamed, splitTrailingCount as countAtEnd, isCount, parseDurationArgument as lengthOf, findRunningActor as runningActor, formatStageTime as timeText
+  scenarios/systems/dynamodb/step-scripts/requests.ts: resend as again, drain, get, put, remove, update
+  scenarios/engine/step-scripts/script.ts: type Block, listCommands as commandsOf, formatScript, parseScript, type Remark, type Script
   api/compat/steps.ts: commands, runCommand, runScript
-  scenarios/engine/step-scripts/traffic.ts: copy, deliver, drop, loseAllTo, release
+  scenarios/engine/step-scripts/traffic.ts: copy, deliver, drop, dropMessagesTo as loseAllTo, release
   scenarios/engine/step-scripts/machines.ts: crash, disk, fetch, restart, wipe
   scenarios/systems/dynamodb/step-scripts/group.ts: group
   scenarios/engine/step-scripts/settle.ts: settle
@@ -1391,125 +1391,125 @@ scenarios/run:
   scenarios/engine/run.ts: type Progress, type RunOptions, type RunOutput, runScenario
   scenarios/engine/runner/trace-printer.ts: traceScenario
 scenarios/runner/answer:
-  scenarios/engine/runner/answer.ts: type Answer, answerOf, type Figures
+  scenarios/engine/runner/answer.ts: type ScenarioAnswer as Answer, buildAnswer as answerOf, type Figures
 scenarios/runner/assemble:
-  scenarios/engine/runner/assemble.ts: assemble, type Assembled, type Changes, forgetBeginning
+  scenarios/engine/runner/assemble.ts: assemble, type Assembled, type AssemblyOptions as Changes, releaseInitialState as forgetBeginning
 scenarios/runner/bands:
-  scenarios/engine/runner/bands.ts: bandsOf
+  scenarios/engine/runner/fault-bands.ts: toFaultBands as bandsOf
 scenarios/runner/client-places:
-  scenarios/engine/runner/client-places.ts: type ClientGroup, clientGroupsOf, clientPlacements, machinesOf
+  scenarios/engine/runner/client-placement.ts: type ClientGroup, buildClientGroups as clientGroupsOf, placeClients as clientPlacements, createClientMachines as machinesOf
 scenarios/runner/client-settings:
-  scenarios/engine/runner/client-settings.ts: clientSettingsOf, shownClientSettings
+  scenarios/engine/runner/client-settings.ts: resolveClientSettings as clientSettingsOf, describeClientSettings as shownClientSettings
 scenarios/runner/come-to-rest:
-  scenarios/engine/runner/run-case.ts: comeToRest
+  scenarios/engine/runner/run-case.ts: quiesce as comeToRest
 scenarios/runner/config-hash:
-  scenarios/engine/runner/config-hash.ts: configHash
+  scenarios/engine/runner/config-hash.ts: computeConfigHash as configHash
 scenarios/runner/cut-short:
-  scenarios/engine/overrides/cut-short.ts: cutShort, faultsUntil, isOfAnyLength, isTimeless
+  scenarios/engine/overrides/shorten-scenario.ts: shortenScenario as cutShort, truncateFaults as faultsUntil, isValidForPrefix as isOfAnyLength, holdsAtAnyLength as isTimeless
 scenarios/runner/film/everyday:
-  scenarios/engine/runner/film/everyday.ts: everyday, missedBy
+  scenarios/engine/runner/film/routine-storyline.ts: planRoutineStoryline as everyday, findMissedWrite as missedBy
 scenarios/runner/film/fail-over:
-  scenarios/engine/runner/film/fail-over.ts: failOver
+  scenarios/engine/runner/film/failover-storyline.ts: planFailoverStoryline as failOver
 scenarios/runner/film/fault-step:
-  scenarios/engine/runner/film/fault-step.ts: faultStepOf
+  scenarios/engine/runner/film/fault-step.ts: createFaultStep as faultStepOf
 scenarios/runner/film/film:
-  scenarios/engine/runner/film/film.ts: type FilmPlan, planFilm
+  scenarios/engine/runner/film/animation-plan.ts: type AnimationPlan as FilmPlan, planAnimation as planFilm
 scenarios/runner/film/happenings:
-  scenarios/engine/runner/film/happenings.ts: consequences, happenings, type Happenings, pathTo
+  scenarios/engine/runner/film/trace-slice.ts: findCausedMessages as consequences, readTraceSlice as happenings, type TraceSlice as Happenings, findCausalPath as pathTo
 scenarios/runner/film/request-step:
-  scenarios/engine/runner/film/request-step.ts: nameOf, requestStep, stepOf
+  scenarios/engine/runner/film/request-step.ts: describeOperationKind as nameOf, buildRequestStep as requestStep, createStepFromPath as stepOf
 scenarios/runner/film/storyline:
-  scenarios/engine/runner/film/storyline.ts: type FaultSeen, isOf, itemOf, type PlannedStep, type SeenRun, type Storyline
+  scenarios/engine/runner/film/storyline.ts: type DescribedFault as FaultSeen, targetsItem as isOf, getOperationItem as itemOf, type PlannedStep, type ObservedRun as SeenRun, type Storyline
 scenarios/runner/film/succession:
-  scenarios/engine/runner/film/succession.ts: standingSteps, type Succession, successionIn
+  scenarios/engine/runner/film/leader-change.ts: buildElectionSteps as standingSteps, type LeaderChange as Succession, findLeaderChange as successionIn
 scenarios/runner/film/violation:
-  scenarios/engine/runner/film/violation.ts: violation
+  scenarios/engine/runner/film/violation-storyline.ts: planViolationStoryline as violation
 scenarios/runner/film/way-of-a-request:
-  scenarios/engine/runner/film/way-of-a-request.ts: isMessage, lostWayOf, type Way, wayOf
+  scenarios/engine/runner/film/request-path.ts: isMessage, traceLostRequestPath as lostWayOf, type RequestPath as Way, traceRequestPath as wayOf
 scenarios/runner/film/with-consumers:
-  scenarios/engine/runner/film/with-consumers.ts: withConsumers
+  scenarios/engine/runner/film/stream-consumers.ts: withConsumers
 scenarios/runner/final-read-keys:
-  scenarios/engine/runner/final-read-keys.ts: finalReadKeys
+  scenarios/engine/runner/final-read-keys.ts: listFinalReadKeys as finalReadKeys
 scenarios/runner/invariants-for:
-  scenarios/engine/runner/invariants-for.ts: invariantsFor
+  scenarios/engine/runner/select-invariants.ts: selectInvariants as invariantsFor
 scenarios/runner/judge:
-  scenarios/engine/runner/judge.ts: type Evidence, type Finals, judge, type Judged, judgeFinals, met, worst
+  scenarios/engine/runner/case-verdict.ts: type CaseEvidence as Evidence, type FinalFindings as Finals, evaluateCase as judge, type CaseVerdict as Judged, runFinalChecks as judgeFinals, expectationVerdict as met, worstVerdict as worst
 scenarios/runner/main-cases:
-  scenarios/engine/overrides/main-cases.ts: mainCases
+  scenarios/engine/overrides/main-cases.ts: withoutControlRuns as mainCases
 scenarios/runner/note-stored:
-  scenarios/engine/runner/note-stored.ts: noteStored
+  scenarios/engine/runner/preloaded-items.ts: recordPreloadedItems as noteStored
 scenarios/runner/numbers-of:
-  scenarios/engine/runner/numbers-of.ts: numbersOf, ownNumbers
+  scenarios/engine/runner/run-metrics.ts: numbersOf, collectSystemMetrics as ownNumbers
 scenarios/runner/phases:
   scenarios/engine/runner/phases.ts: type Phases
 scenarios/runner/prepare:
-  scenarios/engine/runner/prepare.ts: type Preparation, prepare, type Prepared
+  scenarios/engine/runner/prepare.ts: type PrepareOptions as Preparation, prepare, type PreparedCase as Prepared
 scenarios/runner/random-faults:
-  scenarios/engine/runner/random-faults.ts: randomFaultsOf
+  scenarios/engine/runner/random-faults.ts: drawRandomFaults as randomFaultsOf
 scenarios/runner/run-case:
   scenarios/engine/runner/run-case.ts: type CaseOptions, type CaseRun, runCase
 scenarios/runner/sentence:
-  scenarios/engine/runner/sentence.ts: sentenceOf
+  scenarios/engine/runner/result-summary.ts: summarizeCase as sentenceOf
 scenarios/runner/system-roles:
-  scenarios/engine/runner/system-roles.ts: systemRoles
+  scenarios/engine/runner/system-roles.ts: listSystemRoles as systemRoles
 scenarios/runner/told-attributes:
-  scenarios/engine/runner/told-attributes.ts: refuseIdleConditions, type ToldAttributes, toldOfAttributes
+  scenarios/engine/runner/attribute-overrides.ts: rejectUnusedConditions as refuseIdleConditions, type AttributeOverrides as ToldAttributes, applyAttributeOverrides as toldOfAttributes
 scenarios/runner/trace-printer:
-  scenarios/engine/runner/trace-printer.ts: effectText, type TraceOptions, traceScenario, words
+  scenarios/engine/runner/trace-printer.ts: formatEffect as effectText, type TraceOptions, traceScenario, describeMessage as words
 scenarios/runner/under-another-load:
-  scenarios/engine/overrides/under-another-load.ts: underAnotherLoad
+  scenarios/engine/overrides/workload-replacement.ts: prepareForOtherWorkload as underAnotherLoad
 scenarios/runner/under-other-faults:
-  scenarios/engine/overrides/under-other-faults.ts: underOtherFaults
+  scenarios/engine/overrides/fault-replacement.ts: replaceFaults as underOtherFaults
 scenarios/runner/under-random-faults:
-  scenarios/engine/overrides/under-random-faults.ts: byPriorities, isSound, underRandomFaults
+  scenarios/engine/overrides/under-random-faults.ts: withRandomPriorities as byPriorities, isSound, underRandomFaults
 scenarios/runner/under-told-load:
-  scenarios/engine/overrides/workload-overrides.ts: type RatePart, type ToldLoad, type ToldRequests, underToldLoad
+  scenarios/engine/overrides/workload-overrides.ts: type RateSegment as RatePart, type WorkloadOverrides as ToldLoad, type RequestOverrides as ToldRequests, applyWorkloadOverrides as underToldLoad
 scenarios/runner/unknown-consistency:
-  scenarios/engine/runner/unknown-consistency.ts: refuseUnknownConsistency
+  scenarios/engine/runner/workload-support.ts: validateWorkloadSupport as refuseUnknownConsistency
 scenarios/runner/unknown-promises:
-  scenarios/engine/runner/assemble.ts: refuseUnknownPromises
+  scenarios/engine/runner/assemble.ts: validateExpectations as refuseUnknownPromises
 scenarios/runner/version:
   scenarios/engine/runner/version.ts: tool, version
 scenarios/runner/watch-again:
-  scenarios/engine/runner/watch-again.ts: watchAgain, type Watching
+  scenarios/engine/runner/rerun.ts: rerunWithObservers as watchAgain, type RerunObserver as Watching
 scenarios/runner/windows:
-  scenarios/engine/runner/windows.ts: type CloseUp, closeUps
+  scenarios/engine/runner/close-ups.ts: type CloseUp, planCloseUps as closeUps
 scenarios/runner/world-of:
-  scenarios/engine/runner/world-of.ts: worldOf
+  scenarios/engine/runner/simulation-options.ts: toSimulationOptions as worldOf
 scenarios/running/assemble: scenarios/released/running
 scenarios/running/audit-keys: scenarios/released/running
 scenarios/running/bands:
-  scenarios/engine/runner/bands.ts: bandsOf
+  scenarios/engine/runner/fault-bands.ts: toFaultBands as bandsOf
 scenarios/running/client-seats: scenarios/released/running
 scenarios/running/cut-short:
-  scenarios/engine/overrides/cut-short.ts: cutShort, faultsUntil, isOfAnyLength, isTimeless
+  scenarios/engine/overrides/shorten-scenario.ts: shortenScenario as cutShort, truncateFaults as faultsUntil, isValidForPrefix as isOfAnyLength, holdsAtAnyLength as isTimeless
 scenarios/running/in-any-weather: scenarios/released/running
 scenarios/running/invariants-for:
-  scenarios/engine/runner/invariants-for.ts: invariantsFor
+  scenarios/engine/runner/select-invariants.ts: selectInvariants as invariantsFor
 scenarios/running/judge:
-  scenarios/engine/runner/judge.ts: type Evidence, type Finals, judge, type Judged, judgeFinals, met, worst
+  scenarios/engine/runner/case-verdict.ts: type CaseEvidence as Evidence, type FinalFindings as Finals, evaluateCase as judge, type CaseVerdict as Judged, runFinalChecks as judgeFinals, expectationVerdict as met, worstVerdict as worst
 scenarios/running/main-cases:
-  scenarios/engine/overrides/main-cases.ts: mainCases
+  scenarios/engine/overrides/main-cases.ts: withoutControlRuns as mainCases
 scenarios/running/phases:
   scenarios/engine/runner/phases.ts: type Phases
 scenarios/running/prepare:
-  scenarios/engine/runner/prepare.ts: type Preparation, prepare, type Prepared
+  scenarios/engine/runner/prepare.ts: type PrepareOptions as Preparation, prepare, type PreparedCase as Prepared
 scenarios/running/run-case:
   scenarios/engine/runner/run-case.ts: type CaseOptions, type CaseRun, runCase
 scenarios/running/sentence:
-  scenarios/engine/runner/sentence.ts: sentenceOf
+  scenarios/engine/runner/result-summary.ts: summarizeCase as sentenceOf
 scenarios/running/system-roles:
-  scenarios/engine/runner/system-roles.ts: systemRoles
+  scenarios/engine/runner/system-roles.ts: listSystemRoles as systemRoles
 scenarios/running/trace-printer:
-  scenarios/engine/runner/trace-printer.ts: effectText, type TraceOptions, traceScenario, words
+  scenarios/engine/runner/trace-printer.ts: formatEffect as effectText, type TraceOptions, traceScenario, describeMessage as words
 scenarios/running/under-another-load:
-  scenarios/engine/overrides/under-another-load.ts: underAnotherLoad
+  scenarios/engine/overrides/workload-replacement.ts: prepareForOtherWorkload as underAnotherLoad
 scenarios/running/version:
   scenarios/engine/runner/version.ts: tool, version
 scenarios/running/weather: scenarios/released/running
 scenarios/running/windows: scenarios/released/running
 scenarios/running/world-of:
-  scenarios/engine/runner/world-of.ts: worldOf
+  scenarios/engine/runner/simulation-options.ts: toSimulationOptions as worldOf
 scenarios/scenario:
   scenarios/engine/scenario.ts: breaks, type Case, defaultSettle, type Expectation, holds, reached, type Scenario, scenario, type Tenant, type Topology
 scenarios/serial-reads-through-failures:
@@ -1519,27 +1519,27 @@ scenarios/shards-under-random-faults:
 scenarios/shrinking/ddmin:
   scenarios/engine/shrinking/ddmin.ts: ddmin
 scenarios/shrinking/least-run:
-  scenarios/engine/shrinking/least-run.ts: leastRun, type Search
+  scenarios/engine/shrinking/minimal-run.ts: findMinimalRun as leastRun, type MinimalRunOptions as Search
 scenarios/shrinking/operation-text:
-  scenarios/engine/shrinking/operation-text.ts: callText, operationText
+  scenarios/engine/shrinking/operation-text.ts: formatCall as callText, formatScriptOperation as operationText
 scenarios/shrinking/script:
-  scenarios/engine/shrinking/script.ts: clientName, peersOf, type Script, type ScriptClient, type ScriptOperation, type ScriptTenant, type ScriptClient as Seat, clientName as seatName
+  scenarios/engine/shrinking/script.ts: clientName, indexClients as peersOf, type Script, type ScriptClient, type ScriptOperation, type ScriptTenant, type ScriptClient as Seat, clientName as seatName
 scenarios/shrinking/scripted-scenario:
   scenarios/engine/shrinking/scripted-scenario.ts: scriptedScenario
 scenarios/shrinking/shrink:
-  scenarios/engine/shrinking/shrink.ts: shrink, type Shrunk, type Size, sizeOf
+  scenarios/engine/shrinking/shrink.ts: shrink, type ShrinkResult as Shrunk, type RunSize as Size, measureRunSize as sizeOf
 scenarios/shrinking/shrink-faults:
   scenarios/engine/shrinking/shrink-faults.ts: shrinkFaults
 scenarios/shrinking/shrink-operations:
   scenarios/engine/shrinking/shrink-operations.ts: shrinkOperations
 scenarios/shrinking/shrink-places:
-  scenarios/engine/shrinking/shrink-places.ts: shrinkPlaces
+  scenarios/engine/shrinking/shrink-topology.ts: shrinkTopology as shrinkPlaces
 scenarios/shrinking/shrink-time:
   scenarios/engine/shrinking/shrink-time.ts: shrinkTime
 scenarios/shrinking/trial:
-  scenarios/engine/shrinking/trial.ts: type Breach, isBreach, scriptOptions, type Target, type Trials, trialsOf
+  scenarios/engine/shrinking/trial.ts: type FailingScript as Breach, isTargetFailure as isBreach, scriptOptions, type ShrinkTarget as Target, type Trials, createTrials as trialsOf
 scenarios/shrinking/write-down:
-  scenarios/engine/shrinking/write-down.ts: writeDown
+  scenarios/engine/shrinking/script-recorder.ts: recordScript as writeDown
 scenarios/siblings-without-a-failure:
   scenarios/catalog/consistency/siblings-without-a-failure.ts: default
 scenarios/six-empty-servers-of-2019:
@@ -1555,19 +1555,19 @@ scenarios/step-scripts/clock:
 scenarios/step-scripts/commands:
   scenarios/engine/step-scripts/commands.ts: type Command, type Commands, runCommand, sharedCommands
 scenarios/step-scripts/hand-kernel:
-  scenarios/engine/step-scripts/hand-kernel.ts: type Actor, addActor, createStage, type Flying, happen, type Occasion, say, type Stage, start
+  scenarios/engine/step-scripts/manual-kernel.ts: type Actor, addActor, createStage, type InFlightMessage as Flying, dispatchEvent as happen, type UntimedEvent as Occasion, printLine as say, type Stage, startActor as start
 scenarios/step-scripts/machines:
   scenarios/engine/step-scripts/machines.ts: crash, disk, fetch, restart, wipe
 scenarios/step-scripts/run-script:
   scenarios/engine/step-scripts/run-script.ts: runScript, type ScriptedRole
 scenarios/step-scripts/script:
-  scenarios/engine/step-scripts/script.ts: type Block, commandsOf, formatScript, parseScript, type Remark, type Script
+  scenarios/engine/step-scripts/script.ts: type Block, listCommands as commandsOf, formatScript, parseScript, type Remark, type Script
 scenarios/step-scripts/settle:
   scenarios/engine/step-scripts/settle.ts: settle
 scenarios/step-scripts/traffic:
-  scenarios/engine/step-scripts/traffic.ts: copy, deliver, drop, loseAllTo, release
+  scenarios/engine/step-scripts/traffic.ts: copy, deliver, drop, dropMessagesTo as loseAllTo, release
 scenarios/step-scripts/words:
-  scenarios/engine/step-scripts/words.ts: actorNamed, countAtEnd, isCount, lengthOf, runningActor, timeText
+  scenarios/engine/step-scripts/command-arguments.ts: findActor as actorNamed, splitTrailingCount as countAtEnd, isCount, parseDurationArgument as lengthOf, findRunningActor as runningActor, formatStageTime as timeText
 scenarios/steps/clock:
   scenarios/engine/step-scripts/clock.ts: tick, timer
 scenarios/steps/commands:
@@ -1576,21 +1576,21 @@ scenarios/steps/group:
   scenarios/systems/dynamodb/step-scripts/group.ts: group
   scenarios/engine/step-scripts/settle.ts: settle
 scenarios/steps/hand-kernel:
-  scenarios/engine/step-scripts/hand-kernel.ts: type Actor, addActor, createStage, type Flying, happen, type Occasion, say, type Stage, start
+  scenarios/engine/step-scripts/manual-kernel.ts: type Actor, addActor, createStage, type InFlightMessage as Flying, dispatchEvent as happen, type UntimedEvent as Occasion, printLine as say, type Stage, startActor as start
 scenarios/steps/machines:
   scenarios/engine/step-scripts/machines.ts: crash, disk, fetch, restart, wipe
 scenarios/steps/requests:
-  scenarios/systems/dynamodb/step-scripts/requests.ts: again, drain, get, put, remove, update
+  scenarios/systems/dynamodb/step-scripts/requests.ts: resend as again, drain, get, put, remove, update
 scenarios/steps/run-script:
   api/compat/steps.ts: runScript
 scenarios/steps/script:
-  scenarios/engine/step-scripts/script.ts: type Block, commandsOf, formatScript, parseScript, type Remark, type Script
+  scenarios/engine/step-scripts/script.ts: type Block, listCommands as commandsOf, formatScript, parseScript, type Remark, type Script
 scenarios/steps/show-state:
   scenarios/systems/dynamodb/step-scripts/show-state.ts: showLeases, showState
 scenarios/steps/traffic:
-  scenarios/engine/step-scripts/traffic.ts: copy, deliver, drop, loseAllTo, release
+  scenarios/engine/step-scripts/traffic.ts: copy, deliver, drop, dropMessagesTo as loseAllTo, release
 scenarios/steps/words:
-  scenarios/engine/step-scripts/words.ts: actorNamed, countAtEnd, isCount, lengthOf, runningActor, timeText
+  scenarios/engine/step-scripts/command-arguments.ts: findActor as actorNamed, splitTrailingCount as countAtEnd, isCount, parseDurationArgument as lengthOf, findRunningActor as runningActor, formatStageTime as timeText
 scenarios/stream-aggregate:
   scenarios/catalog/streams/stream-aggregate.ts: default
 scenarios/stream-readers:
@@ -1604,9 +1604,9 @@ scenarios/systems/cassandra:
 scenarios/systems/cassandra/bugs:
   scenarios/systems/cassandra/bugs.ts: default
 scenarios/systems/cassandra/bugs/agreement:
-  scenarios/systems/cassandra/bugs/agreement.ts: bugsOfAgreement
+  scenarios/systems/cassandra/bugs/lightweight-transactions.ts: lightweightTransactionBugs as bugsOfAgreement
 scenarios/systems/cassandra/bugs/reproduction:
-  scenarios/systems/cassandra/bugs/reproduction.ts: asking, lossy, nodes, reproduction
+  scenarios/systems/cassandra/bugs/reproduction.ts: createWorkload as asking, lossyNetwork as lossy, storageNodes as nodes, createReproduction as reproduction
 scenarios/systems/dns-2025:
   scenarios/systems/dns-2025.ts: dns2025
   sim/systems/dns-2025/system.ts: dnsMachine, enactorMachine
@@ -1623,15 +1623,15 @@ scenarios/systems/dynamodb:
 scenarios/systems/dynamodb/bugs:
   scenarios/systems/dynamodb/bugs.ts: default
 scenarios/systems/dynamodb/bugs/check-named:
-  scenarios/systems/dynamodb/bugs/check-named.ts: checkNamed
+  scenarios/systems/dynamodb/bugs/check-lookup.ts: findCheckByName as checkNamed
 scenarios/systems/dynamodb/bugs/delegated-leases:
   scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions
 scenarios/systems/dynamodb/bugs/fleet:
-  scenarios/systems/dynamodb/bugs/fleet.ts: bugsOfAFleet
+  scenarios/systems/dynamodb/bugs/fleet.ts: fleetBugCatalog as bugsOfAFleet
 scenarios/systems/dynamodb/bugs/global-tables:
-  scenarios/systems/dynamodb/bugs/global-tables.ts: worldReproductions
+  scenarios/systems/dynamodb/bugs/global-tables.ts: globalTableAndTtlReproductions as worldReproductions
 scenarios/systems/dynamodb/bugs/group:
-  scenarios/systems/dynamodb/bugs/group.ts: bugsOfAGroup
+  scenarios/systems/dynamodb/bugs/group.ts: groupBugCatalog as bugsOfAGroup
 scenarios/systems/dynamodb/bugs/healing:
   scenarios/systems/dynamodb/bugs/healing.ts: healingReproductions
 scenarios/systems/dynamodb/bugs/indexes:
@@ -1651,7 +1651,7 @@ scenarios/systems/dynamodb/step-scripts/group:
 scenarios/systems/dynamodb/step-scripts/replicas:
   scenarios/systems/dynamodb/step-scripts/replicas.ts: replicas
 scenarios/systems/dynamodb/step-scripts/requests:
-  scenarios/systems/dynamodb/step-scripts/requests.ts: again, drain, get, put, remove, update
+  scenarios/systems/dynamodb/step-scripts/requests.ts: resend as again, drain, get, put, remove, update
 scenarios/systems/dynamodb/step-scripts/show-state:
   scenarios/systems/dynamodb/step-scripts/show-state.ts: showLeases, showState
 scenarios/systems/metadata-2015:
@@ -1674,7 +1674,7 @@ scenarios/systems/single-copy/bugs:
 scenarios/testing/api:
   properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
   sim/kernel/role.ts: type Address, type Effects, type Event, type Role, type Survived
-  sim/parts/metered-answer.ts: meteredAnswer as answer
+  sim/parts/metered-request.ts: executeMeteredRequest as answer
   scenarios/engine/scenario.ts: breaks, type Case, type Expectation, holds, reached, type Scenario, scenario, type Tenant, type Topology
   scenarios/engine/testing/broken-promise.ts: BrokenPromise
   sim/client/call.ts: type Call
@@ -1713,13 +1713,13 @@ scenarios/testing/api:
   sim/client/workload/keys.ts: uniformKeys, zipf
   sim/client/request-log/written-log.ts: type WrittenRequest
 scenarios/testing/broken-promise:
-  scenarios/engine/testing/broken-promise.ts: type Broken, brokenIn, BrokenPromise, type Failing
+  scenarios/engine/testing/broken-promise.ts: type FailedCheck as Broken, findFailedCheck as brokenIn, BrokenPromise, type FailedRun as Failing
 scenarios/testing/conformance:
   scenarios/engine/testing/conformance.ts: conformanceOf, type ConformanceOptions, type ConformanceResult
 scenarios/testing/every-scenario-holds:
   scenarios/engine/testing/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
 scenarios/testing/every-seed-holds:
-  scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions, usualShrinkBudget
+  scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions, defaultShrinkBudget as usualShrinkBudget
 scenarios/testing/generated-scenarios:
   scenarios/engine/testing/generated-scenarios.ts: generatedScenarios, type LoadPlace, type ScenarioOptions
 scenarios/testing/hardships: scenarios/testing/api
@@ -1728,9 +1728,9 @@ scenarios/testing/protocol:
 scenarios/testing/random-faults:
   scenarios/engine/testing/random-faults.ts: type RandomFaultOptions, randomFaults
 scenarios/testing/readable:
-  scenarios/engine/testing/readable.ts: readable
+  scenarios/engine/testing/scenario-printer.ts: withReadableOutput as readable
 scenarios/testing/simulate:
-  scenarios/engine/testing/simulate.ts: inWeather, simulate, type SimulateOptions
+  scenarios/engine/testing/simulate.ts: applyRandomFaultOption as inWeather, simulate, type SimulateOptions
 scenarios/testing/topologies:
   scenarios/engine/testing/topologies.ts: topologies, type TopologyOptions
 scenarios/the-only-knob-is-the-read:
@@ -1754,7 +1754,7 @@ scenarios/validation/admission/model:
 scenarios/validation/admission/table:
   scenarios/validation/admission/table.ts: admissionTable
 scenarios/validation/cassandra/client:
-  scenarios/validation/cassandra/client.ts: type Answer, client, type Step
+  scenarios/validation/cassandra/client.ts: type TimedResponse as Answer, client, type ScheduledRequest as Step
 scenarios/validation/cassandra/failure-detector:
   scenarios/validation/cassandra/failure-detector.ts: failureDetector
 scenarios/validation/cassandra/hint-replay:
@@ -1764,7 +1764,7 @@ scenarios/validation/cassandra/returning-deletes:
 scenarios/validation/cassandra/round-trips:
   scenarios/validation/cassandra/round-trips.ts: roundTrips
 scenarios/validation/cassandra/run:
-  scenarios/validation/cassandra/run.ts: delay, nodeName, runNodes, type Trial
+  scenarios/validation/cassandra/run.ts: nodeDelay as delay, nodeName, runNodes, type Trial
 scenarios/validation/cassandra/table:
   scenarios/validation/cassandra/table.ts: cassandraTable
 scenarios/validation/dynamo/client:
@@ -1772,25 +1772,25 @@ scenarios/validation/dynamo/client:
 scenarios/validation/dynamo/model:
   scenarios/validation/dynamo/model.ts: dynamoModel
 scenarios/validation/dynamo/run:
-  scenarios/validation/dynamo/run.ts: type DynamoConfig, type Reads, runDynamo
+  scenarios/validation/dynamo/run.ts: type DynamoConfig, type ReadResults as Reads, runDynamo
 scenarios/validation/dynamo/table:
   scenarios/validation/dynamo/table.ts: dynamoTable
 scenarios/validation/estimates:
-  scenarios/validation/estimates.ts: average, type Estimate, exactly, inBatches, meanOf, quantileOf, shareOf
+  scenarios/validation/estimates.ts: average, type Estimate, exactEstimate as exactly, estimateByBatches as inBatches, estimateMean as meanOf, estimateQuantile as quantileOf, estimateProportion as shareOf
 scenarios/validation/locks/client:
   scenarios/validation/locks/client.ts: client, type LocksConfig
 scenarios/validation/locks/model:
-  scenarios/validation/locks/model.ts: locks
+  scenarios/validation/locks/model.ts: locksModel as locks
 scenarios/validation/locks/run:
-  scenarios/validation/locks/run.ts: type Locks, runLocks
+  scenarios/validation/locks/run.ts: type LockCounts as Locks, runLocks
 scenarios/validation/locks/table:
   scenarios/validation/locks/table.ts: locksTable
 scenarios/validation/model:
-  scenarios/validation/model.ts: type AnyModel, type Measure, type Model, mostSamples, ratio, type Sample
+  scenarios/validation/model.ts: type AnyModel, type ModelMetric as Measure, type Model, maxSamples as mostSamples, ratio, type SampleOptions as Sample
 scenarios/validation/models:
-  scenarios/validation/models.ts: models
+  scenarios/validation/models.ts: validationModels as models
 scenarios/validation/mongodb/fail-over:
-  scenarios/validation/mongodb/fail-over.ts: type Config, type FailOver, runFailOvers
+  scenarios/validation/mongodb/failover.ts: type Config, type FailoverTimes as FailOver, runFailovers as runFailOvers
 scenarios/validation/mongodb/model:
   scenarios/validation/mongodb/model.ts: mongodbModel
 scenarios/validation/mongodb/table:
@@ -1798,7 +1798,7 @@ scenarios/validation/mongodb/table:
 scenarios/validation/pbs/curves-table:
   scenarios/validation/pbs/curves-table.ts: pbsCurvesTable
 scenarios/validation/pbs/delays:
-  scenarios/validation/pbs/delays.ts: delays, legs
+  scenarios/validation/pbs/delays.ts: fittedDelays as delays, storeDelays as legs
 scenarios/validation/pbs/k-staleness:
   scenarios/validation/pbs/k-staleness.ts: kStaleness
 scenarios/validation/pbs/model:
@@ -1808,19 +1808,19 @@ scenarios/validation/pbs/roles:
 scenarios/validation/pbs/table:
   scenarios/validation/pbs/table.ts: pbsTable
 scenarios/validation/pbs/trials:
-  scenarios/validation/pbs/trials.ts: type PbsConfig, runTrials, type Trials
+  scenarios/validation/pbs/trials.ts: type PbsConfig, runTrials, type PbsResults as Trials
 scenarios/validation/queues/model:
-  scenarios/validation/queues/model.ts: queue
+  scenarios/validation/queues/model.ts: queueModel as queue
 scenarios/validation/queues/roles:
   scenarios/validation/queues/roles.ts: pacer, type QueueMessage, server, source
 scenarios/validation/queues/run:
-  scenarios/validation/queues/run.ts: type Queue, type QueueConfig, runQueue
+  scenarios/validation/queues/run.ts: type QueueResults as Queue, type QueueConfig, runQueue
 scenarios/validation/queues/table:
   scenarios/validation/queues/table.ts: queuesTable
 scenarios/validation/raft/elections:
-  scenarios/validation/raft/elections.ts: type Election, runElections, type Trials
+  scenarios/validation/raft/elections.ts: type Election, runElections, type ElectionTrials as Trials
 scenarios/validation/raft/half-heard:
-  scenarios/validation/raft/half-heard.ts: halfHeard
+  scenarios/validation/raft/partial-partition.ts: partialPartitionModel as halfHeard
 scenarios/validation/raft/model:
   scenarios/validation/raft/model.ts: raft
 scenarios/validation/raft/table:
@@ -1832,11 +1832,11 @@ scenarios/validation/ring/model:
 scenarios/validation/ring/table:
   scenarios/validation/ring/table.ts: ringTable
 scenarios/validation/row:
-  scenarios/validation/row.ts: type Figure, type JudgedRow, judgeRow, type Row, type Table
+  scenarios/validation/row.ts: type Measurement as Figure, type CheckedRow as JudgedRow, checkRow as judgeRow, type Row, type Table
 scenarios/validation/tables:
-  scenarios/validation/tables.ts: rowsOf, tables
+  scenarios/validation/tables.ts: expandRows as rowsOf, validationTables as tables
 scenarios/validation/validate:
-  scenarios/validation/validate.ts: configOf, type Parameters, validate
+  scenarios/validation/validate.ts: resolveModelConfig as configOf, type ValidationOptions as Parameters, validate
 scenarios/wiped-replica:
   scenarios/catalog/operations/wiped-replica.ts: default
 scenarios/write-quorum:
@@ -1844,139 +1844,139 @@ scenarios/write-quorum:
 scenarios/write-skew:
   scenarios/catalog/transactions/write-skew.ts: default
 sim/client/another-round:
-  sim/client/attempts.ts: anotherRound
+  sim/client/attempts.ts: retryCanceledTransaction as anotherRound
 sim/client/arrivals:
-  sim/client/workload/arrivals.ts: type ClosedArrivals, nextGap, nextThink, type OpenArrivals, poisson, rateAt, type RateStep, withRates, workers
+  sim/client/workload/arrivals.ts: type ClosedArrivals, drawArrivalGap as nextGap, drawThinkTime as nextThink, type OpenArrivals, poisson, rateAt, type RateStep, withRates, workers
 sim/client/attempts: sim/former
 sim/client/attributes:
-  sim/client/workload/attributes.ts: attributeBytes, type AttributeChoice, drawAttributes, drawValue, type Instants, withAttributes
+  sim/client/workload/attributes.ts: attributeBytes, type AttributeChoice, drawAttributes, drawValue, type RelativeTimeRange as Instants, withAttributes
 sim/client/batches:
-  sim/client/batches.ts: askBatch, isBatchTimer, onBatchAnswer, onBatchTimer
+  sim/client/batches.ts: startBatch as askBatch, isBatchTimer, onBatchResponse as onBatchAnswer, onBatchTimer
 sim/client/call:
-  sim/client/call.ts: type AnyCall, type BatchCall, type BatchedCall, type Call, conditionOf, type GetCall, type IdSource, type InteractiveCall, type InteractiveStep, isPageCall, isTransactCall, type PageCall, type Requirement, type TransactCall, type WriteCall
+  sim/client/call.ts: type AnyCall, type BatchCall, type BatchedCall, type Call, resolveCondition as conditionOf, type GetCall, type IdSource, type InteractiveCall, type InteractiveStep, isPageCall, isTransactCall, type PageCall, type WriteRequirement as Requirement, type TransactCall, type WriteCall
 sim/client/choose-item:
-  sim/client/workload/choose-item.ts: chooseItem, firstPlace, type ItemChoice, makesNames
+  sim/client/workload/choose-item.ts: chooseItem, createWorkloadKeyState as firstPlace, type ItemChoice, generatesKeys as makesNames
 sim/client/client:
   sim/client/client.ts: client
 sim/client/client-state: sim/former
 sim/client/csv-line: sim/former
 sim/client/describe:
-  sim/client/describe.ts: describeAction, describeAny, describeOperation, describeRequest, describeResponse, describeWanted
+  sim/client/describe.ts: describeAction, describeAny, describeOperation, describeRequest, describeResponse, describeSortKeyCondition as describeWanted
 sim/client/driver:
-  sim/client/driver.ts: type Driver, type Levels, plainDriver, type Promised, promisedBeside
+  sim/client/driver.ts: type Driver, type ReadLevels as Levels, plainDriver, type ConsistencyGuarantee as Promised, findExplicitGuarantee as promisedBeside
 sim/client/facts:
   sim/client/facts.ts: type Completed, type Invoked, type ItemExpired, type TransactionCharged, type TransactionSteps
 sim/client/follow-up:
-  sim/client/follow-up.ts: firstStep, followUp
+  sim/client/follow-up.ts: planFirstStep as firstStep, planFollowUp as followUp
 sim/client/history:
-  sim/client/history.ts: countsUnits, type History, isPaged, isStrong, isWeak, isWrite, type Operation, type Outcome, type PageAsked, type PartOperation, paysForWrites
+  sim/client/history.ts: countsUnits, type History, isPaged, isStrong, isWeak, isWrite, type Operation, type Outcome, type PageRange as PageAsked, type PartOperation, consumesWriteUnits as paysForWrites
 sim/client/interactive:
-  sim/client/interactive.ts: beginTransaction, isSessionTimer, onSessionAnswer, onSessionTimer
+  sim/client/interactive.ts: beginTransaction, isSessionTimer, onSessionResponse as onSessionAnswer, onSessionTimer
 sim/client/item-key:
-  sim/client/item-key.ts: type ItemKey, itemKeyOf, itemName, sortBytes
+  sim/client/item-key.ts: type ItemKey, toItemKey as itemKeyOf, itemName, sortKeyBytes as sortBytes
 sim/client/items-named:
-  sim/client/items-named.ts: itemsNamed
+  sim/client/call-items.ts: listCallItems as itemsNamed
 sim/client/keys:
-  sim/client/workload/keys.ts: autoIncrement, chooseKey, chooseKeyName, drawBelow, firstKeyState, handedOut, happens, hotSpot, type KeyChoice, keyName, type KeyState, knownKeys, latest, type NumberedKeys, prefixed, sequential, sharded, uniformKeys, zipf
+  sim/client/workload/keys.ts: autoIncrement, chooseKey, chooseKeyName, drawBelow, firstKeyState, handedOut, drawChance as happens, hotSpot, type KeyChoice, keyName, type KeyState, listKnownKeys as knownKeys, latest, type NumberedKeys, prefixed, sequential, sharded, uniformKeys, zipf
 sim/client/load:
-  sim/client/load.ts: beginLoad, onLoadTimer
+  sim/client/load.ts: startWorkload as beginLoad, onWorkloadTimer as onLoadTimer
 sim/client/long-log:
-  scenarios/inputs/request-log/long-log.ts: columnsOutside, LongLog
+  scenarios/inputs/request-log/long-log.ts: buildExternalColumns as columnsOutside, LongLog
 sim/client/made-items:
-  sim/client/workload/made-items.ts: type MadeItem, type MadeItems, noteMade, recall
+  sim/client/workload/created-items.ts: type CreatedItem as MadeItem, type CreatedItems as MadeItems, rememberCreatedItem as noteMade, pickCreatedItem as recall
 sim/client/mix:
-  sim/client/workload/mix.ts: incrementsOf, kindSampler, type Mix, type MixKind, mixOf, shareOfCounters
+  sim/client/workload/mix.ts: getIncrementWeight as incrementsOf, createKindSampler as kindSampler, type Mix, type MixKind, createMix as mixOf, computeCounterFraction as shareOfCounters
 sim/client/move:
   sim/client/move.ts: type Move
 sim/client/moving-money:
-  sim/client/moving-money.ts: accountOf, lookAgain, nextOfMove, readAccount
+  sim/client/transfer-steps.ts: parseAccount as accountOf, rereadAccount as lookAgain, nextTransferStep as nextOfMove, readAccount
 sim/client/next-call:
-  sim/client/workload/next-call.ts: inSegments, nextCall, nextConsistency, nextRequest
+  sim/client/workload/next-call.ts: splitIntoSegments as inSegments, nextCall, drawReadConsistency as nextConsistency, nextRequest
 sim/client/noted:
-  sim/client/noted.ts: completed, type Found, foundBy, invoked
+  sim/client/fact-builders.ts: createCompletedFact as completed, type AttemptOutcome as Found, toAttemptOutcome as foundBy, createInvokedFact as invoked
 sim/client/operation: sim/former
 sim/client/outage:
   sim/client/outage.ts: longestOutage, type Outage
 sim/client/pacing:
-  sim/client/pacing.ts: awaitArrival, picker, thinkAgain
+  sim/client/pacing.ts: scheduleNextArrival as awaitArrival, createRandomSource as picker, scheduleThinkTime as thinkAgain
 sim/client/page-choice:
-  sim/client/workload/page-choice.ts: type IndexQueries, type Paging, type Queries, queryAsked, type QueryAsked, type QueryChoice, type Scans
+  sim/client/workload/page-choice.ts: type IndexQueries, type Paging, type Queries, buildQueryParameters as queryAsked, type QueryParameters as QueryAsked, type QueryChoice, type Scans
 sim/client/presets:
   sim/client/workload/presets.ts: preset, type Preset, type PresetOptions, presets
 sim/client/recorded-before:
-  sim/client/request-log/recorded-before.ts: peakBefore, storedBefore
+  sim/client/request-log/initial-table-state.ts: computePreviousPeak as peakBefore, listPreloadedItems as storedBefore
 sim/client/recorded-cells:
-  scenarios/inputs/request-log/csv-cells.ts: cellsOf, type TableRow, tableRows
+  scenarios/inputs/request-log/csv-cells.ts: splitIntoCells as cellsOf, type TableRow, readTableRows as tableRows
 sim/client/recorded-columns:
-  scenarios/inputs/request-log/columns.ts: columnNamed, columnsAmong, type NamedColumn, requiredColumns
-  sim/client/request-log/recorded-log.ts: type Column, type ColumnTaken
+  scenarios/inputs/request-log/columns.ts: recognizeColumn as columnNamed, matchColumns as columnsAmong, type NamedColumn, requiredColumns
+  sim/client/request-log/recorded-log.ts: type Column, type ColumnMapping as ColumnTaken
 sim/client/recorded-entries:
   scenarios/inputs/request-log/entries.ts: readEntries
 sim/client/recorded-format: sim/former
 sim/client/recorded-json:
   scenarios/inputs/request-log/json-log.ts: isDocument, isJsonLines, readJsonDocument, readJsonLines
 sim/client/recorded-load:
-  sim/client/request-log/recorded-load.ts: callAt, dueAt, entriesFor, entryOf
+  sim/client/request-log/recorded-load.ts: entryToCall as callAt, getEntryTime as dueAt, listClientEntries as entriesFor, getClientEntry as entryOf
 sim/client/recorded-log:
   sim/client/request-log/recorded-log.ts: type RecordedLog, type LogFormat, type RejectedLine
   scenarios/inputs/request-log/read-log.ts: readLogText, readRequestLog
 sim/client/recorded-object:
-  scenarios/inputs/request-log/json-entry.ts: objectReader
+  scenarios/inputs/request-log/json-entry.ts: createObjectReader as objectReader
 sim/client/recorded-order: sim/former
 sim/client/recorded-reading:
-  scenarios/inputs/request-log/parsed-log.ts: isRejected, type LogReading
+  scenarios/inputs/request-log/parsed-log.ts: isRejected, type ParsedLog as LogReading
   sim/client/request-log/recorded-log.ts: type LogFormat, type RejectedLine
 sim/client/recorded-row: sim/former
 sim/client/recorded-sizes:
-  scenarios/inputs/request-log/item-sizes.ts: itemSizes
+  scenarios/inputs/request-log/item-sizes.ts: createItemSizeLookup as itemSizes
 sim/client/recorded-table:
   scenarios/inputs/request-log/csv-log.ts: readTable
 sim/client/recorded-time:
-  scenarios/inputs/request-log/time-reader.ts: timeReader, type TimeReader
+  scenarios/inputs/request-log/time-reader.ts: createTimeReader as timeReader, type TimeReader
 sim/client/refusals:
-  sim/client/refusals.ts: type FailReason, type RejectReason, type Throttle
+  sim/client/error-reasons.ts: type FailReason, type RejectReason, type Throttle
 sim/client/request-of:
-  sim/client/request-of.ts: requestOf
+  sim/client/request-builder.ts: buildRequest as requestOf
 sim/client/retry:
-  sim/client/retry.ts: backOff, classOf, earnQuota, spendQuota, waitRange
+  sim/client/retry.ts: computeMaxBackoff as backOff, classifyError as classOf, earnQuota, spendQuota, computeBackoffRange as waitRange
   sim/client/retry-policy.ts: type ErrorClass
 sim/client/retry-policy:
   sim/client/retry-policy.ts: type ErrorClass, type ErrorName, plainRetries, type RetryPolicy, type Sdks
 sim/client/sdk:
-  sim/client/sdk.ts: settingsOfClients, withChanges
+  sim/client/sdk.ts: getClientSettingDefinitions as settingsOfClients, applyClientChanges as withChanges
 sim/client/sending:
-  sim/client/sending.ts: noteRate, sendInTurn, sendQueued, watchDeadline
+  sim/client/send-queue.ts: updateRateLimiter as noteRate, sendOrQueue as sendInTurn, sendQueued, ensureTimeoutTimer as watchDeadline
 sim/client/sending-rate:
-  sim/client/sending-rate.ts: adapt, type SendingRate, takeToken
+  sim/client/sending-rate.ts: adaptSendingRate as adapt, type SendingRate, takeToken
 sim/client/settings:
   sim/client/settings.ts: batchSettings, clientSettings, type ClientSettings, modeSettings, transactionSettings
 sim/client/sort-keys:
-  sim/client/workload/sort-keys.ts: drawnSorts, firstSortState, handedOutSorts, inSequence, isMade, isNumeric, newSort, nextUlid, randomIds, type SortChoice, type SortState, timeSortable, ulidTime
+  sim/client/workload/sort-keys.ts: drawnSorts, firstSortState, handedOutSorts, inSequence, isGeneratedSortKey as isMade, hasNumericSortKeys as isNumeric, nextSortKey as newSort, nextUlid, randomIds, type SortChoice, type SortState, timeSortable, ulidTime
 sim/client/time-stamp: sim/former
 sim/client/timestamp:
   scenarios/inputs/request-log/timestamp.ts: daysSince1970, parseTimestamp, type TimeUnit
 sim/client/transaction-choice:
   sim/client/workload/transaction-choice.ts: type Moves, type TransactionChoice
 sim/client/transactions:
-  sim/client/workload/transactions.ts: accountsOf, addsTo, likeliestKeys, movesOf, nextTransaction, openAccount
+  sim/client/workload/transactions.ts: listAccounts as accountsOf, usesCounters as addsTo, listHottestKeys as likeliestKeys, getTransferOptions as movesOf, nextTransaction, openAccount
 sim/client/twitter-clusters:
   sim/client/workload/twitter-clusters.ts: type TwitterCluster, twitterClusters
 sim/client/value-size:
-  sim/client/workload/value-size.ts: sizeOf, sizesFor
+  sim/client/workload/value-size.ts: computeMaxItemSize as sizeOf, computeKeyAndValueSizes as sizesFor
 sim/client/waits:
-  sim/client/waits.ts: type Call, callsOf, tellWaits, type Waits, waitsOf
+  sim/client/request-latency.ts: type CallerRequest as Call, groupAttemptsByRequest as callsOf, forEachCallerLatency as tellWaits, type CallerLatencies as Waits, computeCallerLatencies as waitsOf
 sim/client/word-sets:
-  sim/client/workload/word-sets.ts: type SetChange, type SetRead, setRead, withChange, wordsOf
+  sim/client/workload/word-sets.ts: type SetChange, type SetRead, parseSetResponse as setRead, applySetChange as withChange, splitWords as wordsOf
 sim/client/workload:
-  sim/client/workload/workload.ts: closedLoop, comparesWithSeen, type DrawnWorkload, isRecorded, type Load, ofTable, openLoop, type Reads, recorded, type RecordedWorkload, type Workload
+  sim/client/workload/workload.ts: closedLoop, needsLastSeenValues as comparesWithSeen, type DrawnWorkload, isRecorded, type Load, withDefaultTable as ofTable, openLoop, type Reads, recorded, type RecordedWorkload, type Workload
 sim/client/written-date:
-  scenarios/inputs/request-log/parse-date.ts: type DateOrder, orderIn, parseWrittenDate
+  scenarios/inputs/request-log/parse-date.ts: type DateOrder, inferDateOrder as orderIn, parseWrittenDate
 sim/client/written-log:
   sim/client/request-log/written-log.ts: writtenLog, type WrittenRequest
 sim/client/written-number:
-  scenarios/inputs/request-log/parse-number.ts: digitsAreLost, lostDigits, parseWhole
+  scenarios/inputs/request-log/parse-number.ts: formatLostDigitsError as digitsAreLost, hasLostDigits as lostDigits, parseWholeNumber as parseWhole
 sim/client/zipf:
-  sim/client/workload/zipf.ts: type Zipf, zipfOf
+  sim/client/workload/zipf.ts: type Zipf, createZipf as zipfOf
 sim/faults/bridge:
   sim/faults/bridge.ts: type Bridge, bridge, bridgeFault, bridgeShape, describeBridge
 sim/faults/clock-drift:
@@ -1996,11 +1996,11 @@ sim/faults/describe-fault:
 sim/faults/duplication:
   sim/faults/duplication.ts: describeDuplication, type Duplication, duplication, duplicationFault, duplicationShape
 sim/faults/field:
-  sim/faults/field.ts: type Between, between, factor, type Field, flag, groups, instant, length, machine, partsPerMillion, type Place, place, places, share, sides, step, type WhenAbsent, zone
+  sim/faults/field.ts: type Between, between, factorField as factor, type Field, flagField as flag, groupsField as groups, instantField as instant, durationField as length, machineField as machine, driftRateField as partsPerMillion, type Place, placeField as place, placeListField as places, fractionField as share, sidesField as sides, clockStepField as step, type WhenAbsent, zoneField as zone
 sim/faults/in-force:
-  sim/faults/in-force.ts: inForce, type InForce
+  sim/faults/active-faults.ts: trackActiveFaults as inForce, type ActiveFaults as InForce
 sim/faults/link:
-  sim/faults/link.ts: demandPlaces, groupOf, happens, inTwoGroups, isAt, runsBetween
+  sim/faults/link.ts: assertPlacesExist as demandPlaces, findGroupIndex as groupOf, drawFaultChance as happens, findDuplicatePlace as inTwoGroups, isInPlaces as isAt, isOnLinks as runsBetween
 sim/faults/lost-unsynced-writes:
   sim/faults/lost-unsynced-writes.ts: describeLostUnsyncedWrites, type LostUnsyncedWrites, lostUnsyncedWrites, lostUnsyncedWritesFault, lostUnsyncedWritesShape
 sim/faults/one-way-cut:
@@ -2012,68 +2012,68 @@ sim/faults/pause:
 sim/faults/priorities:
   sim/faults/priorities.ts: describePriorities, type Priorities, priorities, prioritiesFault, prioritiesShape
 sim/faults/read-schedule:
-  sim/faults/read-schedule.ts: kindOf, readSchedule
+  sim/faults/read-schedule.ts: parseFaultKind as kindOf, readSchedule
 sim/faults/reference:
-  sim/faults/reference.ts: faultReference
+  sim/faults/reference.ts: formatFaultReference as faultReference
 sim/faults/reordering:
   sim/faults/reordering.ts: describeReordering, type Reordering, reordering, reorderingFault, reorderingShape
 sim/faults/restart:
   sim/faults/restart.ts: describeRestart, type Restart, restart, restartFault, restartShape
 sim/faults/schedule:
-  sim/faults/schedule.ts: endOf, faultOf, type FaultSpec, healedAt
+  sim/faults/schedule.ts: getFaultEnd as endOf, createFault as faultOf, type FaultSpec, healedAt
 sim/faults/shape:
-  sim/faults/shape.ts: type Shape, specFrom
+  sim/faults/shape.ts: type FaultShape as Shape, parseFaultSpec as specFrom
 sim/faults/shapes:
-  sim/faults/shapes.ts: type Kind, kinds, shapes
+  sim/faults/shapes.ts: type FaultKindName as Kind, faultKindNames as kinds, faultShapes as shapes
 sim/faults/slow-disk:
   sim/faults/slow-disk.ts: describeSlowDisk, type SlowDisk, slowDisk, slowDiskFault, slowDiskShape
 sim/faults/slow-link:
   sim/faults/slow-link.ts: describeSlowLink, type SlowLink, slowLink, slowLinkFault, slowLinkShape
 sim/faults/spell:
-  sim/faults/spell.ts: instants, neverLasts, type Spell, spellFields
+  sim/faults/fault-interval.ts: toSimTimes as instants, checkInterval as neverLasts, type FaultInterval as Spell, intervalFields as spellFields
 sim/faults/torn-write:
   sim/faults/torn-write.ts: describeTornWrite, type TornWrite, tornWrite, tornWriteFault, tornWriteShape
 sim/faults/unknown-targets:
-  sim/faults/unknown-targets.ts: refuseUnknownTargets, type Targets
+  sim/faults/unknown-targets.ts: validateFaultTargets as refuseUnknownTargets, type Targets
 sim/faults/unsynced:
-  sim/faults/unsynced.ts: type BadCrash, edgesOf
+  sim/faults/crash-disk-faults.ts: type CrashDiskFault as BadCrash, createCrashDiskHandlers as edgesOf
 sim/faults/wipe:
   sim/faults/wipe.ts: describeWipe, type Wipe, wipe, wipeFault, wipeShape
 sim/faults/words:
-  sim/faults/words.ts: groupsText, linksText, listText, messagesText, percentText, spellText, stepText, timeText
+  sim/faults/fault-formatting.ts: formatGroups as groupsText, formatLinks as linksText, formatPlaces as listText, formatAffectedMessages as messagesText, formatExactPercent as percentText, formatFaultInterval as spellText, formatClockStep as stepText, formatExactDuration as timeText
 sim/faults/zone-outage:
   sim/faults/zone-outage.ts: describeZoneOutage, type ZoneOutage, zoneOutage, zoneOutageFault, zoneOutageShape
 sim/former:
-  sim/kernel/pending-events.ts: PendingEvents as Agenda, due, isCopy, isUnordered
-  sim/systems/dynamodb/admission/allocation.ts: allocationOf, maximumOf, modeOf, partitionLimit, partsOf, tableRate
-  sim/systems/dynamodb/transactions/telling.ts: answer, preparing, reject, replaying
-  sim/systems/dynamodb/request-path/requests.ts: anyReplicaWillDo, bytesOf, bytesTogether, isBackwards, isBatch, isBoundary, isOwn, isPageRequest, isPart, isRead, isRequest, isResponse, isTransaction, justBefore, justBehind, remainingRange, storedKey, tableOf, wantedRange
-  sim/client/attempts.ts: ask, nextFinalRead as auditNext, nextFinalRead, onResponse, onTimeOut, tryOnce
-  sim/client/client-state.ts: type Attempt, type BatchUnderWay, type ClientEffects, type ClientMessage, type ClientSetup, type ClientState, type LogicalRequest as Errand, type LogicalRequest, nextId, type Queued, type Round, type Session
-  sim/client/operation.ts: type Attributes, type Batch, type Batched, type Change, type ChangeAction, type Consistency, type Delete, type Done, type Failed, type Get, type Page, type PageItem, type PageRequest, type PartDone, type PlainRequest, type Put, type Query, type Rejected, type Request, type RequestId, type Response, type Scan, type SessionRequest, type Shown, type SortKey, type SortWanted, type TransactAction, type TransactGet, type TransactRequest, type TransactWrite, type Update, type Write
+  sim/kernel/pending-events.ts: PendingEvents as Agenda, eventKinds as due, duplicateFlag as isCopy, unorderedFlag as isUnordered
+  sim/systems/dynamodb/admission/allocation.ts: computePartitionAllocation as allocationOf, getOnDemandMaximum as maximumOf, getCapacityMode as modeOf, partitionLimit, computeShareDivisor as partsOf, tableRate
+  sim/systems/dynamodb/transactions/client-responses.ts: respondToTransaction as answer, computePrepareCharge as preparing, rejectTransaction as reject, computeReplayCharge as replaying
+  sim/systems/dynamodb/request-path/requests.ts: isEventualRead as anyReplicaWillDo, computeMessageBytes as bytesOf, sumActionBytes as bytesTogether, isBackwards, isBatch, isBoundary, isInternalRequest as isOwn, isPageRequest, isTransactionPart as isPart, isRead, isRequest, isResponse, isTransaction, getKeyJustBefore as justBefore, getKeyJustAfter as justBehind, getRemainingRange as remainingRange, getStoredKey as storedKey, getRequestTable as tableOf, getFullRequestRange as wantedRange
+  sim/client/attempts.ts: startRequest as ask, sendNextFinalRead as auditNext, sendNextFinalRead as nextFinalRead, onResponse, onAttemptTimeout as onTimeOut, sendAttempt as tryOnce
+  sim/client/client-state.ts: type Attempt, type PendingBatch as BatchUnderWay, type ClientEffects, type ClientMessage, type ClientSetup, type ClientState, type LogicalRequest as Errand, type LogicalRequest, nextRequestId as nextId, type QueuedAttempt as Queued, type TransactionRound as Round, type Session
+  sim/client/operation.ts: type Attributes, type Batch, type Batched, type Change, type ChangeAction, type Consistency, type Delete, type Done, type Failed, type Get, type Page, type PageItem, type PageRequest, type PartDone, type PlainRequest, type Put, type Query, type Rejected, type Request, type RequestId, type Response, type Scan, type SessionRequest, type ResultSelection as Shown, type SortKey, type SortKeyCondition as SortWanted, type TransactAction, type TransactGet, type TransactRequest, type TransactWrite, type Update, type Write
   sim/kernel/observers.ts: Observers as Audience
   sim/systems/dynamodb/errors.ts: type CancellationReason, type ThrottlingReason
   sim/kernel/effect-buffer.ts: type CancelTimer, EffectBuffer, type Fetch, type Mark, type Note, EffectBuffer as Pen, type Persist, type Send, type SetTimer
   sim/kernel/role-registry.ts: RoleRegistry as Cast
-  sim/kernel/role-instance.ts: RoleInstance as Cell, type Occupant
+  sim/kernel/role-instance.ts: RoleInstance as Cell, type RoleInstanceSpec as Occupant
   sim/kernel/role-instance-view.ts: RoleInstanceView as CellView
-  sim/kernel/event-dispatcher.ts: type CheckWindow, eventInWords, EventDispatcher as Performer
+  sim/kernel/event-dispatcher.ts: type CheckWindow, describeEvent as eventInWords, EventDispatcher as Performer
   scenarios/inputs/request-log/timestamp.ts: daysSince1970, parseTimestamp as parseTimeStamp, parseTimestamp, type TimeUnit
-  scenarios/inputs/request-log/log-entry.ts: entryOf, type Fields, type LogEntry, operationNamed, operationNames, type LogEntry as Row, type Spelling
-  sim/client/refusals.ts: type FailReason, type RejectReason, type Throttle
+  scenarios/inputs/request-log/log-entry.ts: parseLogEntry as entryOf, type FieldLookup as Fields, type LogEntry, parseOperationName as operationNamed, operationNames, type LogEntry as Row, type LogFormats as Spelling
+  sim/client/error-reasons.ts: type FailReason, type RejectReason, type Throttle
   sim/kernel/hardware/network.ts: type FilteringFault, type FilteringFault as Judge, Network
-  sim/systems/dynamodb/partitions.ts: firstPeaks, peakOf
+  sim/systems/dynamodb/partitions.ts: initialOnDemandPeaks as firstPeaks, getPreviousPeak as peakOf
   sim/kernel/hardware/machine-faults.ts: MachineFaults as Hardships
   api/compat/simulator.ts: type LineReader, type LogFormat, readerFor, replayUnits, rowOf, splitCsvLine, timesOutOfOrder
-  sim/parts/metered-answer.ts: meteredAnswer as respond
-  sim/parts/sort-range.ts: sortRange
-  scenarios/inputs/request-log/time-outliers.ts: type Stray, strayTimes
+  sim/parts/metered-request.ts: executeMeteredRequest as respond
+  sim/parts/sort-range.ts: toSortRange as sortRange
+  scenarios/inputs/request-log/time-outliers.ts: type TimeOutlier as Stray, findTimeOutliers as strayTimes
   sim/parts/item-store.ts: type ItemStore as TableState
   sim/client/request-log/recorded-log.ts: type RecordedOperation
   sim/systems/dns-2025/system.ts: table
 sim/kernel/agenda: sim/former
 sim/kernel/assert:
-  sim/kernel/assert.ts: assert, assertNever, InvariantViolation, type Whereabouts
+  sim/kernel/assert.ts: assert, assertNever, InvariantViolation, type ViolationLocation as Whereabouts
 sim/kernel/audience: sim/former
 sim/kernel/bytes:
   sim/kernel/trace/bytes.ts: ByteReader, ByteWriter
@@ -2085,23 +2085,23 @@ sim/kernel/cell-view: sim/former
 sim/kernel/checked:
   sim/kernel/check-mode/checked.ts: Checker, type PatchedEvent, type Shadow
 sim/kernel/compare-states:
-  sim/kernel/check-mode/compare-states.ts: compareChanged, refuseOddities
+  sim/kernel/check-mode/compare-states.ts: compareChanged, assertPlainData as refuseOddities
 sim/kernel/delivery:
   sim/kernel/delivery.ts: Delivery
 sim/kernel/disk:
   sim/kernel/hardware/disk.ts: Disk
 sim/kernel/disk-log:
-  sim/kernel/hardware/disk-log.ts: DiskLog, type Keep
+  sim/kernel/hardware/disk-log.ts: DiskLog, type UnflushedWritePolicy as Keep
 sim/kernel/distribution:
   sim/kernel/random/distribution.ts: constant, type Distribution, empirical, exponential, lognormal, mixture, pareto, sampler, type Sampler, shifted, uniform
 sim/kernel/distribution-figures:
-  sim/kernel/random/distribution-statistics.ts: meanOf, quantileOf
+  sim/kernel/random/distribution-statistics.ts: computeDistributionMean as meanOf, computeDistributionQuantile as quantileOf
 sim/kernel/effect-buffer:
   sim/kernel/effect-buffer.ts: type CancelTimer, EffectBuffer, type Fetch, type Mark, type Note, type Persist, type Send, type SetTimer
 sim/kernel/engine:
-  sim/kernel/engine.ts: Engine, type Parts
+  sim/kernel/engine.ts: Engine, type EngineParts as Parts
 sim/kernel/event-dispatcher:
-  sim/kernel/event-dispatcher.ts: type CheckWindow, EventDispatcher, eventInWords
+  sim/kernel/event-dispatcher.ts: type CheckWindow, EventDispatcher, describeEvent as eventInWords
 sim/kernel/event-queue:
   sim/kernel/event-queue.ts: EventQueue
 sim/kernel/exact-math:
@@ -2115,7 +2115,7 @@ sim/kernel/fifo:
 sim/kernel/fingerprint:
   sim/kernel/trace/fingerprint.ts: Fingerprint
 sim/kernel/guarded:
-  sim/kernel/check-mode/checked.ts: guarded
+  sim/kernel/check-mode/checked.ts: callGuarded as guarded
 sim/kernel/hardships: sim/former
 sim/kernel/hosts:
   sim/kernel/hosts.ts: Hosts
@@ -2130,7 +2130,7 @@ sim/kernel/link-delays:
 sim/kernel/local-clock:
   sim/kernel/hardware/local-clock.ts: LocalClock
 sim/kernel/machine:
-  sim/kernel/hardware/machine.ts: type Held, Machine
+  sim/kernel/hardware/machine.ts: type DeferredEvent as Held, Machine
 sim/kernel/machine-faults:
   sim/kernel/hardware/machine-faults.ts: MachineFaults
 sim/kernel/network: sim/former
@@ -2144,18 +2144,18 @@ sim/kernel/observers:
   sim/kernel/observers.ts: Observers
 sim/kernel/pen: sim/former
 sim/kernel/pending-events:
-  sim/kernel/pending-events.ts: due, isCopy, isUnordered, PendingEvents
+  sim/kernel/pending-events.ts: eventKinds as due, duplicateFlag as isCopy, unorderedFlag as isUnordered, PendingEvents
 sim/kernel/performer: sim/former
 sim/kernel/pick-tape:
   sim/kernel/random/pick-tape.ts: PickTape
 sim/kernel/plain-data:
-  sim/kernel/check-mode/plain-data.ts: deepFreeze, type Effort, sameData, thawed
+  sim/kernel/check-mode/plain-data.ts: deepFreeze, type ComparisonCost as Effort, sameData, cloneMutable as thawed
 sim/kernel/processor:
   sim/kernel/hardware/processor.ts: Processor
 sim/kernel/quantile-table:
   sim/kernel/random/quantile-table.ts: tableSampler
 sim/kernel/random:
-  sim/kernel/random/random.ts: type RandomStream, type Streams, streamsOf
+  sim/kernel/random/random.ts: type RandomStream, type Streams, createStreams as streamsOf
 sim/kernel/record-kind:
   sim/kernel/delivery.ts: recordKind
 sim/kernel/recorder:
@@ -2163,7 +2163,7 @@ sim/kernel/recorder:
 sim/kernel/role:
   sim/kernel/role.ts: type Address, type AnyMessage, type AnyRole, type Effect, type Effects, type Event, type Hosting, type Role, type Survived
 sim/kernel/role-instance:
-  sim/kernel/role-instance.ts: type Occupant, RoleInstance
+  sim/kernel/role-instance.ts: type RoleInstanceSpec as Occupant, RoleInstance
 sim/kernel/role-instance-view:
   sim/kernel/role-instance-view.ts: RoleInstanceView
 sim/kernel/role-registry:
@@ -2173,17 +2173,17 @@ sim/kernel/run:
 sim/kernel/scratch:
   sim/kernel/scratch.ts: type Scratch
 sim/kernel/search/choice:
-  sim/kernel/search/choice.ts: type Choice, choiceKinds, choiceOf, numberOf
+  sim/kernel/search/choice.ts: type Choice, choiceKinds, decodeChoice as choiceOf, encodeChoice as numberOf
 sim/kernel/search/environment:
-  sim/kernel/search/environment.ts: type Asking, type Environment, type Judged, type SearchStep
+  sim/kernel/search/environment.ts: type ExternalRequest as Asking, type Environment, type StepCheckResult as Judged, type SearchStep
 sim/kernel/search/interner:
   sim/kernel/search/interner.ts: Interner
 sim/kernel/search/layout:
   sim/kernel/search/layout.ts: Layout
 sim/kernel/search/local-steps:
-  sim/kernel/search/local-steps.ts: down, type Happening, LocalSteps, type Outcome, type Player, type TimerEffect
+  sim/kernel/search/local-steps.ts: downStateId as down, type EncodedEvent as Happening, LocalSteps, type Outcome, type Player, type TimerEffect
 sim/kernel/search/memories:
-  sim/kernel/search/memories.ts: type Askable, Memories
+  sim/kernel/search/environment-states.ts: type AvailableRequests as Askable, EnvironmentStates as Memories
 sim/kernel/search/number-lists:
   sim/kernel/search/number-lists.ts: NumberLists
 sim/kernel/search/pick-paths:
@@ -2193,13 +2193,13 @@ sim/kernel/search/role-space:
 sim/kernel/search/row-queue:
   sim/kernel/search/row-queue.ts: RowQueue
 sim/kernel/search/rows:
-  sim/kernel/search/rows.ts: type Bounds, Rows, type SeatedPlayer
+  sim/kernel/search/rows.ts: type Bounds, Rows, type PlayerWithDisk as SeatedPlayer
 sim/kernel/search/search:
   sim/kernel/search/search.ts: type CounterExample, search, type SearchLimit, type SearchProgress, type SearchResult
 sim/kernel/search/seen-states:
   sim/kernel/search/seen-states.ts: SeenStates
 sim/kernel/search/settled:
-  sim/kernel/search/role-space.ts: settled
+  sim/kernel/search/role-space.ts: runToQuiescence as settled
 sim/kernel/search/state-space:
   sim/kernel/search/state-space.ts: type StateSpace, type Visit
 sim/kernel/search/timers:
@@ -2207,7 +2207,7 @@ sim/kernel/search/timers:
 sim/kernel/search/tried-step:
   sim/kernel/search/tried-step.ts: TriedStep
 sim/kernel/service-time:
-  sim/kernel/delivery.ts: serviceOf
+  sim/kernel/delivery.ts: getServiceTime as serviceOf
 sim/kernel/simulation:
   sim/kernel/simulation.ts: createSimulation, type Simulation
 sim/kernel/simulation-options:
@@ -2221,33 +2221,33 @@ sim/kernel/stored-numbers:
 sim/kernel/system:
   sim/kernel/system.ts: type Deployment, type Plan, type PostureNow, type SettingInForce, type Stored, type System, type Zone
 sim/kernel/time:
-  sim/kernel/time.ts: after, at, between, type Duration, lengthText, type LocalTime, minutes, ms, seconds, type SimTime, threeDigits, toMs, toSeconds, us
+  sim/kernel/time.ts: after, at, between, type Duration, formatRoundedDuration as lengthText, type LocalTime, minutes, ms, seconds, type SimTime, formatThreeDigits as threeDigits, toMs, toSeconds, us
 sim/kernel/topology:
   sim/kernel/topology.ts: asSetup, isSetup, type MachineSpec, type NetworkSpec, place, type Placement
 sim/kernel/trace:
-  sim/kernel/trace/trace.ts: noCause, noIndex, Trace, traced, type TraceKind, traceKinds, type TraceRecord
+  sim/kernel/trace/trace.ts: noCause, noIndex, Trace, traceCodes as traced, type TraceKind, traceKinds, type TraceRecord
 sim/kernel/trace-codec:
   sim/kernel/trace/trace-codec.ts: decodeTrace, encodeTrace
 sim/kernel/trace-text:
-  sim/kernel/trace/trace-text.ts: type Difference, firstDifference, recordInWords, whatHappened
+  sim/kernel/trace/trace-text.ts: type Difference, findFirstDifference as firstDifference, formatTraceRecord as recordInWords, describeTraceEvent as whatHappened
 sim/kernel/unknown-names:
-  sim/kernel/unknown-names.ts: refuseUnknownNames
+  sim/kernel/validate-options.ts: validateSimulationOptions as refuseUnknownNames
 sim/kernel/world:
   sim/kernel/world.ts: CurrentStep, RunningWorld
 sim/parts/adaptive-share:
-  sim/systems/dynamodb/admission/adaptive-share.ts: adaptiveShares, type ControllerSettings, equalShare, type PartitionPeriod, partitionsFor, staticShares
+  sim/systems/dynamodb/admission/adaptive-share.ts: adaptiveShares, type ControllerSettings, equalShare, type PartitionPeriod, countPartitionsNeeded as partitionsFor, staticShares
 sim/parts/attribute-value:
-  sim/parts/decimal.ts: canonicalNumber, type Decimal, decimalOf
-  api/compat/attribute-value.ts: type AttributeValue, type Item, whyRefuseNumber
+  sim/parts/decimal.ts: canonicalNumber, type Decimal, parseDecimal as decimalOf
+  api/compat/attribute-value.ts: type AttributeValue, type Item, findNumberError as whyRefuseNumber
   sim/systems/dynamodb/documents/binary.ts: base64Bytes, isBase64
 sim/parts/ballot:
-  sim/parts/ballot.ts: type Ballot, ballotAfter, ballotOf, ballotText, noBallot, proposerOf, roundOf
+  sim/parts/ballot.ts: type Ballot, createNextBallot as ballotAfter, createBallot as ballotOf, formatBallot as ballotText, noBallot, getBallotProposer as proposerOf, getBallotRound as roundOf
 sim/parts/bucket-map:
-  sim/parts/bucket-map.ts: type BucketMap, emptyBucketMap, entriesOf, fromEntries, insert, lookUp, remove
+  sim/parts/bucket-map.ts: type BucketMap, emptyBucketMap, listSortedEntries as entriesOf, fromEntries, insert, lookUp, remove
 sim/parts/burst-bucket:
-  sim/systems/dynamodb/admission/burst-bucket.ts: admit, burstBucket, type BurstBucket, type BurstSettings, chargeMore, type PaidBy, reallocate, returnUnused, type Surroundings, tokensOf
+  sim/systems/dynamodb/admission/burst-bucket.ts: admit, burstBucket, type BurstBucket, type BurstSettings, chargeMore, type PaidBy, reallocate, returnUnused, type BurstConstraints as Surroundings, getAvailableTokens as tokensOf
 sim/parts/capacity-units:
-  sim/parts/capacity-units.ts: batchReadUnits, batchWriteUnits, conditionCheckUnits, deleteUnits, type EntrySize, expiryUnits, fetchingQueryUnits, indexWriteUnits, queryUnits, readUnits, refusedWriteUnits, replayedActionUnits, transactReadUnits, transactWriteUnits, writeUnits
+  sim/parts/capacity-units.ts: batchReadUnits, batchWriteUnits, conditionCheckUnits, deleteUnits, type EntrySize, expiryUnits, fetchingQueryUnits, indexWriteUnits, queryUnits, readUnits, failedConditionWriteUnits as refusedWriteUnits, replayedActionUnits, transactReadUnits, transactWriteUnits, writeUnits
 sim/parts/condition:
   sim/parts/condition.ts: type Condition, satisfies, type Value
 sim/parts/consensus/commit:
@@ -2257,43 +2257,43 @@ sim/parts/consensus/context:
 sim/parts/consensus/detection:
   sim/parts/consensus/detection.ts: onAskLeaderHealth, onAskTimeout, onDetect, onElectionTimeout, onLeaderHealth
 sim/parts/consensus/election:
-  sim/parts/consensus/election.ts: canvass, onHandOver, onOutdated, onPrepare, onPromised, sendPromise, stand
+  sim/parts/consensus/election.ts: requestPromises as canvass, onHandOver, onOutdated, onPrepare, onPromised, sendPromise, startElection as stand
 sim/parts/consensus/entry:
-  sim/parts/consensus/entry.ts: type Entry, membershipIn, type MembershipOrder, opensBallot
+  sim/parts/consensus/entry.ts: type Entry, getMembershipChange as membershipIn, type MembershipChange as MembershipOrder, isLeaderNoOp as opensBallot
 sim/parts/consensus/follower:
-  sim/parts/consensus/follower.ts: acknowledge, onAppend, onCommitNotice, onHeartbeat, promise
+  sim/parts/consensus/follower.ts: acknowledge, onAppend, onCommitNotice, onHeartbeat, promiseBallot as promise
 sim/parts/consensus/hand-over:
   sim/parts/consensus/hand-over.ts: beginHandOver, handOverIfReady, onHandOverTimeout
 sim/parts/consensus/lease:
-  sim/parts/consensus/lease.ts: onGrant, sendHeartbeats, servesUntil, tryToServe, wakeHeartbeats, whyRefuse
+  sim/parts/consensus/lease.ts: onGrant, sendHeartbeats, getServingDeadline as servesUntil, tryToServe, wakeHeartbeats, findReasonNotToServe as whyRefuse
 sim/parts/consensus/log:
-  sim/parts/consensus/log.ts: bytesOf, fits, noteDurable, persistRecords, putRecord, takeIn
+  sim/parts/consensus/log.ts: sumRecordBytes as bytesOf, continuesLog as fits, noteDurable, persistRecords, putRecord, mergeAppendedRecords as takeIn
 sim/parts/consensus/member:
   sim/parts/consensus/member.ts: onGroupMessage, onGroupPersisted, onGroupTimer
 sim/parts/consensus/membership:
-  sim/parts/consensus/membership.ts: adoptMembership, committedMembership, noteLogged, settleMembership, syncProgress, unknownProgress, whyNotChange
+  sim/parts/consensus/membership.ts: adoptMembership, committedMembership, noteLogged, settleMembership, syncProgress, createInitialProgress as unknownProgress, findMembershipChangeBlocker as whyNotChange
 sim/parts/consensus/messages:
   sim/parts/consensus/messages.ts: type Append, type AppendAck, type AppendRefused, type AskCopy, type AskLeaderHealth, type CommitNotice, type GroupEffects, type GroupMessage, type GroupRecord, type HandOver, type Heartbeat, type HeartbeatAck, type LeaderHealth, type Outdated, type Prepare, type Promised, type Recover, type RecoverAnswer
 sim/parts/consensus/propose:
-  sim/parts/consensus/propose.ts: propose, proposeOrder
+  sim/parts/consensus/propose.ts: propose, proposeGroupChange as proposeOrder
 sim/parts/consensus/quorum-commit:
-  sim/parts/consensus/quorum-commit.ts: newlyCommitted
+  sim/parts/consensus/quorum-commit.ts: findNewCommitPosition as newlyCommitted
 sim/parts/consensus/recovery:
-  sim/parts/consensus/recovery.ts: adoptCopy, type CopiedLog, finishRecovery, onAskCopy, onRecover, onRecoverAnswer, recover, wantsCopy
+  sim/parts/consensus/recovery.ts: installSnapshotLog as adoptCopy, type SnapshotLog as CopiedLog, finishRecovery, onAskCopy, onRecover, onRecoverAnswer, recover, shouldInstallSnapshot as wantsCopy
 sim/parts/consensus/replies:
   sim/parts/consensus/replies.ts: onAppendAck, onAppendRefused, onHeartbeatAck
 sim/parts/consensus/restart:
-  sim/parts/consensus/restart.ts: assumeLease, freshMember, readBack, resume
+  sim/parts/consensus/restart.ts: assumeLease, createMemberState as freshMember, replayGroupRecord as readBack, finishReplay as resume
 sim/parts/consensus/sending:
-  sim/parts/consensus/sending.ts: noteProgress, progressOf, rewind, sendBatch, sendNew
+  sim/parts/consensus/log-sender.ts: noteProgress, getFollowerProgress as progressOf, resendFrom as rewind, sendBatch, sendNewRecords as sendNew
 sim/parts/consensus/settings:
-  sim/parts/consensus/settings.ts: buggy, type ConsensusBug, type ConsensusSettings
+  sim/parts/consensus/settings.ts: hasConsensusBug as buggy, type ConsensusBug, type ConsensusSettings
 sim/parts/consensus/state:
-  sim/parts/consensus/state.ts: ballotAt, type BallotState, type Candidacy, isLeading, type LeaderState, type LeaseState, type LogState, mayStand, memberOf, type MemberRole, type Membership, type MembershipState, type MemberState, nextLsn, type Progress
+  sim/parts/consensus/state.ts: ballotAt, type BallotState, type Candidacy, isLeading, type LeaderState, type LeaseState, type LogState, canStartElection as mayStand, findBallotProposer as memberOf, type MemberRole, type Membership, type MembershipState, type MemberState, nextLsn, type Progress
 sim/parts/consensus/step-down:
-  sim/parts/consensus/step-down.ts: armDetection, runningLeases, servesOn, stepDown
+  sim/parts/consensus/step-down.ts: armDetection, listUnexpiredLeases as runningLeases, keepsServingAfterRelease as servesOn, stepDown
 sim/parts/consensus/taking-over:
-  sim/parts/consensus/taking-over.ts: takeOver
+  sim/parts/consensus/takeover.ts: takeOver
 sim/parts/counted:
   sim/parts/counted.ts: counted
 sim/parts/counted-values:
@@ -2307,56 +2307,56 @@ sim/parts/duration-text:
 sim/parts/earliest-first:
   sim/parts/earliest-first.ts: EarliestFirst
 sim/parts/entry-chunks:
-  sim/systems/dynamodb/request-path/entry-chunks.ts: chunked, overlapping, type Place, spliced, startingAtOrBefore
+  sim/systems/dynamodb/request-path/entry-chunks.ts: splitIntoChunks as chunked, locateOverlap as overlapping, type OverlapLocation as Place, spliceChunks as spliced, findFloorIndex as startingAtOrBefore
 sim/parts/hash-buckets:
-  sim/parts/hash-buckets.ts: areFull, bucketOf, type Buckets, grown
+  sim/parts/hash-buckets.ts: needsMoreBuckets as areFull, getBucketIndex as bucketOf, type Buckets, growBuckets as grown
 sim/parts/hash-ring:
-  sim/parts/hash-ring.ts: circle, type HashRing, ownersFrom, placeOf, positionOf, ringOf, type Token, tokenAt
+  sim/parts/hash-ring.ts: ringSize as circle, type HashRing, listOwnersFrom as ownersFrom, getCachedRingPosition as placeOf, computeRingPosition as positionOf, createHashRing as ringOf, type Token, findTokenIndex as tokenAt
 sim/parts/heavy-hitters:
-  sim/systems/dynamodb/storage-node/heavy-hitters.ts: count, halve, type HeavyHitters, heavyHitters, hottest
+  sim/systems/dynamodb/storage-node/heavy-hitters.ts: countAccess as count, halveCounts as halve, type HeavyHitters, createHeavyHitters as heavyHitters, findHottestKey as hottest
 sim/parts/item-size:
-  sim/parts/item-size.ts: isTooLongFor, itemSizeLimit, nestingLimit, numberSize, storedBytes, updateSize
-  api/compat/attribute-value.ts: itemSize, valueSize, whyRefuseItem, whyRefuseKey
+  sim/parts/item-size.ts: isKeyTooLong as isTooLongFor, itemSizeLimit, nestingLimit, numberSize, storedBytes, updateSize
+  api/compat/attribute-value.ts: itemSize, valueSize, findItemError as whyRefuseItem, findKeyError as whyRefuseKey
 sim/parts/item-store:
-  sim/parts/item-store.ts: carryOut, emptyStore, type Found, type ItemStore, pageOf, type StoredItem
+  sim/parts/item-store.ts: carryOut, emptyStore, type ItemRequestResult as Found, type ItemStore, readStorePage as pageOf, type StoredItem
 sim/parts/key-hash:
-  sim/parts/key-hash.ts: keyHash, knownHash, murmur128
+  sim/parts/key-hash.ts: keyHash, getCachedKeyHash as knownHash, murmur128
 sim/parts/key-pages:
-  sim/parts/key-pages.ts: enter, type KeyPages, leave, leaveFrom, pagesOf, type Visit, walk, walkBack
+  sim/parts/key-pages.ts: insertKey as enter, type KeyPages, removeKey as leave, removeKeysFrom as leaveFrom, createKeyPages as pagesOf, type KeyVisitor as Visit, visitKeys as walk, visitKeysInReverse as walkBack
 sim/parts/key-range:
-  sim/parts/key-range.ts: areAdjacent, areDisjoint, contains, describeRange, evenRanges, inKeyOrder, isEmpty, type KeyRange, pointAt, shareOf, splitAt, wholeRange, whyNotCovering
+  sim/parts/key-range.ts: areAdjacent, areDisjoint, contains, describeRange, evenRanges, inKeyOrder, isEmpty, type KeyRange, pointAt, computeHashSpaceFraction as shareOf, splitAt, wholeRange, findCoverageError as whyNotCovering
 sim/parts/key-sample:
-  sim/systems/dynamodb/storage-node/key-sample.ts: defaultSplitRules, emptySample, hottestShare, isolatingPoint, type KeySample, type KeySpan, movingShare, observe, type SampledAccess, splitPoint, type SplitRules, whyNotSplit
+  sim/systems/dynamodb/storage-node/key-sample.ts: defaultSplitRules, createKeySample as emptySample, computeHottestShare as hottestShare, findIsolatingSplitPoint as isolatingPoint, type KeySample, type KeySpan, computeSequentialShare as movingShare, recordKeyAccess as observe, type SampledAccess, findSplitPoint as splitPoint, type SplitRules, findReasonNotToSplit as whyNotSplit
 sim/parts/lines:
-  sim/parts/lines.ts: linesIn
+  sim/parts/lines.ts: splitIntoLines as linesIn
 sim/parts/longest-rise:
-  sim/systems/dynamodb/storage-node/longest-rise.ts: longestRise
+  sim/systems/dynamodb/storage-node/longest-rise.ts: measureLongestIncreasingRun as longestRise
 sim/parts/merkle-tree:
-  sim/parts/merkle-tree.ts: compareHashes, emptyTree, hashAt, leafOf, type MerkleTree, type PlacedHash, rehash, rootPlace
+  sim/parts/merkle-tree.ts: compareHashes, emptyTree, hashAt, getLeafIndex as leafOf, type MerkleTree, type NodeHash as PlacedHash, rehash, rootIndex as rootPlace
 sim/parts/metered-answer:
-  sim/parts/metered-answer.ts: meteredAnswer
+  sim/parts/metered-request.ts: executeMeteredRequest as meteredAnswer
 sim/parts/ordered-map:
-  sim/parts/ordered-map.ts: emptyOrderedMap, entriesBetween, entriesOf, type Entry, fromEntries, insert, keepOrder, lookUp, type OrderedMap, type Reading, remove, splitOff, visitBetween
+  sim/parts/ordered-map.ts: emptyOrderedMap, entriesBetween, listSortedEntries as entriesOf, type Entry, fromEntries, insert, keepOrder, lookUp, type OrderedMap, type RangeReadOptions as Reading, remove, splitOff, visitBetween
 sim/parts/ordered-text:
-  sim/parts/ordered-text.ts: numberOf, orderedNumber, orderedText, textOf
+  sim/parts/ordered-text.ts: decodeOrderedNumber as numberOf, encodeOrderedNumber as orderedNumber, encodeOrderedText as orderedText, decodeOrderedText as textOf
 sim/parts/overlay-entry:
-  sim/systems/dynamodb/request-path/overlay-entry.ts: overlay
+  sim/systems/dynamodb/request-path/overlay-entry.ts: overlayEntry as overlay
 sim/parts/partition-entry:
   sim/systems/dynamodb/request-path/partition-entry.ts: type EntryChunk, type PartitionEntry, type PartitionRange
 sim/parts/partition-map:
-  sim/systems/dynamodb/request-path/partition-map.ts: coversAll, emptyPartitionMap, entriesOfTable, floor, type PartitionMap, whyNotCovered, withEntries, withTable
+  sim/systems/dynamodb/request-path/partition-map.ts: coversAll, emptyPartitionMap, listTableEntries as entriesOfTable, findPartitionEntry as floor, type PartitionMap, describeCoverageGap as whyNotCovered, withEntries, withTable
 sim/parts/places:
-  sim/parts/places.ts: leavePlace, noPlaces, type Places, takePlace
+  sim/parts/slot-pool.ts: releaseSlot as leavePlace, createSlotPool as noPlaces, type SlotPool as Places, acquireSlot as takePlace
 sim/parts/prices:
-  sim/parts/prices.ts: type Bill, type BillLine, billOf, binaryGigabyte, breakEvenUtilisation, type Chargeable, type Commitment, commitments, type Consumption, gigabytesOf, northVirginia, type Price, type PriceList, toDollars
+  sim/parts/prices.ts: type Bill, type BillLine, computeBill as billOf, binaryGigabyte, computeBreakEvenUtilization as breakEvenUtilisation, type Chargeable, type Commitment, commitments, type Consumption, toBilledGigabytes as gigabytesOf, northVirginia, type Price, type PriceList, toDollars
 sim/parts/primary-key:
-  sim/parts/primary-key.ts: type Bounds, boundsOf, collectionOf, type EntryKey, entryKey, itemKey, next, parseEntryKey, parseItemKey, type PrimaryKey, type SortKey, type SortRange
+  sim/parts/primary-key.ts: type Bounds, computeQueryBounds as boundsOf, getItemCollectionKey as collectionOf, type EntryKey, entryKey, itemKey, getKeySuccessor as next, parseEntryKey, parseItemKey, type PrimaryKey, type SortKey, type SortRange
 sim/parts/quorum:
   sim/parts/quorum.ts: majority, positionReachedBy
 sim/parts/readable-keys:
-  properties/recorders/readable-keys.ts: readableKeys
+  properties/recorders/readable-keys.ts: stripKeyHashes as readableKeys
 sim/parts/recent-map:
-  sim/parts/recent-map.ts: RecentMap, remembered
+  sim/parts/recent-map.ts: RecentMap, memoizeRecent as remembered
 sim/parts/region:
   sim/parts/region.ts: region
 sim/parts/replay-window:
@@ -2364,27 +2364,27 @@ sim/parts/replay-window:
 sim/parts/replicated-log:
   sim/parts/replicated-log.ts: append, emptyLog, type Lsn, overwrite, type Positioned, recordAt, recordsBetween, type ReplicatedLog, trimBefore, truncateAfter
 sim/parts/ring-layout:
-  sim/parts/ring-layout.ts: type LayoutAsked, layRing, ownersOf, rangeEnd, type RingLayout, type RingStrategy
+  sim/parts/ring-layout.ts: type RingLayoutOptions as LayoutAsked, createRingLayout as layRing, listRangeOwners as ownersOf, rangeEnd, type RingLayout, type RingStrategy
 sim/parts/setting:
-  sim/parts/setting.ts: choice, count, defaults, duration, onOff, type Setting, type Settings, type SettingShown, share, shownSettings, type Values
+  sim/parts/setting.ts: choice, count, defaults, duration, onOff, type Setting, type Settings, type DisplayedSetting as SettingShown, share, listDisplayedSettings as shownSettings, type Values
 sim/parts/setting-texts:
-  sim/parts/setting-texts.ts: type Mistakes, type SettingTexts, settingTexts
+  sim/parts/setting-texts.ts: type InjectedBugTable as Mistakes, type SettingTexts, settingTexts
 sim/parts/skewed-delay:
-  sim/systems/dynamodb/index-propagation/skewed-delay.ts: type Skew, skewed
+  sim/systems/dynamodb/index-propagation/skewed-delay.ts: type DelayPercentiles as Skew, computeSkewedDelay as skewed
 sim/parts/sort-range:
-  sim/parts/sort-range.ts: sortRange
+  sim/parts/sort-range.ts: toSortRange as sortRange
 sim/parts/stored-list:
-  sim/parts/stored-list.ts: type Piece, piecesOf, type Rows, storedList
+  sim/parts/stored-list.ts: type RowGroup as Piece, iterateInGroups as piecesOf, type Rows, storedList
 sim/parts/throughput-window:
-  sim/systems/dynamodb/admission/throughput-window.ts: aboveFor, consume, isSilent, meanOver, throughputWindow, type ThroughputWindow, type WindowSettings
+  sim/systems/dynamodb/admission/throughput-window.ts: getTimeAboveThreshold as aboveFor, consume, isWindowEmpty as isSilent, meanOver, throughputWindow, type ThroughputWindow, type WindowSettings
 sim/parts/token-bucket:
-  sim/systems/dynamodb/admission/token-bucket.ts: available, changeRate, charge, emptyBucket, fullBucket, giveBack, holds, refill, take, type TokenBucket
+  sim/systems/dynamodb/admission/token-bucket.ts: available, changeRate, charge, emptyBucket, fullBucket, refundTokens as giveBack, hasTokens as holds, refill, take, type TokenBucket
 sim/parts/utf8:
-  sim/parts/utf8.ts: utf8Length, utf8Of
+  sim/parts/utf8.ts: utf8Length, encodeUtf8 as utf8Of
 sim/parts/vector-clock:
-  sim/parts/vector-clock.ts: type ClockEntry, clockName, counted, countOf, descends, merged, type VectorClock
+  sim/parts/vector-clock.ts: type ClockEntry, internNodeName as clockName, updateClockEntry as counted, getNodeCount as countOf, descends, mergeClocks as merged, type VectorClock
 sim/systems/cassandra/batch-log-nodes:
-  sim/systems/cassandra/batches.ts: batchLogNodes
+  sim/systems/cassandra/batches.ts: chooseBatchLogNodes as batchLogNodes
 sim/systems/cassandra/batches:
   sim/systems/cassandra/batches.ts: coordinateBatch, isBatch, onBatchLogged, onBatchTimeOut, onForgetBatch, onLogBatch, onPartWritten, replayBatches, watchBatches
 sim/systems/cassandra/bugs:
@@ -2398,69 +2398,69 @@ sim/systems/cassandra/describe:
 sim/systems/cassandra/driver:
   sim/systems/cassandra/driver.ts: cassandraDriver
 sim/systems/cassandra/errors:
-  sim/systems/cassandra/errors.ts: type Refusal, type TimedOut
+  sim/systems/cassandra/errors.ts: type CassandraRejectionReason as Refusal, type CassandraTimeoutReason as TimedOut
 sim/systems/cassandra/gossip:
-  sim/systems/cassandra/gossip.ts: gossip, noteAlive, onGossip, phiOf
+  sim/systems/cassandra/gossip.ts: gossip, noteAlive, onGossip, computePhi as phiOf
 sim/systems/cassandra/hints:
-  sim/systems/cassandra/hints.ts: deliverHints, keepHint, onHint, onHinted
+  sim/systems/cassandra/hints.ts: deliverHints, storeHint as keepHint, onHint, onHinted
 sim/systems/cassandra/index-tombstones:
-  sim/systems/cassandra/index-tombstones.ts: noteIndexed, tombstonesOf
+  sim/systems/cassandra/index-tombstones.ts: noteIndexed, countIndexTombstones as tombstonesOf
 sim/systems/cassandra/indexed-rows:
-  sim/systems/cassandra/indexed-rows.ts: having, matching, onCompare, onSearch
+  sim/systems/cassandra/indexed-rows.ts: readRowsForComparison as having, findMatchingRows as matching, onCompare, onSearch
 sim/systems/cassandra/latencies:
-  sim/systems/cassandra/latencies.ts: noteLatency, noteSlowest
+  sim/systems/cassandra/latencies.ts: noteLatency, updateSlowReadThreshold as noteSlowest
 sim/systems/cassandra/levels:
-  sim/systems/cassandra/levels.ts: areMet, countAnswer, type Need, needMore, needsOf, type ReadLevel, readLevels, type Replication, type SerialLevel, serialLevels, type WriteLevel, writeLevels
+  sim/systems/cassandra/levels.ts: hasAllResponses as areMet, countResponse as countAnswer, type RequiredResponses as Need, requireExtraResponse as needMore, computeRequiredResponses as needsOf, type ReadLevel, readLevels, type Replication, type SerialLevel, serialLevels, type WriteLevel, writeLevels
 sim/systems/cassandra/membership:
-  sim/systems/cassandra/membership.ts: awaitChange, join, leave, onStreamed, onTakeOver
+  sim/systems/cassandra/membership.ts: scheduleRingChange as awaitChange, joinRing as join, leaveRing as leave, onStreamed, onTakeOver
 sim/systems/cassandra/messages:
-  sim/systems/cassandra/messages.ts: type Accept, type Ask, type CassandraEffects, type CassandraMessage, type CassandraRecord, type Compare, type Found, type Gossip, type Heartbeat, type Hint, type Hinted, type KeyedAcceptor, type Leaves, type Matching, type NodeMessage, type Ping, type Prepare, type PromiseGiven, type Propose, type Read, type Rows, type Search, type Stream, type Streamed, type Synchronise, type TakeOver, type Told, type Tree, type Validate, type Write, type Written
+  sim/systems/cassandra/messages.ts: type Accept, type CoordinatorRequest as Ask, type CassandraEffects, type CassandraMessage, type CassandraRecord, type Compare, type ReadResponse as Found, type Gossip, type Heartbeat, type Hint, type Hinted, type KeyedAcceptor, type Leaves, type IndexMatches as Matching, type NodeMessage, type Ping, type Prepare, type PrepareResponse as PromiseGiven, type Propose, type Read, type Rows, type Search, type Stream, type Streamed, type Synchronize as Synchronise, type TakeOver, type AckTarget as Told, type Tree, type Validate, type Write, type WriteAck as Written
 sim/systems/cassandra/node:
   sim/systems/cassandra/node.ts: node
 sim/systems/cassandra/paxos/acceptor:
-  sim/systems/cassandra/paxos/acceptor.ts: accept, acceptOf, bytesOfProposal, prepare, promiseOf
+  sim/systems/cassandra/paxos/acceptor.ts: accept, createAcceptResponse as acceptOf, computeProposalBytes as bytesOfProposal, prepare, createPrepareResponse as promiseOf
 sim/systems/cassandra/paxos/ballots:
-  sim/systems/cassandra/paxos/ballots.ts: nextBallot, noBallot, timestampOf
+  sim/systems/cassandra/paxos/ballots.ts: nextBallot, noBallot, getBallotTimestamp as timestampOf
 sim/systems/cassandra/paxos/outcomes:
-  sim/systems/cassandra/paxos/outcomes.ts: answer, backOff, fail, giveUp, refuse, watchPaxos
+  sim/systems/cassandra/paxos/outcomes.ts: respondWithoutWrite as answer, backOff, reportPaxosTimeout as fail, abandonPaxos as giveUp, rejectPaxos as refuse, watchPaxos
 sim/systems/cassandra/paxos/proposal:
-  sim/systems/cassandra/paxos/proposal.ts: type Ballot, type Known, type Proposal
+  sim/systems/cassandra/paxos/proposal.ts: type Ballot, type ReportedPaxosState as Known, type Proposal
 sim/systems/cassandra/paxos/proposer:
   sim/systems/cassandra/paxos/proposer.ts: coordinatePaxos, onAccept, onPaxosFound, onPaxosTimer, onPaxosWritten, onPromise
 sim/systems/cassandra/paxos/remembered:
-  sim/systems/cassandra/paxos/remembered.ts: acceptorOf, noteAccepted, noteCommitted, notePromise, noteTakenOver
+  sim/systems/cassandra/paxos/acceptor-state.ts: getAcceptorState as acceptorOf, noteAccepted, noteCommitted, notePromise, noteTakenOver
 sim/systems/cassandra/paxos/rounds:
-  sim/systems/cassandra/paxos/rounds.ts: aliveOf, beginStage, heardBy, isAnyUnderWay, isChangingTwice, isMet, latest, v2, votersOf
+  sim/systems/cassandra/paxos/rounds.ts: listLiveVoters as aliveOf, beginStage, recordPaxosResponse as heardBy, hasWriteInProgress as isAnyUnderWay, hasMultiplePendingReplicas as isChangingTwice, isConditionMet as isMet, findLatestProposal as latest, isPaxosV2 as v2, listVoters as votersOf
 sim/systems/cassandra/placement:
-  sim/systems/cassandra/placement.ts: allRanges, areEnough, dataCentreOf, heirsOf, isIn, nearestFirst, needsHere, rangeOf, rangesOf, replicasAt, replicasOf, type Ring
+  sim/systems/cassandra/placement.ts: allRanges, canSatisfyLevel as areEnough, getDataCenter as dataCentreOf, listPendingReplicas as heirsOf, isInDataCenter as isIn, sortByProximity as nearestFirst, getRequiredResponses as needsHere, findRangeEnd as rangeOf, listNodeRanges as rangesOf, getReplicasAt as replicasAt, getReplicas as replicasOf, type Ring
 sim/systems/cassandra/reading:
-  sim/systems/cassandra/reading.ts: chosenFor, coordinateRead, onFound, onRead, onReadTimeOut, onRepaired, onSlowReads
+  sim/systems/cassandra/read-path.ts: selectLiveReplicas as chosenFor, coordinateRead, onFound, onRead, onReadTimeOut, onRepaired, onSlowReads
 sim/systems/cassandra/repair:
-  sim/systems/cassandra/repair.ts: awaitRepair, onLeaves, onSynchronise, onTree, onValidate, startRepair
+  sim/systems/cassandra/repair.ts: scheduleRepair as awaitRepair, onLeaves, onSynchronize as onSynchronise, onTree, onValidate, startRepair
 sim/systems/cassandra/requests:
-  sim/systems/cassandra/requests.ts: onAsk
+  sim/systems/cassandra/requests.ts: onClientRequest as onAsk
 sim/systems/cassandra/ring-status:
-  sim/systems/cassandra/ring-status.ts: noteStatus, statusOf
+  sim/systems/cassandra/ring-status.ts: noteStatus, getRingStatus as statusOf
 sim/systems/cassandra/rows:
-  sim/systems/cassandra/rows.ts: bytesOf, type Cell, counterCell, digestOf, itemValue, type KeyedRow, merged, noRow, restamped, type Row, type Share, type Shares, type Tombstone, valueIn, winner, withoutExpired
+  sim/systems/cassandra/rows.ts: computeRowBytes as bytesOf, type Cell, counterCell, computeDigest as digestOf, itemValue, type KeyedRow, mergeRows as merged, emptyRow as noRow, withTimestamp as restamped, type Row, type Share, type Shares, type Tombstone, getColumnValue as valueIn, reconcileCells as winner, withoutExpired
 sim/systems/cassandra/searching:
-  sim/systems/cassandra/searching.ts: coordinateSearch, type IndexQuery, onMatching, onSearchRepaired, onSearchTimeOut
+  sim/systems/cassandra/index-query.ts: coordinateSearch, type IndexQuery, onMatching, onSearchRepaired, onSearchTimeOut
 sim/systems/cassandra/settings:
   sim/systems/cassandra/settings.ts: type Config, configure, settings
 sim/systems/cassandra/state:
-  sim/systems/cassandra/state.ts: type Acceptor, type Answer, type BatchCall, buggy, type Cluster, isDown, type KeptHint, type NodePlace, type NodeSetup, type NodeState, type PaxosCall, type Peer, type ReadCall, type Repair, type RingStatus, type SearchCall, type WriteCall
+  sim/systems/cassandra/state.ts: type Acceptor, type ReplicaReadResult as Answer, type BatchCall, hasCassandraBug as buggy, type Cluster, isDown, type StoredHint as KeptHint, type NodeLocation as NodePlace, type NodeSetup, type NodeState, type PaxosCall, type Peer, type ReadCall, type Repair, type RingStatus, type SearchCall, type WriteCall
 sim/systems/cassandra/storage:
-  sim/systems/cassandra/storage.ts: carryOut, compact, keep, rowFor
+  sim/systems/cassandra/storage.ts: applyRecord as carryOut, compact, storeRow as keep, readLocalRow as rowFor
 sim/systems/cassandra/streaming:
-  sim/systems/cassandra/streaming.ts: isNews, onRows, sendRows
+  sim/systems/cassandra/streaming.ts: addsNewData as isNews, onRows, sendRows
 sim/systems/cassandra/system:
   sim/systems/cassandra/system.ts: cassandra
 sim/systems/cassandra/timestamps:
-  sim/systems/cassandra/timestamps.ts: nextStamp, type StampingClock, stampingClock
+  sim/systems/cassandra/timestamps.ts: nextTimestamp as nextStamp, type TimestampClock as StampingClock, createTimestampClock as stampingClock
 sim/systems/cassandra/write-messages:
   sim/systems/cassandra/write-messages.ts: type BatchLogged, type Count, type ForgetBatch, type LogBatch
 sim/systems/cassandra/writing:
-  sim/systems/cassandra/writing.ts: type Change, coordinateWrite, onHintKept, onWrite, onWriteTimeOut, onWritten, rowOf, spread
+  sim/systems/cassandra/write-path.ts: type Change, coordinateWrite, onHintKept, onWrite, onWriteTimeOut, onWritten, createRow as rowOf, replicateWrite as spread
 sim/systems/dns-2025/bugs:
   sim/systems/dns-2025/bugs.ts: type Bug, bugs
 sim/systems/dns-2025/clean-up:
@@ -2470,39 +2470,39 @@ sim/systems/dns-2025/connection-pool:
 sim/systems/dns-2025/describe:
   sim/systems/dns-2025/describe.ts: describe
 sim/systems/dns-2025/dns-service:
-  sim/systems/dns-2025/dns-service.ts: dnsService, type DnsSetup, type DnsState, type EmptySpell, type LateAct
+  sim/systems/dns-2025/dns-service.ts: dnsService, type DnsSetup, type DnsState, type EmptyRecordInterval as EmptySpell, type StalePlanWrite as LateAct
 sim/systems/dns-2025/enactor:
   sim/systems/dns-2025/enactor.ts: enactor
 sim/systems/dns-2025/hosted-zone:
-  sim/systems/dns-2025/hosted-zone.ts: addressesOf, type HostedZone, newZone, point, remove, restore, store
+  sim/systems/dns-2025/hosted-zone.ts: resolveEndpoint as addressesOf, type HostedZone, createHostedZone as newZone, pointRecordAtPlan as point, deletePlans as remove, restoreRecords as restore, storePlan as store
 sim/systems/dns-2025/load-balancer:
   sim/systems/dns-2025/load-balancer.ts: type BalancerSetup, type BalancerState, loadBalancer
 sim/systems/dns-2025/messages:
-  sim/systems/dns-2025/messages.ts: type Beat, type Change, type Deleted, type DeletePlans, type DnsEffects, type DnsMessage, type Fetch, type Fetched, type Forward, type Halt, type List, type Listed, type Logged, type LookedUp, type LookUp, type Outcome, type OwnMessage, type Point, type Pointed, type Reply, type Restore, type Store, type Stored
+  sim/systems/dns-2025/messages.ts: type Beat, type Change, type Deleted, type DeletePlans, type DnsEffects, type DnsMessage, type Fetch, type FetchResponse as Fetched, type Forward, type Halt, type List, type ListResponse as Listed, type DnsLogRecord as Logged, type LookUpResponse as LookedUp, type LookUp, type RecordChangeOutcome as Outcome, type DnsInternalMessage as OwnMessage, type PointRecord as Point, type PointRecordResponse as Pointed, type Reply, type Restore, type Store, type Stored
 sim/systems/dns-2025/operator:
   sim/systems/dns-2025/operator.ts: operator, type OperatorSetup, type OperatorState
 sim/systems/dns-2025/planner:
   sim/systems/dns-2025/planner.ts: planner, type PlannerSetup, type PlannerState
 sim/systems/dns-2025/questions:
-  sim/systems/dns-2025/questions.ts: ask, type EnactorSetup, type EnactorState, nextNumber, sendAgain
+  sim/systems/dns-2025/enactor-requests.ts: sendEnactorRequest as ask, type EnactorSetup, type EnactorState, nextEnactorRequestId as nextNumber, sendPendingRequest as sendAgain
 sim/systems/dns-2025/setting-texts:
-  sim/systems/dns-2025/system.ts: changed, shown
+  sim/systems/dns-2025/system.ts: parseDnsSettings as changed, listDnsSettings as shown
 sim/systems/dns-2025/settings:
-  sim/systems/dns-2025/settings.ts: type Config, configure, regionalOf, settings
+  sim/systems/dns-2025/settings.ts: type Config, configure, getRegionalEndpointIndex as regionalOf, settings
 sim/systems/dns-2025/system:
   scenarios/systems/dns-2025.ts: dns2025
   sim/systems/dns-2025/system.ts: dnsMachine, enactorMachine
 sim/systems/dns-2025/table: sim/former
 sim/systems/dynamo/anti-entropy:
-  sim/systems/dynamo/anti-entropy.ts: compareWithOne, onCompare, onLeaves, onRepair
+  sim/systems/dynamo/anti-entropy.ts: startAntiEntropy as compareWithOne, onCompare, onLeaves, onRepair
 sim/systems/dynamo/bugs:
   sim/systems/dynamo/bugs.ts: type Bug, bugs
 sim/systems/dynamo/coordination:
-  sim/systems/dynamo/coordination.ts: answeredBy, answersOf, askAll, askOthers, beginCall, endCall, isOpen, timerOf
+  sim/systems/dynamo/coordination.ts: recordReplicaResponse as answeredBy, countResponses as answersOf, sendToTargets as askAll, retryWithSubstitutes as askOthers, beginCall, endCall, hasPendingResponses as isOpen, getCallTimerName as timerOf
 sim/systems/dynamo/describe:
   sim/systems/dynamo/describe.ts: describe
 sim/systems/dynamo/detection:
-  sim/systems/dynamo/detection.ts: noteSign, noteSilence, probe
+  sim/systems/dynamo/detection.ts: markPeerAlive as noteSign, markPeerFailed as noteSilence, probeFailedPeers as probe
 sim/systems/dynamo/driver:
   sim/systems/dynamo/driver.ts: dynamoDriver
 sim/systems/dynamo/hand-off:
@@ -2510,90 +2510,90 @@ sim/systems/dynamo/hand-off:
 sim/systems/dynamo/load-balancer:
   sim/systems/dynamo/load-balancer.ts: loadBalancer
 sim/systems/dynamo/membership:
-  sim/systems/dynamo/membership.ts: gossip, join, onGossip
+  sim/systems/dynamo/membership.ts: gossip, joinRing as join, onGossip
 sim/systems/dynamo/messages:
-  sim/systems/dynamo/messages.ts: type Compare, type DynamoEffects, type DynamoMessage, type DynamoRecord, type Forward, type Found, type Gossip, type HandedOff, type HandOff, type Item, type Leaves, type Ping, type Read, type Repair, type Store, type Stored, type Taken
+  sim/systems/dynamo/messages.ts: type Compare, type DynamoEffects, type DynamoMessage, type DynamoRecord, type Forward, type ReadResponse as Found, type Gossip, type HandOffAck as HandedOff, type HandOff, type Item, type Leaves, type Ping, type Read, type Repair, type Store, type StoreAck as Stored, type ForwardAck as Taken
 sim/systems/dynamo/naming:
-  sim/systems/dynamo/naming.ts: nextName, recallVersions
+  sim/systems/dynamo/version-ids.ts: allocateVersionId as nextName, restoreVersionCounter as recallVersions
 sim/systems/dynamo/node:
   sim/systems/dynamo/node.ts: node
 sim/systems/dynamo/preference-list:
-  sim/systems/dynamo/preference-list.ts: homesOf, preferenceList, rangeOf, targetsFor, targetsOf
+  sim/systems/dynamo/preference-list.ts: getHomeReplicas as homesOf, preferenceList, findRangeEnd as rangeOf, getCurrentTargets as targetsFor, selectTargets as targetsOf
 sim/systems/dynamo/reading:
-  sim/systems/dynamo/reading.ts: coordinateRead, onFound, onSilentRead, type ReadAsked
+  sim/systems/dynamo/read-path.ts: coordinateRead, onFound, onReadTimeout as onSilentRead, type ReadParameters as ReadAsked
 sim/systems/dynamo/requests:
-  sim/systems/dynamo/requests.ts: onNotTaken, onRequest, onTaken, type Supported
+  sim/systems/dynamo/requests.ts: onForwardTimeout as onNotTaken, onRequest, onForwardAck as onTaken, type SupportedRequest as Supported
 sim/systems/dynamo/settings:
   sim/systems/dynamo/settings.ts: type Config, configure, settings
 sim/systems/dynamo/state:
-  sim/systems/dynamo/state.ts: type Asked, buggy, type Coordinated, type KeptKey, type NodeSetup, type NodeState, type PassedOn, type Target
+  sim/systems/dynamo/state.ts: type ContactedNode as Asked, hasDynamoBug as buggy, type CoordinatedRequest as Coordinated, type StoredKey as KeptKey, type NodeSetup, type NodeState, type ForwardedRequest as PassedOn, type Target
 sim/systems/dynamo/storage:
-  sim/systems/dynamo/storage.ts: carryOut, forget, heldOf, keep, treeDepth
+  sim/systems/dynamo/storage.ts: applyRecord as carryOut, removeHint as forget, getLocalVersions as heldOf, storeVersions as keep, treeDepth
 sim/systems/dynamo/system:
   sim/systems/dynamo/system.ts: dynamo
 sim/systems/dynamo/versions:
-  sim/systems/dynamo/versions.ts: type Context, contextOf, contextText, fastestOf, hashOf, isNews, isSame, nameOf, reconciled, together, type Version, type Versions
+  sim/systems/dynamo/versions.ts: type Context, parseContext as contextOf, formatContext as contextText, parseFastestNode as fastestOf, hashVersions as hashOf, addsNewVersions as isNews, areSameVersions as isSame, formatVersionId as nameOf, reconcileVersions as reconciled, mergeVersions as together, type Version, type Versions
 sim/systems/dynamo/writing:
-  sim/systems/dynamo/writing.ts: coordinateWrite, onSilentWrite, onStored, type WriteAsked
+  sim/systems/dynamo/write-path.ts: coordinateWrite, onWriteTimeout as onSilentWrite, onStored, type WriteParameters as WriteAsked
 sim/systems/dynamodb/admission/adaptive-capacity:
   sim/systems/dynamodb/admission/adaptive-capacity.ts: capacityReport, nextAllocations, onCapacitySet, type TableUse
 sim/systems/dynamodb/admission/adaptive-share:
-  sim/systems/dynamodb/admission/adaptive-share.ts: adaptiveShares, type ControllerSettings, equalShare, type PartitionPeriod, partitionsFor, staticShares
+  sim/systems/dynamodb/admission/adaptive-share.ts: adaptiveShares, type ControllerSettings, equalShare, type PartitionPeriod, countPartitionsNeeded as partitionsFor, staticShares
 sim/systems/dynamodb/admission/allocation: sim/former
 sim/systems/dynamodb/admission/awaiting-tokens:
-  sim/systems/dynamodb/admission/awaiting-tokens.ts: account, decide, type Decided, mayWait
+  sim/systems/dynamodb/admission/token-wait-queue.ts: chargeOrThrottle as account, decideWaitingRequests as decide, type AdmissionDecision as Decided, canWaitForTokens as mayWait
 sim/systems/dynamodb/admission/bugs:
   sim/systems/dynamodb/admission/bugs.ts: type AdmissionBug, admissionBugs
 sim/systems/dynamodb/admission/burst-bucket:
-  sim/systems/dynamodb/admission/burst-bucket.ts: admit, burstBucket, type BurstBucket, type BurstSettings, chargeMore, type PaidBy, reallocate, returnUnused, type Surroundings, tokensOf
+  sim/systems/dynamodb/admission/burst-bucket.ts: admit, burstBucket, type BurstBucket, type BurstSettings, chargeMore, type PaidBy, reallocate, returnUnused, type BurstConstraints as Surroundings, getAvailableTokens as tokensOf
 sim/systems/dynamodb/admission/demand:
-  sim/systems/dynamodb/admission/demand.ts: costOf, type Demand, demandOf, type Direction, directionOf, estimateOf, isPaid, type Rates
+  sim/systems/dynamodb/admission/demand.ts: computeActualUnits as costOf, type Demand, computeDemand as demandOf, type Direction, getDemandDirection as directionOf, estimateUnits as estimateOf, isPaid, type Rates
 sim/systems/dynamodb/admission/describe-admission:
   sim/systems/dynamodb/admission/describe-admission.ts: describeAdmission
 sim/systems/dynamodb/admission/division:
-  sim/systems/dynamodb/admission/division.ts: noteNewcomer, noteSplits, takeRates
+  sim/systems/dynamodb/admission/division.ts: noteNewReplica as noteNewcomer, noteSplits, applyRatesChange as takeRates
 sim/systems/dynamodb/admission/global-admission-control:
-  sim/systems/dynamodb/admission/global-admission-control.ts: capacityOf, globalAdmissionControl, type GlobalAdmissionSetup, type GlobalAdmissionState, onAskTokens, onRatesChanged
+  sim/systems/dynamodb/admission/global-admission-control.ts: computeBucketCapacity as capacityOf, globalAdmissionControl, type GlobalAdmissionSetup, type GlobalAdmissionState, onAskTokens, onRatesChanged
 sim/systems/dynamodb/admission/local-tokens:
-  sim/systems/dynamodb/admission/local-tokens.ts: expire, freshTable, type LocalTokens, reportOf, type RouterTable, takeTokens, vendItself, type Waiting
+  sim/systems/dynamodb/admission/local-tokens.ts: expireTokens as expire, createRouterTable as freshTable, type LocalTokens, createTokenReport as reportOf, type RouterTable, applyTokenResponse as takeTokens, grantFallbackTokens as vendItself, type WaitingRequest as Waiting
 sim/systems/dynamodb/admission/messages:
-  sim/systems/dynamodb/admission/messages.ts: type AdmissionMessage, type AskTokens, type CapacityReport, type CapacitySet, type NodeRoom, type PartitionUse, type RatesChanged, type TableRates, type TokenGrant, type TokenReport, type Tokens
+  sim/systems/dynamodb/admission/messages.ts: type AdmissionMessage, type TokenRequest as AskTokens, type CapacityReport, type CapacitySet, type NodeSpareCapacity as NodeRoom, type PartitionUse, type RatesChanged, type TableRates, type TokenGrant, type TokenReport, type TokenResponse as Tokens
 sim/systems/dynamodb/admission/node-admission:
-  sim/systems/dynamodb/admission/node-admission.ts: bucketsOf, closePartition, evenShare, nodeAdmission, type NodeAdmission, openPartition, type PartitionBuckets, setAllocation, watchOf
+  sim/systems/dynamodb/admission/node-admission.ts: getPartitionBuckets as bucketsOf, closePartition, evenShare, nodeAdmission, type NodeAdmission, openPartition, type PartitionBuckets, setAllocation, getPartitionMonitor as watchOf
 sim/systems/dynamodb/admission/on-demand-growth:
-  sim/systems/dynamodb/admission/on-demand-growth.ts: grow, growthLimit, type OnDemandGrowth, onDemandGrowth
+  sim/systems/dynamodb/admission/on-demand-growth.ts: trackOnDemandPeak as grow, computeOnDemandLimit as growthLimit, type OnDemandGrowth, onDemandGrowth
 sim/systems/dynamodb/admission/partition-admission:
-  sim/systems/dynamodb/admission/partition-admission.ts: admit, chargeNode, observe, type PartitionDemand, roomOf, settle
+  sim/systems/dynamodb/admission/partition-admission.ts: admit, chargeNode, observe, type PartitionDemand, getSpareWriteUnits as roomOf, settle
 sim/systems/dynamodb/admission/partition-watch:
-  sim/systems/dynamodb/admission/partition-watch.ts: isForgotten, noteConsumed, noteRefused, type PartitionWatch, partitionWatch, useOf, type Watched
+  sim/systems/dynamodb/admission/partition-monitor.ts: isMonitorIdle as isForgotten, noteConsumed, noteThrottled as noteRefused, type PartitionMonitor as PartitionWatch, createPartitionMonitor as partitionWatch, computeMeanUsage as useOf, type DirectionTraffic as Watched
 sim/systems/dynamodb/admission/router-admission:
   sim/systems/dynamodb/admission/router-admission.ts: admitAtRouter, onTokens, reportConsumed, type RouterAdmission, routerAdmission, type RouterAdmissionEffects, settleAtRouter, stopWaiting
 sim/systems/dynamodb/admission/settings:
   sim/systems/dynamodb/admission/settings.ts: type AdmissionConfig, admissionSettings, hasBug
 sim/systems/dynamodb/admission/table-tokens:
-  sim/systems/dynamodb/admission/table-tokens.ts: changeTableRate, forgetHolder, type Holder, tableTokens, type TableTokens, vend, type Vended
+  sim/systems/dynamodb/admission/table-tokens.ts: changeTableRate, forgetHolder, type TokenHolder as Holder, tableTokens, type TableTokens, vend, type VendResult as Vended
 sim/systems/dynamodb/admission/throttles:
-  sim/systems/dynamodb/admission/throttles.ts: type Limit, throttle, type Throttled
+  sim/systems/dynamodb/admission/throttles.ts: type ExceededLimit as Limit, throttle, type ThrottledResource as Throttled
 sim/systems/dynamodb/admission/throughput-window:
-  sim/systems/dynamodb/admission/throughput-window.ts: aboveFor, consume, isSilent, meanOver, throughputWindow, type ThroughputWindow, type WindowSettings
+  sim/systems/dynamodb/admission/throughput-window.ts: getTimeAboveThreshold as aboveFor, consume, isWindowEmpty as isSilent, meanOver, throughputWindow, type ThroughputWindow, type WindowSettings
 sim/systems/dynamodb/admission/token-bucket:
-  sim/systems/dynamodb/admission/token-bucket.ts: available, changeRate, charge, emptyBucket, fullBucket, giveBack, holds, refill, take, type TokenBucket
+  sim/systems/dynamodb/admission/token-bucket.ts: available, changeRate, charge, emptyBucket, fullBucket, refundTokens as giveBack, hasTokens as holds, refill, take, type TokenBucket
 sim/systems/dynamodb/admission/token-server:
-  sim/systems/dynamodb/admission/token-server.ts: tokenServerOf
+  sim/systems/dynamodb/admission/token-server.ts: findTokenServer as tokenServerOf
 sim/systems/dynamodb/archive/archive:
-  sim/systems/dynamodb/archive/archive.ts: archive, type ArchiveState, type Stored
+  sim/systems/dynamodb/archive/archive.ts: archive, type ArchiveState, type ArchivedSegment as Stored
 sim/systems/dynamodb/auto-scaling/auto-scaling:
   sim/systems/dynamodb/auto-scaling/auto-scaling.ts: autoScaling, type AutoScalingSetup
 sim/systems/dynamodb/auto-scaling/messages:
-  sim/systems/dynamodb/auto-scaling/messages.ts: type AskConsumed, type Consumed, describeScaling, type ScalingMessage, type UpdateRefused, type UpdateTable
+  sim/systems/dynamodb/auto-scaling/messages.ts: type ConsumedCapacityRequest as AskConsumed, type ConsumedCapacityReport as Consumed, describeScaling, type ScalingMessage, type UpdateRejected as UpdateRefused, type UpdateTable
 sim/systems/dynamodb/auto-scaling/settings:
   sim/systems/dynamodb/auto-scaling/settings.ts: scalingSettings
 sim/systems/dynamodb/auto-scaling/target-tracking:
-  sim/systems/dynamodb/auto-scaling/target-tracking.ts: type ScalingPolicy, tracked
+  sim/systems/dynamodb/auto-scaling/target-tracking.ts: type ScalingPolicy, computeTargetCapacity as tracked
 sim/systems/dynamodb/bugs:
   sim/systems/dynamodb/bugs.ts: type Bug, bugs, type FleetBug, fleetBugs, type GroupBug, groupBugs
 sim/systems/dynamodb/charge:
-  sim/systems/dynamodb/charge.ts: type Charge, isAlone, sumOf
+  sim/systems/dynamodb/charge.ts: type Charge, isTableOnlyCharge as isAlone, sumCharges as sumOf
 sim/systems/dynamodb/config:
   sim/systems/dynamodb/config.ts: type Config, configure, settings
 sim/systems/dynamodb/control-plane/balancing:
@@ -2601,31 +2601,31 @@ sim/systems/dynamodb/control-plane/balancing:
 sim/systems/dynamodb/control-plane/boosts:
   sim/systems/dynamodb/control-plane/boosts.ts: onBoostsTimer, onCapacityReport
 sim/systems/dynamodb/control-plane/changing-tables:
-  sim/systems/dynamodb/control-plane/changing-tables.ts: judged, onAccepted, onChangeTimer, onUpdateTable, planChanges, tellRates
+  sim/systems/dynamodb/control-plane/capacity-updates.ts: evaluateAllChanges as judged, onAccepted, onChangeTimer, onUpdateTable, planChanges, broadcastRates as tellRates
 sim/systems/dynamodb/control-plane/control-plane:
   sim/systems/dynamodb/control-plane/control-plane.ts: controlPlane
 sim/systems/dynamodb/control-plane/control-state:
-  sim/systems/dynamodb/control-plane/control-state.ts: type CapacityState, type ControlEffects, type ControlRecord, type ControlSetup, type ControlState, type DrainOrder, type FleetSetup, freshControl, hasFleet, type NodeSpec, type Repair, type UpdatesState
+  sim/systems/dynamodb/control-plane/control-state.ts: type CapacityState, type ControlEffects, type ControlRecord, type ControlSetup, type ControlState, type DrainOrder, type FleetSetup, createControlState as freshControl, hasFleet, type NodeSpec, type Repair, type UpdatesState
 sim/systems/dynamodb/control-plane/decreases:
-  sim/systems/dynamodb/control-plane/decreases.ts: decreasedAgain, type Decreases, decreasesToday, nextDecrease
+  sim/systems/dynamodb/control-plane/decreases.ts: recordDecrease as decreasedAgain, type Decreases, decreasesToday, getNextDecreaseTime as nextDecrease
 sim/systems/dynamodb/control-plane/describe-healing:
   sim/systems/dynamodb/control-plane/describe-healing.ts: describeHealing
 sim/systems/dynamodb/control-plane/healing-bugs:
   sim/systems/dynamodb/control-plane/healing-bugs.ts: healingBugs
 sim/systems/dynamodb/control-plane/health:
-  sim/systems/dynamodb/control-plane/health.ts: isWell, onHealthTimer, onNodeHealth
+  sim/systems/dynamodb/control-plane/health.ts: isNodeHealthy as isWell, onHealthTimer, onNodeHealth
 sim/systems/dynamodb/control-plane/index-modes:
-  sim/systems/dynamodb/control-plane/index-modes.ts: unlikeTheirTables
+  sim/systems/dynamodb/control-plane/index-modes.ts: listIndexModeWarnings as unlikeTheirTables
 sim/systems/dynamodb/control-plane/index-quotas:
-  sim/systems/dynamodb/control-plane/index-quotas.ts: beyondIndexQuotas
+  sim/systems/dynamodb/control-plane/index-quotas.ts: listIndexQuotaWarnings as beyondIndexQuotas
 sim/systems/dynamodb/control-plane/move-under-way:
-  sim/systems/dynamodb/control-plane/move-under-way.ts: type MoveUnderWay
+  sim/systems/dynamodb/control-plane/pending-move.ts: type PendingMove as MoveUnderWay
 sim/systems/dynamodb/control-plane/moves:
-  sim/systems/dynamodb/control-plane/moves.ts: movedTo, onNodeLoad, onReplicaMoved, relieve, seeMovesThrough
+  sim/systems/dynamodb/control-plane/moves.ts: findMoveDestination as movedTo, onNodeLoad, onReplicaMoved, offloadNode as relieve, resendMoveOrders as seeMovesThrough
 sim/systems/dynamodb/control-plane/pending-split:
   sim/systems/dynamodb/control-plane/control-state.ts: type PendingSplit
 sim/systems/dynamodb/control-plane/quotas:
-  sim/systems/dynamodb/control-plane/quotas.ts: checkQuotas, provisionedRates, quotaExceeded, type QuotaExceeded
+  sim/systems/dynamodb/control-plane/quotas.ts: checkQuotas, provisionedRates, findExceededQuota as quotaExceeded, type QuotaExceeded
 sim/systems/dynamodb/control-plane/repairs:
   sim/systems/dynamodb/control-plane/repairs.ts: onAskReplica
 sim/systems/dynamodb/control-plane/settings:
@@ -2637,9 +2637,9 @@ sim/systems/dynamodb/control-plane/split-settings:
 sim/systems/dynamodb/control-plane/splits:
   sim/systems/dynamodb/control-plane/splits.ts: onSplitTimer, onSplitWanted
 sim/systems/dynamodb/control-plane/table-changes:
-  sim/systems/dynamodb/control-plane/table-changes.ts: judgeChanges, type JudgedChange, type TableChange
+  sim/systems/dynamodb/control-plane/table-changes.ts: evaluateTableChanges as judgeChanges, type EvaluatedChange as JudgedChange, type TableChange
 sim/systems/dynamodb/control-plane/updates:
-  sim/systems/dynamodb/control-plane/updates.ts: drainAt, isUpdated, planDrains
+  sim/systems/dynamodb/control-plane/updates.ts: drainAt, isBeingUpdated as isUpdated, planDrains
 sim/systems/dynamodb/deploying/control:
   sim/systems/dynamodb/deployment/control.ts: controlMachines, controlPlacements
 sim/systems/dynamodb/deploying/front:
@@ -2651,13 +2651,13 @@ sim/systems/dynamodb/deploying/replicators:
 sim/systems/dynamodb/deploying/router-setup:
   sim/systems/dynamodb/deployment/router-setup.ts: routerSetup
 sim/systems/dynamodb/deploying/size:
-  sim/systems/dynamodb/deployment/size.ts: addressOf, archiveAddress, controlAddress, derivedIn, helpersIn, ofRegion, routerName, routersFrom, type Size, specsOf, streamServers, type Transacting, upTo
+  sim/systems/dynamodb/deployment/deployment-options.ts: getZonalAddress as addressOf, archiveAddress, controlAddress, buildDerivedDataSetups as derivedIn, listDerivedDataServers as helpersIn, getRegionalAddress as ofRegion, routerName, listRoutersByProximity as routersFrom, type DeploymentOptions as Size, indexTablesByName as specsOf, streamServers, type TransactionOptions as Transacting, upTo
 sim/systems/dynamodb/deploying/storage:
   sim/systems/dynamodb/deployment/storage.ts: storageMachines, storagePlacements
 sim/systems/dynamodb/deploying/streams:
   sim/systems/dynamodb/deployment/streams.ts: streamMachines, streamPlacements
 sim/systems/dynamodb/deploying/transactions:
-  sim/systems/dynamodb/deployment/transactions.ts: allRouters, coordinatorsFrom, managersFrom, transactionMachines, transactionPlacements
+  sim/systems/dynamodb/deployment/transactions.ts: allRouters, listCoordinators as coordinatorsFrom, listRecoveryManagers as managersFrom, transactionMachines, transactionPlacements
 sim/systems/dynamodb/deployment/control:
   sim/systems/dynamodb/deployment/control.ts: controlMachines, controlPlacements
 sim/systems/dynamodb/deployment/front:
@@ -2669,25 +2669,25 @@ sim/systems/dynamodb/deployment/replicators:
 sim/systems/dynamodb/deployment/router-setup:
   sim/systems/dynamodb/deployment/router-setup.ts: routerSetup
 sim/systems/dynamodb/deployment/size:
-  sim/systems/dynamodb/deployment/size.ts: addressOf, archiveAddress, controlAddress, derivedIn, helpersIn, ofRegion, routerName, routersFrom, type Size, specsOf, streamServers, type Transacting, upTo
+  sim/systems/dynamodb/deployment/deployment-options.ts: getZonalAddress as addressOf, archiveAddress, controlAddress, buildDerivedDataSetups as derivedIn, listDerivedDataServers as helpersIn, getRegionalAddress as ofRegion, routerName, listRoutersByProximity as routersFrom, type DeploymentOptions as Size, indexTablesByName as specsOf, streamServers, type TransactionOptions as Transacting, upTo
 sim/systems/dynamodb/deployment/storage:
   sim/systems/dynamodb/deployment/storage.ts: storageMachines, storagePlacements
 sim/systems/dynamodb/deployment/stored:
-  sim/systems/dynamodb/deployment/stored.ts: checkpointOf, storable, storedAt, storedBy, type StoredItems
+  sim/systems/dynamodb/deployment/preloaded-items.ts: createPreloadCheckpoint as checkpointOf, selectPreloadedItems as storable, preloadLsn as storedAt, groupItemsByPartition as storedBy, type StoredItems
 sim/systems/dynamodb/deployment/streams:
   sim/systems/dynamodb/deployment/streams.ts: streamMachines, streamPlacements
 sim/systems/dynamodb/deployment/transactions:
-  sim/systems/dynamodb/deployment/transactions.ts: allRouters, coordinatorsFrom, managersFrom, transactionMachines, transactionPlacements
+  sim/systems/dynamodb/deployment/transactions.ts: allRouters, listCoordinators as coordinatorsFrom, listRecoveryManagers as managersFrom, transactionMachines, transactionPlacements
 sim/systems/dynamodb/derived:
-  sim/systems/dynamodb/derived.ts: type Derived, derivedOf, streamName, streamSince
+  sim/systems/dynamodb/derived.ts: type DerivedDataSetup as Derived, createDerivedDataSetup as derivedOf, streamName, streamSince
 sim/systems/dynamodb/describe:
   sim/systems/dynamodb/describe.ts: describe
 sim/systems/dynamodb/documents/binary:
-  sim/systems/dynamodb/documents/binary.ts: bytesOf, hexOf
+  sim/systems/dynamodb/documents/binary.ts: decodeBase64 as bytesOf, base64ToHex as hexOf
 sim/systems/dynamodb/documents/change:
-  sim/systems/dynamodb/documents/change.ts: type Changed, changeDocument, type DocumentChange
+  sim/systems/dynamodb/documents/change.ts: type DocumentChangeResult as Changed, changeDocument, type DocumentChange
 sim/systems/dynamodb/documents/comparing:
-  sim/systems/dynamodb/documents/comparing.ts: areEqual, compareValues, elementsOf, typeOf, type ValueType
+  sim/systems/dynamodb/documents/value-comparison.ts: areEqual, compareValues, getSetElements as elementsOf, getValueType as typeOf, type ValueType
 sim/systems/dynamodb/documents/condition:
   sim/systems/dynamodb/documents/condition.ts: satisfies
 sim/systems/dynamodb/documents/document:
@@ -2695,15 +2695,15 @@ sim/systems/dynamodb/documents/document:
 sim/systems/dynamodb/documents/expression:
   sim/systems/dynamodb/documents/expression.ts: type Comparator, type Condition, type NewValue, type Operand, type Path, type UpdateAction
 sim/systems/dynamodb/documents/expression-reader:
-  sim/systems/dynamodb/documents/expression-reader.ts: ExpressionReader, pathText, type Problem
+  sim/systems/dynamodb/documents/expression-reader.ts: ExpressionReader, formatDocumentPath as pathText, type Problem
 sim/systems/dynamodb/documents/item-size:
   sim/systems/dynamodb/documents/item-size.ts: documentSize, valueSize
 sim/systems/dynamodb/documents/key-text:
-  sim/systems/dynamodb/documents/key-text.ts: keyText, keyTexts
+  sim/systems/dynamodb/documents/key-text.ts: encodeKeyAttribute as keyText, encodeKeyAttributes as keyTexts
 sim/systems/dynamodb/documents/number:
-  sim/systems/dynamodb/documents/number.ts: addNumbers, compareNumbers, negated, type Spelled, spelledNumber
+  sim/systems/dynamodb/documents/number.ts: addNumbers, compareNumbers, negateNumber as negated, type ParsedNumber as Spelled, normalizeNumber as spelledNumber
 sim/systems/dynamodb/documents/operand-checks:
-  sim/systems/dynamodb/documents/operand-checks.ts: checkBounds, checkDistinct, checkOrdered, functionCondition, hasCount, isConditionFunction, noOperand, notePathWanted, noteType, sizeOperand
+  sim/systems/dynamodb/documents/operand-checks.ts: checkBounds, checkDistinct, checkOrdered, functionCondition, checkOperandCount as hasCount, isConditionFunction, placeholderOperand as noOperand, notePathRequired as notePathWanted, noteWrongType as noteType, sizeOperand
 sim/systems/dynamodb/documents/parse-condition:
   sim/systems/dynamodb/documents/parse-condition.ts: parseCondition
 sim/systems/dynamodb/documents/parse-projection:
@@ -2713,7 +2713,7 @@ sim/systems/dynamodb/documents/parse-update:
 sim/systems/dynamodb/documents/partiql/parse-statement:
   sim/systems/dynamodb/documents/partiql/parse-statement.ts: parseStatement
 sim/systems/dynamodb/documents/partiql/read-operand:
-  sim/systems/dynamodb/documents/partiql/read-operand.ts: members, readGiven, readPath
+  sim/systems/dynamodb/documents/partiql/read-operand.ts: readMapMembers as members, readLiteralOrParameter as readGiven, readPath
 sim/systems/dynamodb/documents/partiql/read-set:
   sim/systems/dynamodb/documents/partiql/read-set.ts: readSet
 sim/systems/dynamodb/documents/partiql/read-where:
@@ -2723,418 +2723,418 @@ sim/systems/dynamodb/documents/partiql/statement:
 sim/systems/dynamodb/documents/partiql/statement-reader:
   sim/systems/dynamodb/documents/partiql/statement-reader.ts: StatementReader
 sim/systems/dynamodb/documents/partiql/statement-requests:
-  sim/systems/dynamodb/documents/partiql/statement-requests.ts: itemNamed, type KeyNames, selected, type Selection, selectionOf, writeOf
+  sim/systems/dynamodb/documents/partiql/statement-requests.ts: extractItemKey as itemNamed, type KeyNames, projectSelectedPaths as selected, type Selection, planSelect as selectionOf, planStatementWrite as writeOf
 sim/systems/dynamodb/documents/path:
-  sim/systems/dynamodb/documents/path.ts: attributeOf, byStep, elementOf, setAttribute, valueAt
+  sim/systems/dynamodb/documents/path.ts: getAttribute as attributeOf, groupByPathStep as byStep, getElement as elementOf, setAttribute, valueAt
 sim/systems/dynamodb/documents/paths-apart:
-  sim/systems/dynamodb/documents/paths-apart.ts: clashOf
+  sim/systems/dynamodb/documents/path-conflicts.ts: findPathConflict as clashOf
 sim/systems/dynamodb/documents/paths-in:
-  sim/systems/dynamodb/documents/paths-in.ts: pathsInCondition, pathsInUpdate
+  sim/systems/dynamodb/documents/expression-paths.ts: listConditionPaths as pathsInCondition, listUpdatePaths as pathsInUpdate
 sim/systems/dynamodb/documents/project:
-  sim/systems/dynamodb/documents/project.ts: projected
+  sim/systems/dynamodb/documents/project.ts: projectDocument as projected
 sim/systems/dynamodb/documents/read-expressions:
   sim/systems/dynamodb/documents/read-expressions.ts: type ExpressionParameter, type ExpressionParameters, type Expressions, readExpressions
 sim/systems/dynamodb/documents/read-value:
-  sim/systems/dynamodb/documents/read-value.ts: mapOf, readDocument, readValue, textOf
+  sim/systems/dynamodb/documents/read-value.ts: requireJsonMap as mapOf, readDocument, readValue, requireJsonString as textOf
 sim/systems/dynamodb/documents/reserved-words:
   sim/systems/dynamodb/documents/reserved-words.ts: isReserved
 sim/systems/dynamodb/documents/substitutions:
-  sim/systems/dynamodb/documents/substitutions.ts: definedName, definedValue, type Substitutions, substitutions
+  sim/systems/dynamodb/documents/substitutions.ts: resolveNamePlaceholder as definedName, resolveValuePlaceholder as definedValue, type Substitutions, substitutions
 sim/systems/dynamodb/documents/tokens:
   sim/systems/dynamodb/documents/tokens.ts: type TokenKind, Tokens
 sim/systems/dynamodb/documents/update:
-  sim/systems/dynamodb/documents/update.ts: updated
+  sim/systems/dynamodb/documents/update.ts: applyUpdateActions as updated
 sim/systems/dynamodb/documents/validation-error:
   sim/systems/dynamodb/documents/validation-error.ts: BareValidationError, SerializationError, ValidationError
 sim/systems/dynamodb/driver:
   sim/systems/dynamodb/driver.ts: dynamodbDriver
 sim/systems/dynamodb/errors:
-  sim/systems/dynamodb/errors.ts: type CancellationReason, type Refusal, type Throttle, type ThrottlingReason
+  sim/systems/dynamodb/errors.ts: type CancellationReason, type DynamoDbRejectionReason as Refusal, type Throttle, type ThrottlingReason
 sim/systems/dynamodb/fleet:
   scenarios/systems/dynamodb.ts: dynamodb, fleet
   sim/systems/dynamodb/system.ts: type DynamoOptions
   sim/systems/dynamodb/fleet.ts: type FleetOptions
 sim/systems/dynamodb/former:
-  sim/systems/dynamodb/storage-node/node-state.ts: type Asked, type DelegatedLease as Cover, type DelegatedLease, freshNode, hosts, type NodeEffects, type NodeState, type Peer, peerOf, routeOf
-  sim/systems/dynamodb/request-path/state.ts: type BatchUnderWay, type LeaderHint as Belief, buggy, bytesRead, forget, hasMetadata, type LeaderHint, type PageWalk, type PassedTransaction, type Pending, pendingFor, type RouterEffects, type RouterSetup, type RouterState, tablesOf, withTables
-  sim/systems/dynamodb/messages/nodes.ts: type Heartbeat as Beat, type HeartbeatReply as BeatReply, type Covered, type Follow, type Heartbeat, type HeartbeatReply, type NodeHealth, type NodeLoad, type Offered, type PartitionSize, type SplitWanted, type Uncover, type Unfollow
-  sim/systems/dynamodb/request-path/leader-hints.ts: leaderHintOf as beliefOf, believeIn, isSilent, lastHeard, nextMember, noteLastHeard as noteVoice, pickReplica
-  sim/systems/dynamodb/messages/transactions.ts: type CancelPart, type CommitPart, type FinishTransaction, type PartAction, type PreparedPart, type PreparePart, type ReadPart, type Stalled, type Timestamp as Stamp, type Timestamp, type TransactionId, type TransactionMessage, type TransactionPart, type WritePart, type WriteTogether
-  sim/systems/dynamodb/index-propagation/index-queues.ts: type IndexQueue as Feed, type Propagating, type Sending
-  sim/systems/dynamodb/storage-node/delegated-leases.ts: forgetFollower, giveUpLeader, leaseFor, loseDelegatedLease as loseCover, onCovered, onFollow, onUncover, onUnfollow
-  sim/systems/dynamodb/streams/partition-shards.ts: freshPartitionShards as freshShelf, isOld, shardsOn, takeIn, trim
-  sim/systems/dynamodb/transactions/timestamps.ts: isOfTransaction, singleAfter, timestampAfter as stampAfter, timestampAt as stampAt, takenAt, timestampAfter, timestampAt
+  sim/systems/dynamodb/storage-node/node-state.ts: type AdmittedRequest as Asked, type DelegatedLease as Cover, type DelegatedLease, createNodeState as freshNode, hostsPartition as hosts, type NodeEffects, type NodeState, type Peer, getOrCreatePeer as peerOf, getPartitionRoute as routeOf
+  sim/systems/dynamodb/request-path/state.ts: type PendingBatch as BatchUnderWay, type LeaderHint as Belief, buggy, sumBytesRead as bytesRead, removePendingRequest as forget, hasMetadata, type LeaderHint, type PageWalk, type ForwardedTransaction as PassedTransaction, type RoutedRequest as Pending, findPendingRequest as pendingFor, type RouterEffects, type RouterSetup, type RouterState, getRouterTables as tablesOf, withTables
+  sim/systems/dynamodb/messages/nodes.ts: type Heartbeat as Beat, type HeartbeatReply as BeatReply, type FollowerCovered as Covered, type Follow, type Heartbeat, type HeartbeatReply, type NodeHealth, type NodeLoad, type MoveCandidate as Offered, type PartitionSize, type SplitRequest as SplitWanted, type Uncover, type Unfollow
+  sim/systems/dynamodb/request-path/leader-hints.ts: getLeaderHint as beliefOf, setLeaderHint as believeIn, isSilent, getLeaderLastHeard as lastHeard, nextMember, noteLastHeard as noteVoice, pickReplica
+  sim/systems/dynamodb/messages/transactions.ts: type CancelPart, type CommitPart, type FinishTransaction, type PartAction, type PreparedPart, type PreparePart, type ReadPart, type StalledTransactionReport as Stalled, type Timestamp as Stamp, type Timestamp, type TransactionId, type TransactionMessage, type TransactionPart, type WritePart, type SinglePartitionWrite as WriteTogether
+  sim/systems/dynamodb/index-propagation/index-queues.ts: type IndexQueue as Feed, type PropagatorState as Propagating, type PendingIndexWrite as Sending
+  sim/systems/dynamodb/storage-node/delegated-leases.ts: dropGrantsFromNode as forgetFollower, reportLeaderNodeSilent as giveUpLeader, getNodeLease as leaseFor, loseDelegatedLease as loseCover, onCovered, onFollow, onUncover, onUnfollow
+  sim/systems/dynamodb/streams/partition-shards.ts: createPartitionShards as freshShelf, isShardDueForRollover as isOld, listPartitionShards as shardsOn, appendStreamBatch as takeIn, trimShards as trim
+  sim/systems/dynamodb/transactions/timestamps.ts: isTransactionTimestamp as isOfTransaction, getSingleWriteTimestampAfter as singleAfter, issueTimestampAfter as stampAfter, createTimestamp as stampAt, getTimestampTime as takenAt, issueTimestampAfter as timestampAfter, createTimestamp as timestampAt
   sim/systems/dynamodb/storage-node/heartbeats.ts: onHeartbeat as onBeat, onHeartbeatReply as onBeatReply, onHeartbeatTimer as onBeatTimer
   sim/systems/dynamodb/streams/shards.ts: type Shard, type PartitionShards as Shelf
 sim/systems/dynamodb/global-tables/bugs:
   sim/systems/dynamodb/global-tables/bugs.ts: globalTableBugs
 sim/systems/dynamodb/global-tables/conflicts:
-  sim/systems/dynamodb/global-tables/conflicts.ts: meetsAnotherRegion, noteOrigin
+  sim/systems/dynamodb/global-tables/conflicts.ts: rejectIfRegionConflict as meetsAnotherRegion, recordWriteOrigin as noteOrigin
 sim/systems/dynamodb/global-tables/reading-here:
-  sim/systems/dynamodb/global-tables/reading-here.ts: answerHere, onAskLogPosition, onLogPosition, onPageHere, onReadsHereTimer, readHere, takesTheirWord
+  sim/systems/dynamodb/global-tables/quorum-reads.ts: completeQuorumReads as answerHere, onAskLogPosition, onLogPosition, onQuorumReadPageFetched as onPageHere, onQuorumReadTimer as onReadsHereTimer, startQuorumRead as readHere, needsQuorumRead as takesTheirWord
 sim/systems/dynamodb/global-tables/regional-replica:
   sim/systems/dynamodb/global-tables/regional-replica.ts: type RegionalReplica
 sim/systems/dynamodb/global-tables/regions:
-  sim/systems/dynamodb/global-tables/regions.ts: globalTable, isIn, otherRegionsOf, regionalTable, regionOf, regionsOf, type RegionZones, withReplicas
+  sim/systems/dynamodb/global-tables/regions.ts: parseGlobalTableName as globalTable, isTableInRegion as isIn, countOtherBilledRegions as otherRegionsOf, formatRegionalTableName as regionalTable, parseZoneRegion as regionOf, groupZonesByRegion as regionsOf, type RegionZones, expandGlobalTables as withReplicas
 sim/systems/dynamodb/global-tables/replica-here:
-  sim/systems/dynamodb/global-tables/replica-here.ts: nearReplica, passOver, replicaHere
+  sim/systems/dynamodb/global-tables/local-replica-routing.ts: findSameRegionReplica as nearReplica, skipSilentLocalReplica as passOver, findLocalStrongReadReplica as replicaHere
 sim/systems/dynamodb/global-tables/replicating:
-  sim/systems/dynamodb/global-tables/replicating.ts: freshReplicating, isReplicateTimer, onReplicated, onReplicateTimer, replicate
+  sim/systems/dynamodb/global-tables/replicator.ts: createReplicatorState as freshReplicating, isReplicateTimer, onReplicated, onReplicateTimer, replicate
 sim/systems/dynamodb/global-tables/replication:
-  sim/systems/dynamodb/global-tables/replication.ts: type Replicating, type Replication
+  sim/systems/dynamodb/global-tables/replicator-state.ts: type ReplicatorState as Replicating, type ReplicationRoute as Replication
 sim/systems/dynamodb/global-tables/settings:
   sim/systems/dynamodb/global-tables/settings.ts: globalTableSettings
 sim/systems/dynamodb/global-tables/stream-readers:
-  sim/systems/dynamodb/global-tables/stream-readers.ts: besideReplication
+  sim/systems/dynamodb/global-tables/stream-readers.ts: listStreamReaderWarnings as besideReplication
 sim/systems/dynamodb/global-tables/strong-tables:
-  sim/systems/dynamodb/global-tables/strong-tables.ts: byTurns, patientOverRegions, refuseUnlikely
+  sim/systems/dynamodb/global-tables/strong-tables.ts: interleaveZonesByRegion as byTurns, crossRegionTimeouts as patientOverRegions, validateStrongGlobalTables as refuseUnlikely
 sim/systems/dynamodb/global-tables/tombstones:
-  sim/systems/dynamodb/global-tables/tombstones.ts: comesTooLate, forgottenBefore, isOfRegions, mayForget
+  sim/systems/dynamodb/global-tables/tombstones.ts: isOlderThanTombstones as comesTooLate, computeTombstoneCutoff as forgottenBefore, isGlobalTableReplica as isOfRegions, mayHaveExpiredTombstones as mayForget
 sim/systems/dynamodb/global-tables/versioning:
-  sim/systems/dynamodb/global-tables/versioning.ts: forgetsVersion, replicatedOutcome, versioned
+  sim/systems/dynamodb/global-tables/last-writer-wins.ts: forgetsVersion, resolveReplicatedWrite as replicatedOutcome, assignGlobalVersion as versioned
 sim/systems/dynamodb/global-tables/versions:
   sim/systems/dynamodb/global-tables/versions.ts: isNewer, nextVersion, type Version
 sim/systems/dynamodb/hardware:
-  sim/systems/dynamodb/hardware.ts: betweenRegions, overRegions, storageDisk
+  sim/systems/dynamodb/hardware.ts: betweenRegions, createMultiRegionTopology as overRegions, storageDisk
   sim/parts/region.ts: region
 sim/systems/dynamodb/index-propagation/back-pressure:
-  sim/systems/dynamodb/index-propagation/back-pressure.ts: fullIndex, mostWaiting
+  sim/systems/dynamodb/index-propagation/back-pressure.ts: findIndexBackPressure as fullIndex, computeIndexQueueLimit as mostWaiting
 sim/systems/dynamodb/index-propagation/backfill:
-  sim/systems/dynamodb/index-propagation/backfill.ts: creating, logOnce, scanOn
+  sim/systems/dynamodb/index-propagation/backfill.ts: advanceIndexCreation as creating, logMarkerOnce as logOnce, continueBackfill as scanOn
 sim/systems/dynamodb/index-propagation/bugs:
   sim/systems/dynamodb/index-propagation/bugs.ts: indexBugs
 sim/systems/dynamodb/index-propagation/collection-limit:
-  sim/systems/dynamodb/index-propagation/collection-limit.ts: cutFor, growthBy, isCollectionFull
+  sim/systems/dynamodb/index-propagation/collection-limit.ts: alignSplitKey as cutFor, computeCollectionGrowth as growthBy, isCollectionFull
 sim/systems/dynamodb/index-propagation/creation:
-  sim/systems/dynamodb/index-propagation/creation.ts: begun, deleted, isBegun, isDeleted, isPassedOn, scanned
+  sim/systems/dynamodb/index-propagation/index-lifecycle.ts: formatBegunMarker as begun, formatDeletedMarker as deleted, isIndexPropagating as isBegun, isIndexDeleted as isDeleted, isPropagatedAt as isPassedOn, formatScannedMarker as scanned
 sim/systems/dynamodb/index-propagation/deletion:
-  sim/systems/dynamodb/index-propagation/deletion.ts: isOver
+  sim/systems/dynamodb/index-propagation/deletion.ts: advanceIndexDeletion as isOver
 sim/systems/dynamodb/index-propagation/document-entries:
-  sim/systems/dynamodb/index-propagation/document-entries.ts: shownOfDocument, whyNotIndexed
+  sim/systems/dynamodb/index-propagation/document-entries.ts: projectDocumentEntry as shownOfDocument, findIndexKeyError as whyNotIndexed
 sim/systems/dynamodb/index-propagation/entries:
-  sim/systems/dynamodb/index-propagation/entries.ts: countOf, entryChange, type EntryChange, type Image, keyOfEntry, shownBy, unitsOf
-  sim/systems/dynamodb/index-propagation/shown.ts: type Shown
+  sim/systems/dynamodb/index-propagation/entries.ts: countEntryWrites as countOf, computeEntryChange as entryChange, type EntryChange, type Image, buildIndexEntryKey as keyOfEntry, projectIndexEntry as shownBy, computeEntryWriteUnits as unitsOf
+  sim/systems/dynamodb/index-propagation/projected-entry.ts: type ProjectedEntry as Shown
 sim/systems/dynamodb/index-propagation/feeds: sim/systems/dynamodb/former
 sim/systems/dynamodb/index-propagation/follow-indexes:
-  sim/systems/dynamodb/index-propagation/follow-indexes.ts: followIndexes, onIndexAnswer
+  sim/systems/dynamodb/index-propagation/log-propagator.ts: propagateToIndexes as followIndexes, onIndexResponse as onIndexAnswer
 sim/systems/dynamodb/index-propagation/gone-entries:
-  sim/systems/dynamodb/index-propagation/gone-entries.ts: applyPurge, countGone, isGone
+  sim/systems/dynamodb/index-propagation/tombstone-tracking.ts: applyPurge, countTombstones as countGone, isTombstoneItem as isGone
 sim/systems/dynamodb/index-propagation/index-keys:
-  sim/systems/dynamodb/index-propagation/index-keys.ts: keyBytes, keyIn, namesIn
+  sim/systems/dynamodb/index-propagation/index-keys.ts: computeIndexKeyBytes as keyBytes, extractIndexKey as keyIn, listKeyAttributes as namesIn
 sim/systems/dynamodb/index-propagation/index-queues:
-  sim/systems/dynamodb/index-propagation/index-queues.ts: type IndexQueue, type Propagating, type Sending
+  sim/systems/dynamodb/index-propagation/index-queues.ts: type IndexQueue, type PropagatorState as Propagating, type PendingIndexWrite as Sending
 sim/systems/dynamodb/index-propagation/local-indexes:
-  sim/systems/dynamodb/index-propagation/local-indexes.ts: collectionBytes, hasLocals, keepLocals, localEntries, weightOf
+  sim/systems/dynamodb/index-propagation/local-indexes.ts: computeCollectionBytes as collectionBytes, hasLsis as hasLocals, updateLsiEntries as keepLocals, getLsiEntries as localEntries, computeReservedBytes as weightOf
 sim/systems/dynamodb/index-propagation/locals:
-  sim/systems/dynamodb/index-propagation/locals.ts: type Locals
+  sim/systems/dynamodb/index-propagation/lsi-state.ts: type LsiState as Locals
 sim/systems/dynamodb/index-propagation/propagation:
-  sim/systems/dynamodb/index-propagation/propagation.ts: beginPropagating, confirmedUpTo, fedUpTo, isFedFirst
+  sim/systems/dynamodb/index-propagation/propagation.ts: createPropagatorState as beginPropagating, getConfirmedLsn as confirmedUpTo, getFullyIndexedLsn as fedUpTo, isIndexingSynchronous as isFedFirst
 sim/systems/dynamodb/index-propagation/purging:
-  sim/systems/dynamodb/index-propagation/purging.ts: armPurge, onPurgeTimer
+  sim/systems/dynamodb/index-propagation/tombstone-purge.ts: schedulePurge as armPurge, onPurgeTimer
 sim/systems/dynamodb/index-propagation/purging-state:
-  sim/systems/dynamodb/index-propagation/purging-state.ts: type Purging
+  sim/systems/dynamodb/index-propagation/purge-state.ts: type PurgeState as Purging
 sim/systems/dynamodb/index-propagation/sending-entries:
-  sim/systems/dynamodb/index-propagation/sending-entries.ts: begin, dropSendings, onSendingTimer, sendingOf, stopPropagating, takeAnswer
+  sim/systems/dynamodb/index-propagation/entry-sender.ts: queueIndexWrite as begin, dropPendingIndexWrites as dropSendings, onIndexWriteTimer as onSendingTimer, parseIndexWriteTimer as sendingOf, stopPropagating, handleIndexWriteResponse as takeAnswer
 sim/systems/dynamodb/index-propagation/settings:
   sim/systems/dynamodb/index-propagation/settings.ts: indexSettings
 sim/systems/dynamodb/index-propagation/shown:
-  sim/systems/dynamodb/index-propagation/shown.ts: type Shown
+  sim/systems/dynamodb/index-propagation/projected-entry.ts: type ProjectedEntry as Shown
 sim/systems/dynamodb/index-propagation/skewed-delay:
-  sim/systems/dynamodb/index-propagation/skewed-delay.ts: type Skew, skewed
+  sim/systems/dynamodb/index-propagation/skewed-delay.ts: type DelayPercentiles as Skew, computeSkewedDelay as skewed
 sim/systems/dynamodb/index-propagation/units-on-indexes:
-  sim/systems/dynamodb/index-propagation/units-on-indexes.ts: unitsOnIndexes, unitsOnLocal
+  sim/systems/dynamodb/index-propagation/index-write-units.ts: computeGsiWriteUnits as unitsOnIndexes, computeLsiWriteUnits as unitsOnLocal
 sim/systems/dynamodb/layout:
-  sim/systems/dynamodb/layout.ts: layOut, type Layout, nodeName, type StorageNodeAt
+  sim/systems/dynamodb/layout.ts: layOut, type Layout, nodeName, type StorageNodeLocation as StorageNodeAt
 sim/systems/dynamodb/leading-node:
-  sim/systems/dynamodb/leading-node.ts: leadingNode
+  sim/systems/dynamodb/leading-node.ts: findInitialLeaderNode as leadingNode
 sim/systems/dynamodb/messages:
   sim/systems/dynamodb/messages.ts: type DynamoMessage, type NodeMessage, type ReplicaEffects, type ReplicaMessage
 sim/systems/dynamodb/messages/group: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/messages/healing:
-  sim/systems/dynamodb/messages/healing.ts: type Archived, type ArchiveMessage, type ArchiveSegment, type AskArchived, type AskReplica, type CalledOff, type GiveUp, type HealingMessage, type HostReplica, type Join, type JoinPart, type MoveReplica, type Removed, type ReplicaMoved, type Scrubbed, type Segment
+  sim/systems/dynamodb/messages/healing.ts: type ArchiveStatus as Archived, type ArchiveMessage, type ArchiveSegment, type ArchiveStatusRequest as AskArchived, type ReplicaRequest as AskReplica, type JoinCanceled as CalledOff, type DiscardReplica as GiveUp, type HealingMessage, type HostReplica, type Join, type JoinPart, type MoveReplica, type RemovedFromGroup as Removed, type ReplicaMoved, type ScrubResult as Scrubbed, type Segment
 sim/systems/dynamodb/messages/nodes: sim/systems/dynamodb/former
 sim/systems/dynamodb/messages/own:
-  sim/systems/dynamodb/messages/own.ts: type AnyRequest, type AnyTransaction, type ChangeDocument, type IndexWrite, type OwnRequest, type PagePart, type Replicate, type TransactDocuments
+  sim/systems/dynamodb/messages/internal-requests.ts: type AnyRequest, type AnyTransaction, type ChangeDocument, type IndexWrite, type InternalRequest as OwnRequest, type PagePart, type Replicate, type TransactDocuments
 sim/systems/dynamodb/messages/path:
-  sim/systems/dynamodb/messages/path.ts: type AllRoutes, type AskRoutes, type Forward, type LookUp, type MetadataMessage, type NodeLease, type Origin, type PassRoute, type Route, type RouteChanged, type RoutePassed, type RoutesFound, type WrongPartition
+  sim/systems/dynamodb/messages/routing.ts: type AllRoutes, type AllRoutesRequest as AskRoutes, type Forward, type LookUp, type MetadataMessage, type NodeLease, type Origin, type PassRoute, type Route, type RouteChanged, type RoutePassed, type RoutesFound, type WrongPartition
 sim/systems/dynamodb/messages/records:
-  sim/systems/dynamodb/messages/records.ts: type ChildGroup, type DiskRecord, type Extras, type GroupState, type Item, type LogRecord, type NodeRecord, type Order, orderKey, type TableNow
+  sim/systems/dynamodb/messages/records.ts: type ChildGroup, type DiskRecord, type ItemExtras as Extras, type GroupState, type Item, type LogRecord, type NodeRecord, type GroupCommand as Order, orderKey, type CurrentTableSpec as TableNow
 sim/systems/dynamodb/messages/tables:
-  sim/systems/dynamodb/messages/tables.ts: type AskTableSteps, type SetTable, type TableIs, type TableRecord, type TableSet, type TablesMessage, type TableStep, type TableSteps
+  sim/systems/dynamodb/messages/tables.ts: type TableStepsRequest as AskTableSteps, type SetTable, type TableSpecUpdate as TableIs, type TableRecord, type TableSet, type TablesMessage, type TableStep, type TableSteps
 sim/systems/dynamodb/messages/transactions: sim/systems/dynamodb/former
 sim/systems/dynamodb/own-request-ids:
-  sim/systems/dynamodb/own-request-ids.ts: ownRequestId
+  sim/systems/dynamodb/internal-request-ids.ts: createInternalRequestId as ownRequestId
 sim/systems/dynamodb/partitions:
-  sim/systems/dynamodb/partitions.ts: firstPeaks, partitionServes, partitionsOf, partitionsToBeginWith, peakOf, splitBytes, withPeaks
+  sim/systems/dynamodb/partitions.ts: initialOnDemandPeaks as firstPeaks, maxPartitionThroughput as partitionServes, countInitialPartitions as partitionsOf, countPartitionsForCapacity as partitionsToBeginWith, getPreviousPeak as peakOf, splitBytes, applyDefaultPeaks as withPeaks
 sim/systems/dynamodb/replication-group/acceptor: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/announce:
-  sim/systems/dynamodb/replication-group/announce.ts: announceRoute, tellNode
+  sim/systems/dynamodb/replication-group/route-announcement.ts: announceRoute, sendRouteToNode as tellNode
 sim/systems/dynamodb/replication-group/answers:
-  sim/systems/dynamodb/replication-group/answers.ts: answerPending
+  sim/systems/dynamodb/replication-group/pending-responses.ts: sendCommittedResponses as answerPending
 sim/systems/dynamodb/replication-group/apply: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/archiving:
-  sim/systems/dynamodb/replication-group/healing/archiving.ts: archiveIfLarge, armArchiving, onArchived, onArchiveTimer
+  sim/systems/dynamodb/replication-group/healing/archiving-agent.ts: archiveIfLarge, scheduleArchiving as armArchiving, onArchived, onArchiveTimer
 sim/systems/dynamodb/replication-group/arm-detection: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/checksum:
-  sim/systems/dynamodb/replication-group/healing/checksum.ts: checksumOf, sumOf
+  sim/systems/dynamodb/replication-group/healing/checksum.ts: checksumLogRecords as checksumOf, checksumItems as sumOf
 sim/systems/dynamodb/replication-group/commit: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/copying: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/delegation: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/detection: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/document-writes:
-  sim/systems/dynamodb/replication-group/document-writes.ts: documentOutcome, isBlindChange, sizeLeft
+  sim/systems/dynamodb/replication-group/document-writes.ts: evaluateDocumentChange as documentOutcome, isBlindChange, computeSizeAfterChange as sizeLeft
 sim/systems/dynamodb/replication-group/election: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/followed:
-  sim/systems/dynamodb/replication-group/followed.ts: applyFollowed, followedBy, followedByAll
+  sim/systems/dynamodb/replication-group/consumer-positions.ts: applyConsumerPositions as applyFollowed, getConsumerPosition as followedBy, getMinConsumerPosition as followedByAll
 sim/systems/dynamodb/replication-group/following-the-log:
-  sim/systems/dynamodb/replication-group/following-the-log.ts: followLog
+  sim/systems/dynamodb/replication-group/log-consumers.ts: runLogConsumers as followLog
 sim/systems/dynamodb/replication-group/former:
   sim/parts/consensus/follower.ts: acknowledge
-  sim/systems/dynamodb/replication-group/membership.ts: adoptGroup, groupOf, noteDelete
-  sim/systems/dynamodb/replication-group/answers.ts: answerPending
+  sim/systems/dynamodb/replication-group/membership.ts: adoptGroup, captureGroupState as groupOf, recordDeleteTimestamp as noteDelete
+  sim/systems/dynamodb/replication-group/pending-responses.ts: sendCommittedResponses as answerPending
   api/compat/replication-group.ts: type Append, applyUpTo, beginHandOver, type Candidacy, canvass, commit, handOverIfReady, indexOf, onAppend, onAppendAck, onAppendRefused, onAskCopy, onAskLeaderHealth, onAskTimeout, onCommitNotice, onDetect, onElectionTimeout, onHandOver, onHeartbeat, onHeartbeatAck, onHeartbeatTimer, onLeaderHealth, onOutdated, onPrepare, onPromised, promise, type Promised, rewind, sendBatch, sendCommitNotice, sendHeartbeats, sendPromise, stand, stepDown, takeOver, tryToServe
   sim/parts/consensus/messages.ts: type AppendAck, type AppendRefused, type AskCopy, type AskLeaderHealth, type CommitNotice, type HandOver, type Heartbeat, type HeartbeatAck, type LeaderHealth, type Outdated, type Prepare, type Recover, type RecoverAnswer
   sim/systems/dynamodb/replication-group/apply.ts: applyRecord, checkpointIfDue, writeCheckpoint
-  sim/parts/consensus/step-down.ts: armDetection, runningLeases, servesOn
-  sim/systems/dynamodb/messages/group.ts: type AskLogPosition, type Copy, type Drain, type LeaderNodeSilent, type LogPosition, type NotLeader, type OutOfRange, type SplitAt, type Uncovered
-  sim/parts/consensus/state.ts: ballotAt, isLeading, mayStand, memberOf, type Membership, nextLsn, type Progress, type MemberRole as ReplicaRole
+  sim/parts/consensus/step-down.ts: armDetection, listUnexpiredLeases as runningLeases, keepsServingAfterRelease as servesOn
+  sim/systems/dynamodb/messages/group.ts: type AskLogPosition, type SnapshotMessage as Copy, type Drain, type LeaderNodeSilent, type LogPosition, type NotLeader, type OutOfRange, type SplitAt, type FollowerUncovered as Uncovered
+  sim/parts/consensus/state.ts: ballotAt, isLeading, canStartElection as mayStand, findBallotProposer as memberOf, type Membership, nextLsn, type Progress, type MemberRole as ReplicaRole
   sim/systems/dynamodb/replication-group/state.ts: buggy, type ReplicaState
-  sim/systems/dynamodb/replication-group/transactions/read-timestamps.ts: closeBefore, isFromTheFuture, noteReading, readsLeaveTimestamps as readsLeaveStamps, readsLeaveTimestamps, readTimestampOf as readStampOf, readTimestampOf
-  sim/parts/consensus/membership.ts: committedMembership, noteLogged, settleMembership, syncProgress, whyNotChange
-  sim/systems/dynamodb/replication-group/delegation.ts: endDelegatedLease as endCover, endDelegatedLease, isQuiet, leaveToNodes, mayDelegate, noteCovered, noteNodeLease, onLeaderNodeSilent, onUncovered, renewDelegatedLease as renewCover, renewDelegatedLease, takeBack
+  sim/systems/dynamodb/replication-group/transactions/read-timestamps.ts: initializeReadTimestampFloor as closeBefore, isFromTheFuture, recordReadTimestamp as noteReading, readsLeaveTimestamps as readsLeaveStamps, readsLeaveTimestamps, getReadTimestamp as readStampOf, getReadTimestamp as readTimestampOf
+  sim/parts/consensus/membership.ts: committedMembership, noteLogged, settleMembership, syncProgress, findMembershipChangeBlocker as whyNotChange
+  sim/systems/dynamodb/replication-group/delegation.ts: endDelegatedLease as endCover, endDelegatedLease, isQuiet, delegateToNodes as leaveToNodes, mayDelegate, noteCovered, noteNodeLease, onLeaderNodeSilent, onUncovered, renewDelegatedLease as renewCover, renewDelegatedLease, revokeDelegation as takeBack
   sim/parts/consensus/recovery.ts: finishRecovery, onRecover, onRecoverAnswer, recover
-  sim/systems/dynamodb/replication-group/lease.ts: isLeaving, isLeavingFrom, refuse
-  sim/systems/dynamodb/replication-group/parts-of-state.ts: type Joining, type Maintenance, type Moving, type PendingAnswer, type PendingPage, type PendingRead, type ReadHere, type ReadTimestamps as ReadStamps, type ReadTimestamps, type Maintenance as Upkeep, type WaitingWrite, type Weighed
-  sim/systems/dynamodb/replication-group/transactions/stamping.ts: lastTimestamp as lastStamp, lastTimestamp, madeOf, nextTimestamp as nextStamp, nextTimestamp, stamped, type Stamping, stampingOf
-  sim/parts/consensus/sending.ts: noteProgress, progressOf, sendNew
-  sim/systems/dynamodb/replication-group/healing/copying.ts: onCopy, sendCopy
+  sim/systems/dynamodb/replication-group/lease.ts: isKeySplittingOff as isLeaving, isRangeSplittingOff as isLeavingFrom, rejectAsNotLeader as refuse
+  sim/systems/dynamodb/replication-group/state-types.ts: type JoinProgress as Joining, type Maintenance, type ReplicaMove as Moving, type PendingResponse as PendingAnswer, type PendingPage, type PendingRead, type QuorumRead as ReadHere, type ReadTimestamps as ReadStamps, type ReadTimestamps, type Maintenance as Upkeep, type WaitingWrite, type SizeMeasurement as Weighed
+  sim/systems/dynamodb/replication-group/transactions/write-timestamps.ts: getLastWriteTimestamp as lastStamp, getLastWriteTimestamp as lastTimestamp, getValueLsn as madeOf, computeNextTimestamp as nextStamp, computeNextTimestamp as nextTimestamp, withTimestamp as stamped, type TimestampContext as Stamping, getTimestampContext as stampingOf
+  sim/parts/consensus/log-sender.ts: noteProgress, getFollowerProgress as progressOf, sendNewRecords as sendNew
+  sim/systems/dynamodb/replication-group/healing/snapshot-transfer.ts: onReplicaSnapshot as onCopy, sendReplicaSnapshot as sendCopy
   sim/systems/dynamodb/replication-group/hand-over.ts: onDrain
-  sim/parts/consensus/lease.ts: onGrant, servesUntil, wakeHeartbeats, whyRefuse
+  sim/parts/consensus/lease.ts: onGrant, getServingDeadline as servesUntil, wakeHeartbeats, findReasonNotToServe as whyRefuse
   sim/parts/consensus/hand-over.ts: onHandOverTimeout
   sim/parts/consensus/log.ts: persistRecords, putRecord
 sim/systems/dynamodb/replication-group/fresh-state:
-  sim/systems/dynamodb/replication-group/fresh-state.ts: freshState
+  sim/systems/dynamodb/replication-group/initial-state.ts: createReplicaState as freshState
 sim/systems/dynamodb/replication-group/from-peers:
-  sim/systems/dynamodb/replication-group/from-peers.ts: onPeer
+  sim/systems/dynamodb/replication-group/peer-messages.ts: onPeerMessage as onPeer
 sim/systems/dynamodb/replication-group/giving:
-  sim/systems/dynamodb/replication-group/healing/snapshot-sender.ts: givePart
+  sim/systems/dynamodb/replication-group/healing/snapshot-sender.ts: sendSnapshotPart as givePart
 sim/systems/dynamodb/replication-group/group:
-  sim/systems/dynamodb/replication-group/group.ts: inGroup
+  sim/systems/dynamodb/replication-group/group.ts: createGroupContext as inGroup
 sim/systems/dynamodb/replication-group/hand-over: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/housekeeping:
-  sim/systems/dynamodb/replication-group/housekeeping.ts: keepHouse
+  sim/systems/dynamodb/replication-group/housekeeping.ts: runHousekeeping as keepHouse
 sim/systems/dynamodb/replication-group/join:
-  sim/systems/dynamodb/replication-group/healing/join.ts: beginJoining, beReady, endJoining, giveUp, onCalledOff, onJoinPart, onJoinTimer
+  sim/systems/dynamodb/replication-group/healing/join.ts: beginJoining, markReadyToJoin as beReady, endJoining, discardReplica as giveUp, onJoinCanceled as onCalledOff, onJoinPart, onJoinTimer
 sim/systems/dynamodb/replication-group/leader:
   sim/systems/dynamodb/replication-group/leader.ts: onWrite
 sim/systems/dynamodb/replication-group/lease: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/log-replica:
-  sim/systems/dynamodb/replication-group/healing/log-replica.ts: armHealing, mayLack, onHealTimer, onJoin, unresponsive
+  sim/systems/dynamodb/replication-group/healing/log-replica.ts: scheduleHealing as armHealing, mayNeedHealing as mayLack, onHealTimer, onJoin, findUnresponsiveMembers as unresponsive
 sim/systems/dynamodb/replication-group/log-write:
-  sim/systems/dynamodb/replication-group/log-write.ts: answerOnceCommitted, logAll, logWrite, newest, recordOf
+  sim/systems/dynamodb/replication-group/log-write.ts: respondOnceCommitted as answerOnceCommitted, logRecords as logAll, logWrite, getLatestItem as newest, createLogRecord as recordOf
 sim/systems/dynamodb/replication-group/membership: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/moving:
-  sim/systems/dynamodb/replication-group/healing/moving.ts: movingNow, onMoveReplica, surplusOf
+  sim/systems/dynamodb/replication-group/healing/replica-move.ts: getActiveMove as movingNow, onMoveReplica, chooseSurplusReplica as surplusOf
 sim/systems/dynamodb/replication-group/note-followed:
-  sim/systems/dynamodb/replication-group/note-followed.ts: noteFollowed, onFollowedTimer
+  sim/systems/dynamodb/replication-group/consumer-progress.ts: recordConsumerProgress as noteFollowed, onConsumerProgressTimer as onFollowedTimer
 sim/systems/dynamodb/replication-group/orders:
-  sim/systems/dynamodb/replication-group/orders.ts: logOrder
+  sim/systems/dynamodb/replication-group/group-commands.ts: logGroupCommand as logOrder
 sim/systems/dynamodb/replication-group/outcome:
-  sim/systems/dynamodb/replication-group/outcome.ts: type AnyWrite, type Found, isSingleWrite, type Outcome, type SingleWrite
+  sim/systems/dynamodb/replication-group/outcome.ts: type AnyWrite, type CurrentItem as Found, isSingleWrite, type Outcome, type SingleWrite
 sim/systems/dynamodb/replication-group/outcomes:
-  sim/systems/dynamodb/replication-group/outcomes.ts: outcomeOf
+  sim/systems/dynamodb/replication-group/write-evaluation.ts: evaluateWrite as outcomeOf
 sim/systems/dynamodb/replication-group/pages:
-  sim/systems/dynamodb/replication-group/pages.ts: answerPage, onPage
+  sim/systems/dynamodb/replication-group/pages.ts: sendPage as answerPage, onPage
 sim/systems/dynamodb/replication-group/partition-size:
-  sim/systems/dynamodb/replication-group/partition-size.ts: middleOf, reportSize, sizeOf
+  sim/systems/dynamodb/replication-group/partition-size.ts: findMiddleKey as middleOf, reportSize, measurePartitionBytes as sizeOf
 sim/systems/dynamodb/replication-group/parts-of-state: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/persisted:
   sim/systems/dynamodb/replication-group/replica.ts: onPersisted
 sim/systems/dynamodb/replication-group/read-stamps: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/read-timestamps:
-  sim/systems/dynamodb/replication-group/transactions/read-timestamps.ts: closeBefore, isFromTheFuture, noteReading, readsLeaveTimestamps, readTimestampOf
+  sim/systems/dynamodb/replication-group/transactions/read-timestamps.ts: initializeReadTimestampFloor as closeBefore, isFromTheFuture, recordReadTimestamp as noteReading, readsLeaveTimestamps, getReadTimestamp as readTimestampOf
 sim/systems/dynamodb/replication-group/reads:
-  sim/systems/dynamodb/replication-group/reads.ts: answerRead, onFetched, onRead, onReadPart
+  sim/systems/dynamodb/replication-group/reads.ts: createReadResponse as answerRead, onFetched, onRead, onReadPart
 sim/systems/dynamodb/replication-group/relaxations:
-  sim/systems/dynamodb/replication-group/transactions/relaxations.ts: isOvertaken, lookedAt, mayBeOlder, mayWaitTogether, passingWrite
+  sim/systems/dynamodb/replication-group/transactions/relaxations.ts: isOvertaken, updateLookedAt as lookedAt, mayAcceptOlderTransaction as mayBeOlder, mayWaitTogether, reorderAroundPrepared as passingWrite
 sim/systems/dynamodb/replication-group/replica:
   sim/systems/dynamodb/replication-group/replica.ts: replica
 sim/systems/dynamodb/replication-group/replies: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/restart:
-  sim/systems/dynamodb/replication-group/restart.ts: onStandFirst, startReplica
+  sim/systems/dynamodb/replication-group/restart.ts: onFirstElectionTimer as onStandFirst, startReplica
 sim/systems/dynamodb/replication-group/scrub:
-  sim/systems/dynamodb/replication-group/healing/scrub.ts: armScrub, onScrubbed, onScrubTimer
+  sim/systems/dynamodb/replication-group/healing/scrub.ts: scheduleScrub as armScrub, onScrubbed, onScrubTimer
 sim/systems/dynamodb/replication-group/sending: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/setup:
   sim/systems/dynamodb/replication-group/setup.ts: type MemberKind, type ReplicaSetup
 sim/systems/dynamodb/replication-group/split:
   sim/systems/dynamodb/replication-group/split.ts: onSplitAt
 sim/systems/dynamodb/replication-group/split-off:
-  sim/systems/dynamodb/replication-group/split-off.ts: applySplit, hostMissed, type Split
+  sim/systems/dynamodb/replication-group/split-off.ts: applySplit, hostMissedChildren as hostMissed, type SplitCommand as Split
 sim/systems/dynamodb/replication-group/stalled:
-  sim/systems/dynamodb/replication-group/transactions/stalled.ts: noteStalled
+  sim/systems/dynamodb/replication-group/transactions/inline-recovery.ts: reportIfStalled as noteStalled
 sim/systems/dynamodb/replication-group/stamping: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/state: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/step-down: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/stop-leading:
   sim/systems/dynamodb/replication-group/group.ts: stopLeading
 sim/systems/dynamodb/replication-group/strangers:
-  sim/systems/dynamodb/replication-group/healing/non-members.ts: onRemoved, turnedAway
+  sim/systems/dynamodb/replication-group/healing/non-members.ts: onRemoved, rejectIfNonMember as turnedAway
 sim/systems/dynamodb/replication-group/table-features:
-  sim/systems/dynamodb/replication-group/table-features.ts: asFound, type Asked, hasFeatures, holdsBack, letGoBy, outcomeIn, turnsAway
+  sim/systems/dynamodb/replication-group/table-features.ts: applyLostVersionBugs as asFound, type IncomingWrite as Asked, hasFeatures, deferOrRejectWrite as holdsBack, releaseBlockedWrites as letGoBy, evaluateWriteWithFeatures as outcomeIn, rejectIfIndexQueueFull as turnsAway
 sim/systems/dynamodb/replication-group/take-sum:
-  sim/systems/dynamodb/replication-group/apply.ts: takeSum
+  sim/systems/dynamodb/replication-group/apply.ts: applyScrubRecord as takeSum
 sim/systems/dynamodb/replication-group/taking-over: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/timers:
   sim/systems/dynamodb/replication-group/timers.ts: onTimer
 sim/systems/dynamodb/replication-group/together:
-  sim/systems/dynamodb/replication-group/transactions/single-partition-transaction.ts: onWriteTogether, unfinished
+  sim/systems/dynamodb/replication-group/transactions/single-partition-transaction.ts: onSinglePartitionWrite as onWriteTogether, listUnfinishedTransactionRecords as unfinished
 sim/systems/dynamodb/replication-group/transaction-parts:
-  sim/systems/dynamodb/replication-group/transactions/transaction-parts.ts: partOutcome
+  sim/systems/dynamodb/replication-group/transactions/transaction-parts.ts: evaluateTransactionPart as partOutcome
 sim/systems/dynamodb/replication-group/waiting-parts:
-  sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts: isBlind, waitingFor, waitingParts
+  sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts: isBlind, withPreparedParts as waitingFor, listPreparedParts as waitingParts
 sim/systems/dynamodb/replication-group/waiting-writes:
-  sim/systems/dynamodb/replication-group/transactions/waiting-writes.ts: letWait, mayWait, noLongerWaiting, sendBackWaiting
+  sim/systems/dynamodb/replication-group/transactions/waiting-writes.ts: queueBlockedWrite as letWait, mayWait, takeBlockedWrites as noLongerWaiting, rejectBlockedWrites as sendBackWaiting
 sim/systems/dynamodb/replication-group/write-units:
-  sim/systems/dynamodb/replication-group/write-units.ts: chargeOf, unitsOf, unitsOfRefusal
+  sim/systems/dynamodb/replication-group/write-units.ts: computeWriteCharge as chargeOf, computeTableWriteUnits as unitsOf, computeRejectedWriteUnits as unitsOfRefusal
 sim/systems/dynamodb/request-path/answers:
-  sim/systems/dynamodb/request-path/answers.ts: onNotLeader, onResponse
+  sim/systems/dynamodb/request-path/replica-responses.ts: onNotLeader, onResponse
 sim/systems/dynamodb/request-path/awaiting-tokens:
-  sim/systems/dynamodb/request-path/awaiting-tokens.ts: awaitTokens, noLongerWaiting, watchTokens
+  sim/systems/dynamodb/request-path/token-wait-queue.ts: awaitTokens, takeDecidedRequests as noLongerWaiting, watchTokens
 sim/systems/dynamodb/request-path/batches:
-  sim/systems/dynamodb/request-path/batches.ts: answerInBatch, batchOf, openBatch, withinAnswer
+  sim/systems/dynamodb/request-path/batches.ts: recordBatchResponse as answerInBatch, getBatchId as batchOf, openBatch, enforceBatchSizeLimit as withinAnswer
 sim/systems/dynamodb/request-path/beliefs: sim/systems/dynamodb/former
 sim/systems/dynamodb/request-path/by-index:
-  sim/systems/dynamodb/request-path/request-router.ts: byIndex
+  sim/systems/dynamodb/request-path/request-router.ts: resolveIndexRequest as byIndex
 sim/systems/dynamodb/request-path/conclude:
-  sim/systems/dynamodb/request-path/conclude.ts: answerClient, conclude
+  sim/systems/dynamodb/request-path/request-completion.ts: respondToClient as answerClient, completeRequest as conclude
 sim/systems/dynamodb/request-path/entry-chunks:
-  sim/systems/dynamodb/request-path/entry-chunks.ts: chunked, overlapping, type Place, spliced, startingAtOrBefore
+  sim/systems/dynamodb/request-path/entry-chunks.ts: splitIntoChunks as chunked, locateOverlap as overlapping, type OverlapLocation as Place, spliceChunks as spliced, findFloorIndex as startingAtOrBefore
 sim/systems/dynamodb/request-path/forwarding:
-  sim/systems/dynamodb/request-path/forwarding.ts: forward, forwardToPartition, hold, watch
+  sim/systems/dynamodb/request-path/replica-forwarder.ts: forward, forwardToPartition, holdForRetry as hold, scheduleTimeoutSweep as watch
 sim/systems/dynamodb/request-path/leader-hints:
-  sim/systems/dynamodb/request-path/leader-hints.ts: believeIn, isSilent, lastHeard, leaderHintOf, nextMember, noteLastHeard, pickReplica
+  sim/systems/dynamodb/request-path/leader-hints.ts: setLeaderHint as believeIn, isSilent, getLeaderLastHeard as lastHeard, getLeaderHint as leaderHintOf, nextMember, noteLastHeard, pickReplica
 sim/systems/dynamodb/request-path/load-balancer:
   sim/systems/dynamodb/request-path/load-balancer.ts: type BalancerSetup, type BalancerState, loadBalancer
 sim/systems/dynamodb/request-path/looking-up:
-  sim/systems/dynamodb/request-path/looking-up.ts: hedge, lookUp, refresh
+  sim/systems/dynamodb/request-path/route-lookup.ts: hedgeLookups as hedge, lookUpRoute as lookUp, refreshRoute as refresh
 sim/systems/dynamodb/request-path/metadata-service:
   sim/systems/dynamodb/request-path/metadata-service.ts: metadataServer
 sim/systems/dynamodb/request-path/metadata-state:
-  sim/systems/dynamodb/request-path/metadata-state.ts: type MetadataEffects, type MetadataSetup, type MetadataState, onTableSteps, type Passing, takeRoute
+  sim/systems/dynamodb/request-path/metadata-state.ts: type MetadataEffects, type MetadataSetup, type MetadataState, onTableSteps, type PendingRouteChange as Passing, mergeRoute as takeRoute
 sim/systems/dynamodb/request-path/overlay-entry:
-  sim/systems/dynamodb/request-path/overlay-entry.ts: overlay
+  sim/systems/dynamodb/request-path/overlay-entry.ts: overlayEntry as overlay
 sim/systems/dynamodb/request-path/paging:
-  sim/systems/dynamodb/request-path/paging.ts: cursorOf, onPage, walkOf
+  sim/systems/dynamodb/request-path/pagination.ts: getRoutingCursor as cursorOf, onPartitionPage as onPage, createPageWalk as walkOf
 sim/systems/dynamodb/request-path/partition-entry:
   sim/systems/dynamodb/request-path/partition-entry.ts: type EntryChunk, type PartitionEntry, type PartitionRange
 sim/systems/dynamodb/request-path/partition-map:
-  sim/systems/dynamodb/request-path/partition-map.ts: coversAll, emptyPartitionMap, entriesOfTable, floor, type PartitionMap, whyNotCovered, withEntries, withTable
+  sim/systems/dynamodb/request-path/partition-map.ts: coversAll, emptyPartitionMap, listTableEntries as entriesOfTable, findPartitionEntry as floor, type PartitionMap, describeCoverageGap as whyNotCovered, withEntries, withTable
 sim/systems/dynamodb/request-path/pass-routes:
-  sim/systems/dynamodb/request-path/pass-routes.ts: onConfirmed, passOn, repeat, sendOn
+  sim/systems/dynamodb/request-path/route-propagation.ts: onRouteAcknowledged as onConfirmed, scheduleRoutePropagation as passOn, resendRouteChanges as repeat, sendRouteChange as sendOn
 sim/systems/dynamodb/request-path/passing-transactions:
-  sim/systems/dynamodb/request-path/passing-transactions.ts: onTransaction, onTransactionAnswer, sweepTransactions
+  sim/systems/dynamodb/request-path/transaction-routing.ts: onTransaction, onTransactionResponse as onTransactionAnswer, sweepTransactions
 sim/systems/dynamodb/request-path/patience:
-  sim/systems/dynamodb/request-path/patience.ts: retry, sweep
+  sim/systems/dynamodb/request-path/retries-and-timeouts.ts: retryHeldRequests as retry, sweepTimedOutRequests as sweep
 sim/systems/dynamodb/request-path/request-router:
   sim/systems/dynamodb/request-path/request-router.ts: requestRouter
 sim/systems/dynamodb/request-path/requests: sim/former
 sim/systems/dynamodb/request-path/route-cache:
-  sim/systems/dynamodb/request-path/route-cache.ts: filledCache, learn, routeOf, routesOf, soleRoute
+  sim/systems/dynamodb/request-path/route-cache.ts: createFilledCache as filledCache, cacheRoutes as learn, findRouteForKey as routeOf, listTableRoutes as routesOf, createSingleRouteMap as soleRoute
 sim/systems/dynamodb/request-path/routing:
-  sim/systems/dynamodb/request-path/routing.ts: knownRoute, onRoutesFound, onWrongPartition, route
+  sim/systems/dynamodb/request-path/routing.ts: findCachedRoute as knownRoute, onRoutesFound, onWrongPartition, routeRequest as route
 sim/systems/dynamodb/request-path/state: sim/systems/dynamodb/former
 sim/systems/dynamodb/request-path/tables:
   sim/systems/dynamodb/request-path/tables.ts: onTableSteps
 sim/systems/dynamodb/request-path/validation:
-  sim/systems/dynamodb/request-path/validation.ts: faultOf, leavesTooMuch, refuseFaulty
+  sim/systems/dynamodb/request-path/validation.ts: findValidationFailure as faultOf, exceedsItemSizeLimit as leavesTooMuch, rejectInvalidRequest as refuseFaulty
 sim/systems/dynamodb/sdks:
   sim/systems/dynamodb/sdks.ts: sdks
 sim/systems/dynamodb/service-time:
-  sim/systems/dynamodb/service-time.ts: serviceOf
+  sim/systems/dynamodb/service-time.ts: computeServiceTime as serviceOf
 sim/systems/dynamodb/settings:
-  sim/systems/dynamodb/settings.ts: changed, shown, shownWithoutTables
+  sim/systems/dynamodb/settings.ts: parseDynamoDbSettings as changed, listDynamoDbSettings as shown, listSinglePartitionSettings as shownWithoutTables
 sim/systems/dynamodb/storage-node/beats: sim/systems/dynamodb/former
 sim/systems/dynamodb/storage-node/capacity:
-  sim/systems/dynamodb/storage-node/capacity.ts: armCapacityReports, onAllocations, onCapacityTimer, onRatesChanged, wantSplitsForThroughput
+  sim/systems/dynamodb/storage-node/capacity.ts: scheduleCapacityReport as armCapacityReports, onAllocations, onCapacityTimer, onRatesChanged, requestThroughputSplits as wantSplitsForThroughput
 sim/systems/dynamodb/storage-node/covers: sim/systems/dynamodb/former
 sim/systems/dynamodb/storage-node/delegated-leases:
-  sim/systems/dynamodb/storage-node/delegated-leases.ts: forgetFollower, giveUpLeader, leaseFor, loseDelegatedLease, onCovered, onFollow, onUncover, onUnfollow
+  sim/systems/dynamodb/storage-node/delegated-leases.ts: dropGrantsFromNode as forgetFollower, reportLeaderNodeSilent as giveUpLeader, getNodeLease as leaseFor, loseDelegatedLease, onCovered, onFollow, onUncover, onUnfollow
 sim/systems/dynamodb/storage-node/health:
   sim/systems/dynamodb/storage-node/storage-node.ts: reportHealth
 sim/systems/dynamodb/storage-node/heartbeats:
   sim/systems/dynamodb/storage-node/heartbeats.ts: onHeartbeat, onHeartbeatReply, onHeartbeatTimer
 sim/systems/dynamodb/storage-node/heavy-hitters:
-  sim/systems/dynamodb/storage-node/heavy-hitters.ts: count, halve, type HeavyHitters, heavyHitters, hottest
+  sim/systems/dynamodb/storage-node/heavy-hitters.ts: countAccess as count, halveCounts as halve, type HeavyHitters, createHeavyHitters as heavyHitters, findHottestKey as hottest
 sim/systems/dynamodb/storage-node/hosting:
-  sim/systems/dynamodb/storage-node/hosting.ts: hosted, hostReplica, onDrainNode, onGiveUp, onHostingPersisted, onHostReplica, readHosting
+  sim/systems/dynamodb/storage-node/hosted-replicas.ts: listHostedPartitions as hosted, hostReplica, onDrainNode, onDiscardReplica as onGiveUp, onHostingPersisted, onHostReplica, restoreHostedReplicas as readHosting
 sim/systems/dynamodb/storage-node/key-sample:
-  sim/systems/dynamodb/storage-node/key-sample.ts: defaultSplitRules, emptySample, hottestShare, isolatingPoint, type KeySample, type KeySpan, movingShare, observe, type SampledAccess, splitPoint, type SplitRules, whyNotSplit
+  sim/systems/dynamodb/storage-node/key-sample.ts: defaultSplitRules, createKeySample as emptySample, computeHottestShare as hottestShare, findIsolatingSplitPoint as isolatingPoint, type KeySample, type KeySpan, computeSequentialShare as movingShare, recordKeyAccess as observe, type SampledAccess, findSplitPoint as splitPoint, type SplitRules, findReasonNotToSplit as whyNotSplit
 sim/systems/dynamodb/storage-node/longest-rise:
-  sim/systems/dynamodb/storage-node/longest-rise.ts: longestRise
+  sim/systems/dynamodb/storage-node/longest-rise.ts: measureLongestIncreasingRun as longestRise
 sim/systems/dynamodb/storage-node/node-setup:
   sim/systems/dynamodb/storage-node/node-setup.ts: type NodeSetup
 sim/systems/dynamodb/storage-node/node-state: sim/systems/dynamodb/former
 sim/systems/dynamodb/storage-node/places:
-  sim/systems/dynamodb/storage-node/places.ts: placeOf, replicaHere
+  sim/systems/dynamodb/storage-node/replica-addresses.ts: getLocalPlacement as placeOf, getLocalReplicaAddress as replicaHere
 sim/systems/dynamodb/storage-node/requests:
-  sim/systems/dynamodb/storage-node/requests.ts: onAnswer, onForward
+  sim/systems/dynamodb/storage-node/requests.ts: onReplicaResponse as onAnswer, onForward
 sim/systems/dynamodb/storage-node/rooms:
-  sim/systems/dynamodb/storage-node/rooms.ts: armRooms, noteLed, onNodeRoom, onRoomTimer
+  sim/systems/dynamodb/storage-node/spare-capacity.ts: scheduleSpareCapacityReport as armRooms, recordReplicatedLoad as noteLed, onSpareCapacityReport as onNodeRoom, onSpareCapacityTimer as onRoomTimer
 sim/systems/dynamodb/storage-node/routes:
-  sim/systems/dynamodb/storage-node/routes.ts: newerRoutes, onRouteChanged, onRoutePassed, onTellRoutes
+  sim/systems/dynamodb/storage-node/routes.ts: findNewerRoutes as newerRoutes, onRouteChanged, onRoutePassed, onRouteResendTimer as onTellRoutes
 sim/systems/dynamodb/storage-node/split-watch:
-  sim/systems/dynamodb/storage-node/split-watch.ts: armSplitWatch, onPartitionSize, onSplitWatch
+  sim/systems/dynamodb/storage-node/split-watch.ts: scheduleSplitWatch as armSplitWatch, onPartitionSize, onSplitWatch
 sim/systems/dynamodb/storage-node/storage-node:
   sim/systems/dynamodb/storage-node/storage-node.ts: storageNode
 sim/systems/dynamodb/storage-node/tables:
-  sim/systems/dynamodb/storage-node/tables.ts: onTableSteps, tellReplica
+  sim/systems/dynamodb/storage-node/tables.ts: onTableSteps, sendTableSpecToReplica as tellReplica
 sim/systems/dynamodb/streams/bugs:
   sim/systems/dynamodb/streams/bugs.ts: streamBugs
 sim/systems/dynamodb/streams/change-of:
-  sim/systems/dynamodb/streams/change-of.ts: changeOf, isChange
+  sim/systems/dynamodb/streams/stream-record.ts: toStreamRecord as changeOf, isChange
 sim/systems/dynamodb/streams/consumer/apply:
-  sim/systems/dynamodb/streams/consumer/apply.ts: applyRecords, failsOn, throughWith
+  sim/systems/dynamodb/streams/consumer/apply.ts: applyRecords, failsOn, getCompletedRecords as throughWith
 sim/systems/dynamodb/streams/consumer/consumer:
   sim/systems/dynamodb/streams/consumer/consumer.ts: streamConsumer
 sim/systems/dynamodb/streams/consumer/gathering:
-  sim/systems/dynamodb/streams/consumer/gathering.ts: mayGather, wantedBy
+  sim/systems/dynamodb/streams/consumer/batch-selection.ts: shouldWaitForMore as mayGather, applyEventFilter as wantedBy
 sim/systems/dynamodb/streams/consumer/lanes:
-  sim/systems/dynamodb/streams/consumer/lanes.ts: dealOut, onLaneDone, usualBatch, workInLanes
+  sim/systems/dynamodb/streams/consumer/lanes.ts: assignToLanes as dealOut, onLaneDone, defaultBatchSize as usualBatch, startLanes as workInLanes
 sim/systems/dynamodb/streams/consumer/polling:
-  sim/systems/dynamodb/streams/consumer/polling.ts: onIterator, onRecords, onRefused, poll
+  sim/systems/dynamodb/streams/consumer/polling.ts: onIterator, onRecords, onReadRejected as onRefused, pollShards as poll
 sim/systems/dynamodb/streams/consumer/spec:
-  sim/systems/dynamodb/streams/consumer/spec.ts: type ConsumerMistake, type ConsumerSpec
+  sim/systems/dynamodb/streams/consumer/spec.ts: type ConsumerBug as ConsumerMistake, type ConsumerSpec
 sim/systems/dynamodb/streams/consumer/state:
-  sim/systems/dynamodb/streams/consumer/state.ts: type Batch, type ConsumerEffects, type ConsumerRecord, type ConsumerSetup, type ConsumerState, type Lane, progressOf, type Reading, type Totals
+  sim/systems/dynamodb/streams/consumer/state.ts: type ConsumerBatch as Batch, type ConsumerEffects, type ConsumerRecord, type ConsumerSetup, type ConsumerState, type Lane, createConsumerCheckpoint as progressOf, type ShardReader as Reading, type Totals
 sim/systems/dynamodb/streams/consumer/working:
-  sim/systems/dynamodb/streams/consumer/working.ts: beginBatch, finishShard, onBatchReplicated, onWorkDone
+  sim/systems/dynamodb/streams/consumer/batch-processing.ts: beginBatch, finishShard, onBatchReplicated, onWorkDone
 sim/systems/dynamodb/streams/describe-streams:
   sim/systems/dynamodb/streams/describe-streams.ts: describeStream
 sim/systems/dynamodb/streams/facts:
   sim/systems/dynamodb/streams/facts.ts: type StreamApplied, type StreamReadRefused
 sim/systems/dynamodb/streams/follow-stream:
-  sim/systems/dynamodb/streams/follow-stream.ts: followStream, onStreamKept, onStreamTimer
+  sim/systems/dynamodb/streams/stream-publisher.ts: publishToStream as followStream, onStreamAcknowledged as onStreamKept, onStreamTimer
 sim/systems/dynamodb/streams/homes:
-  sim/systems/dynamodb/streams/homes.ts: homeOf, isRoot, partitionOf, shardId
+  sim/systems/dynamodb/streams/shard-placement.ts: findShardServer as homeOf, isRootShard as isRoot, parseShardPartition as partitionOf, formatShardId as shardId
 sim/systems/dynamodb/streams/messages:
-  sim/systems/dynamodb/streams/messages.ts: type GetIterator, type GetRecords, type Image, type IteratorGiven, type IteratorType, type ListShards, type ShardInfo, type ShardIterator, type Shards, type ShardSplit, type StreamAppend, type StreamKept, type StreamMessage, type StreamRecord, type StreamRecords, type StreamRefused
+  sim/systems/dynamodb/streams/messages.ts: type GetIterator, type GetRecords, type StreamImage as Image, type IteratorResponse as IteratorGiven, type IteratorType, type ListShards, type ShardInfo, type ShardIterator, type Shards, type ShardSplit, type StreamAppend, type StreamAck as StreamKept, type StreamMessage, type StreamRecord, type StreamRecords, type StreamReadRejected as StreamRefused
 sim/systems/dynamodb/streams/packed:
-  sim/systems/dynamodb/streams/packed.ts: copyOf, type Held, heldBehind, type Packing, packOld
+  sim/systems/dynamodb/streams/packed-records.ts: clonePartitionShards as copyOf, type ShardRecords as Held, getRecordsAfter as heldBehind, type RecordCodec as Packing, packOldRecords as packOld
 sim/systems/dynamodb/streams/partition-shards:
-  sim/systems/dynamodb/streams/partition-shards.ts: freshPartitionShards, isOld, shardsOn, takeIn, trim
+  sim/systems/dynamodb/streams/partition-shards.ts: createPartitionShards as freshPartitionShards, isShardDueForRollover as isOld, listPartitionShards as shardsOn, appendStreamBatch as takeIn, trimShards as trim
 sim/systems/dynamodb/streams/publishing:
-  sim/systems/dynamodb/replication-group/state.ts: type Publishing
+  sim/systems/dynamodb/replication-group/state.ts: type PublisherState as Publishing
 sim/systems/dynamodb/streams/readers:
   sim/systems/dynamodb/streams/readers.ts: admitReader, type Readers
 sim/systems/dynamodb/streams/reading:
-  sim/systems/dynamodb/streams/reading.ts: giveIterator, giveRecords, numberOf
+  sim/systems/dynamodb/streams/shard-reads.ts: onGetIterator as giveIterator, onGetRecords as giveRecords, echoCallNumber as numberOf
 sim/systems/dynamodb/streams/server-state:
   sim/systems/dynamodb/streams/server-state.ts: type StreamDiskRecord, type StreamServerEffects, type StreamServerSetup, type StreamServerState
 sim/systems/dynamodb/streams/settings:
   sim/systems/dynamodb/streams/settings.ts: streamSettings
 sim/systems/dynamodb/streams/shards:
-  sim/systems/dynamodb/streams/shards.ts: type Packed, type PartitionShards, type Shard, type StreamCheckpoint
+  sim/systems/dynamodb/streams/shards.ts: type PackedRecords as Packed, type PartitionShards, type Shard, type StreamCheckpoint
 sim/systems/dynamodb/streams/shelf: sim/systems/dynamodb/former
 sim/systems/dynamodb/streams/stream-server:
   sim/systems/dynamodb/streams/stream-server.ts: streamServer
@@ -3143,55 +3143,55 @@ sim/systems/dynamodb/system:
   sim/systems/dynamodb/system.ts: type DynamoOptions
   sim/systems/dynamodb/fleet.ts: type FleetOptions
 sim/systems/dynamodb/table-life/at-replicas:
-  sim/systems/dynamodb/table-life/at-replicas.ts: adoptTable, applyTable, onTableIs
+  sim/systems/dynamodb/table-life/replica-table-changes.ts: adoptTable, applyTable, onTableSpecUpdate as onTableIs
 sim/systems/dynamodb/table-life/changed-capacity:
-  sim/systems/dynamodb/table-life/changed-capacity.ts: changedRates
+  sim/systems/dynamodb/table-life/changed-capacity.ts: computeChangedRates as changedRates
 sim/systems/dynamodb/table-life/changed-indexes:
-  sim/systems/dynamodb/table-life/changed-indexes.ts: withIndexesOf
+  sim/systems/dynamodb/table-life/changed-indexes.ts: scheduleIndexChanges as withIndexesOf
 sim/systems/dynamodb/table-life/decided-tables:
   sim/systems/dynamodb/table-life/decided-tables.ts: type DecidedTables
 sim/systems/dynamodb/table-life/deciding:
-  sim/systems/dynamodb/table-life/deciding.ts: onAskTableSteps, onSetTable, onTablePersisted, readTables, tellHowMany
+  sim/systems/dynamodb/table-life/table-coordinator.ts: onTableStepsRequest as onAskTableSteps, onSetTable, onTablePersisted, restoreTableChanges as readTables, announceTableStepCount as tellHowMany
 sim/systems/dynamodb/table-life/following:
-  sim/systems/dynamodb/table-life/following.ts: askForTables, type FollowedTables, followTables
+  sim/systems/dynamodb/table-life/table-tracker.ts: requestTablesAfterRestart as askForTables, type TrackedTables as FollowedTables, applyTableSteps as followTables
 sim/systems/dynamodb/tables:
-  sim/systems/dynamodb/tables.ts: type Capacity, type DocumentKeys, doorOf, type ExpirySpec, holdsAll, type IndexSpec, indexTable, isGlobal, isIndexTable, type KeyAttribute, replicaOn, soleTable, type StreamSpec, type StrongSpec, type TableSpec, withIndexTables
+  sim/systems/dynamodb/tables.ts: type Capacity, type DocumentKeys, getHostAddress as doorOf, type ExpirySpec, projectsAllAttributes as holdsAll, type IndexSpec, indexTable, isGlobal, isIndexTable, type KeyAttribute, replicaOn, soleTable, type StreamSpec, type StrongSpec, type TableSpec, withIndexTables
 sim/systems/dynamodb/time-to-live/bugs:
   sim/systems/dynamodb/time-to-live/bugs.ts: expiryBugs
 sim/systems/dynamodb/time-to-live/expiry:
-  sim/systems/dynamodb/time-to-live/expiry.ts: delayOf, expiryOf, expiryOfDocument, hasExpired
+  sim/systems/dynamodb/time-to-live/expiry.ts: computeDeletionDelay as delayOf, getItemExpiry as expiryOf, getDocumentExpiry as expiryOfDocument, hasExpired
 sim/systems/dynamodb/time-to-live/facts:
   sim/client/facts.ts: type ItemExpired
 sim/systems/dynamodb/time-to-live/removing:
-  sim/systems/dynamodb/time-to-live/removing.ts: armExpiry, onExpiryTimer
+  sim/systems/dynamodb/time-to-live/ttl-scan.ts: scheduleTtlScan as armExpiry, onExpiryTimer
 sim/systems/dynamodb/time-to-live/settings:
   sim/systems/dynamodb/time-to-live/settings.ts: expirySettings
 sim/systems/dynamodb/transactions/asking:
-  sim/systems/dynamodb/transactions/asking.ts: answered, ask, sweepAsks
+  sim/systems/dynamodb/transactions/coordinator-requests.ts: takeCompletedRequest as answered, sendCoordinatorRequest as ask, retryCoordinatorRequests as sweepAsks
 sim/systems/dynamodb/transactions/at-once:
-  sim/systems/dynamodb/transactions/at-once.ts: askAtOnce, mayGoAtOnce, toldAtOnce
+  sim/systems/dynamodb/transactions/one-round-transaction.ts: sendOneRoundTransaction as askAtOnce, canRunInOneRound as mayGoAtOnce, toOneRoundResponse as toldAtOnce
 sim/systems/dynamodb/transactions/bugs:
   sim/systems/dynamodb/transactions/bugs.ts: transactionBugs
 sim/systems/dynamodb/transactions/coordinator:
   sim/systems/dynamodb/transactions/coordinator.ts: transactionCoordinator
 sim/systems/dynamodb/transactions/coordinator-state:
-  sim/systems/dynamodb/transactions/coordinator-state.ts: type About, type Ask, type Asker, buggy, type CoordinatorEffects, type CoordinatorSetup, type CoordinatorState, type Detail, type PartAnswer, type Reading, type Running
+  sim/systems/dynamodb/transactions/coordinator-state.ts: type RequestPurpose as About, type CoordinatorRequest as Ask, type TransactionClient as Asker, buggy, type CoordinatorEffects, type CoordinatorSetup, type CoordinatorState, type FailureDetail as Detail, type PartResult as PartAnswer, type ReadTransactionState as Reading, type WriteTransactionState as Running
 sim/systems/dynamodb/transactions/describe-transactions:
   sim/systems/dynamodb/describe.ts: describeTransactions
 sim/systems/dynamodb/transactions/finishing:
-  sim/systems/dynamodb/transactions/finishing.ts: onFinish, release
+  sim/systems/dynamodb/transactions/transaction-recovery.ts: onFinishTransaction as onFinish, releaseLatePrepare as release
 sim/systems/dynamodb/transactions/following:
-  sim/systems/dynamodb/transactions/following.ts: follow
+  sim/systems/dynamodb/transactions/transaction-stages.ts: runTransactionStage as follow
 sim/systems/dynamodb/transactions/ledger:
-  sim/systems/dynamodb/transactions/ledger.ts: entryOf, entryText, isLedger, isSameBody, type LedgerAction, type LedgerEntry, ledgerGet, ledgerOf, ledgerPut, ledgerSpec, ledgerTable, unnumbered
+  sim/systems/dynamodb/transactions/ledger.ts: parseLedgerEntry as entryOf, serializeLedgerEntry as entryText, isLedger, isSameBody, type LedgerAction, type LedgerEntry, createLedgerGet as ledgerGet, getLedgerTableName as ledgerOf, createLedgerPut as ledgerPut, createLedgerSpec as ledgerSpec, ledgerTable, unassignedRequestId as unnumbered
 sim/systems/dynamodb/transactions/ledger-answers:
-  sim/systems/dynamodb/transactions/ledger-answers.ts: onLedgerAnswer
+  sim/systems/dynamodb/transactions/ledger-responses.ts: onLedgerResponse as onLedgerAnswer
 sim/systems/dynamodb/transactions/part-answers:
-  sim/systems/dynamodb/transactions/part-answers.ts: detailOf, detailsOf, isComplete, partAnswerOf, reasonOf, reasonsOf
+  sim/systems/dynamodb/transactions/part-results.ts: pickFailureDetail as detailOf, listFailureDetails as detailsOf, isComplete, toPartResult as partAnswerOf, toCancellationReason as reasonOf, listCancellationReasons as reasonsOf
 sim/systems/dynamodb/transactions/reading:
-  sim/systems/dynamodb/transactions/reading.ts: dropOld, onReadAnswer, onTransactGet
+  sim/systems/dynamodb/transactions/read-transaction.ts: dropAbandonedReads as dropOld, onReadPartResponse as onReadAnswer, onTransactGet
 sim/systems/dynamodb/transactions/recording:
-  sim/systems/dynamodb/transactions/recording.ts: complete, create, decide, write
+  sim/systems/dynamodb/transactions/ledger-writes.ts: completeTransaction as complete, createLedgerEntry as create, decideTransaction as decide, writeLedgerEntry as write
 sim/systems/dynamodb/transactions/recovery-manager:
   sim/systems/dynamodb/transactions/recovery-manager.ts: type ManagerSetup, recoveryManager
 sim/systems/dynamodb/transactions/settings:
@@ -3199,34 +3199,34 @@ sim/systems/dynamodb/transactions/settings:
 sim/systems/dynamodb/transactions/stamps: sim/systems/dynamodb/former
 sim/systems/dynamodb/transactions/telling: sim/former
 sim/systems/dynamodb/transactions/timestamps:
-  sim/systems/dynamodb/transactions/timestamps.ts: isOfTransaction, singleAfter, takenAt, timestampAfter, timestampAt
+  sim/systems/dynamodb/transactions/timestamps.ts: isTransactionTimestamp as isOfTransaction, getSingleWriteTimestampAfter as singleAfter, getTimestampTime as takenAt, issueTimestampAfter as timestampAfter, createTimestamp as timestampAt
 sim/systems/dynamodb/transactions/writing:
-  sim/systems/dynamodb/transactions/writing.ts: mostBytes, mostItems, onAnswerAtOnce, onPartAnswer, onTransactWrite
+  sim/systems/dynamodb/transactions/write-transaction.ts: maxBytesPerTransaction as mostBytes, maxItemsPerTransaction as mostItems, onOneRoundResponse as onAnswerAtOnce, onPartResponse as onPartAnswer, onTransactWrite
 sim/systems/metadata-2015/bugs:
   sim/systems/metadata-2015/bugs.ts: type Bug, bugs
 sim/systems/metadata-2015/costs:
-  sim/systems/metadata-2015/costs.ts: listTime, ordinaryLoad, partitionsPerServer, pushTime
+  sim/systems/metadata-2015/costs.ts: computeListTime as listTime, computeSteadyStateLoad as ordinaryLoad, countPartitionsPerServer as partitionsPerServer, computePushTime as pushTime
 sim/systems/metadata-2015/describe:
   sim/systems/metadata-2015/describe.ts: describe
 sim/systems/metadata-2015/former:
-  sim/systems/metadata-2015/state.ts: type Absence, buggy, newServer, type ServerSetup, type ServerState, tally
+  sim/systems/metadata-2015/state.ts: type Absence, buggy, createServerState as newServer, type ServerSetup, type ServerState, addToSecondCounter as tally
   sim/parts/item-store.ts: type StoredItem as Item
 sim/systems/metadata-2015/items:
-  sim/systems/metadata-2015/items.ts: answerRequest
+  sim/systems/metadata-2015/items.ts: serveItemRequest as answerRequest
 sim/systems/metadata-2015/membership:
-  sim/systems/metadata-2015/membership.ts: ask, beginMembership, onAnswer, onBeat, onLeaseEnd, onLimit, onPush, onSilence
+  sim/systems/metadata-2015/membership.ts: requestMembership as ask, beginMembership, onMembershipResponse as onAnswer, onBeat, onLeaseEnd, onRequestTimeout as onLimit, onPush, onConnectionLost as onSilence
 sim/systems/metadata-2015/messages:
-  sim/systems/metadata-2015/messages.ts: type Answer, type Ask, type Beat, type FleetEffects, type FleetMessage, type Forward, type Prepare, type Push, type PushAck, type Reply
+  sim/systems/metadata-2015/messages.ts: type MembershipResponse as Answer, type MembershipRequest as Ask, type Beat, type FleetEffects, type FleetMessage, type Forward, type Prepare, type Push, type PushAck, type Reply
 sim/systems/metadata-2015/metadata-service:
   sim/systems/metadata-2015/metadata-service.ts: metadataService, type ServiceSetup, type ServiceState
 sim/systems/metadata-2015/request-router:
-  sim/systems/metadata-2015/request-router.ts: hashOf, requestRouter, type RouterSetup, type RouterState
+  sim/systems/metadata-2015/request-router.ts: hashRoutingKey as hashOf, requestRouter, type RouterSetup, type RouterState
 sim/systems/metadata-2015/setting-texts:
   sim/systems/metadata-2015/system.ts: changed, shown
 sim/systems/metadata-2015/settings:
   sim/systems/metadata-2015/settings.ts: type Config, configure, settings
 sim/systems/metadata-2015/state:
-  sim/systems/metadata-2015/state.ts: type Absence, buggy, newServer, type ServerSetup, type ServerState, tally
+  sim/systems/metadata-2015/state.ts: type Absence, buggy, createServerState as newServer, type ServerSetup, type ServerState, addToSecondCounter as tally
   sim/parts/item-store.ts: type StoredItem as Item
 sim/systems/metadata-2015/storage-server:
   sim/systems/metadata-2015/storage-server.ts: storageServer
@@ -3234,175 +3234,175 @@ sim/systems/metadata-2015/system:
   scenarios/systems/metadata-2015.ts: metadata2015
   sim/systems/metadata-2015/system.ts: metadataMachine
 sim/systems/mongodb/answers:
-  sim/systems/mongodb/answers.ts: answer, type Recipient, recipientOf
+  sim/systems/mongodb/responses.ts: sendResponse as answer, type Recipient, getRecipient as recipientOf
 sim/systems/mongodb/bugs:
   sim/systems/mongodb/bugs.ts: type Bug, bugs
 sim/systems/mongodb/changing:
-  sim/systems/mongodb/changing.ts: type Action, type Before, changeBy, whyNot
+  sim/systems/mongodb/document-changes.ts: type WriteAction as Action, type PriorContent as Before, computeChange as changeBy, findWriteRejection as whyNot
 sim/systems/mongodb/client-driver:
   sim/systems/mongodb/client-driver.ts: clientDriver
 sim/systems/mongodb/concerns:
-  sim/systems/mongodb/concerns.ts: copiesOf, implicitWriteConcern, type ReadConcern, readConcerns, type WriteConcern, writeConcerns
+  sim/systems/mongodb/concerns.ts: getRequiredCopies as copiesOf, getImplicitWriteConcern as implicitWriteConcern, type ReadConcern, readConcerns, type WriteConcern, writeConcerns
 sim/systems/mongodb/copying:
-  sim/systems/mongodb/copying.ts: askForCopy, beginInitialSync, onAskCopy, onCheckpointed, onCopy
+  sim/systems/mongodb/initial-sync.ts: requestInitialSyncCopy as askForCopy, beginInitialSync, onCopyRequest as onAskCopy, onCheckpointed, onCopy
 sim/systems/mongodb/describe:
   sim/systems/mongodb/describe.ts: describe
 sim/systems/mongodb/documents:
-  sim/systems/mongodb/documents.ts: change, type Change, type Content, type Documents, newest, takeBack, type Version, versionAt
+  sim/systems/mongodb/documents.ts: applyDocumentChange as change, type Change, type Content, type Documents, getNewestVersion as newest, rollBackDocument as takeBack, type Version, getVersionAt as versionAt
 sim/systems/mongodb/driver:
   sim/systems/mongodb/driver.ts: mongodbDriver
 sim/systems/mongodb/elections:
-  sim/systems/mongodb/elections.ts: onElectionTimer, onRequestVote, onVote, onVoted, stand
+  sim/systems/mongodb/elections.ts: onElectionTimer, onRequestVote, onVote, onVotePersisted as onVoted, startDryRunElection as stand
 sim/systems/mongodb/entry:
-  sim/systems/mongodb/entry.ts: type Entry, type TermStart, timeOf
+  sim/systems/mongodb/entry.ts: type Entry, type TermStart, getEntryOpTime as timeOf
 sim/systems/mongodb/flow-control:
-  sim/systems/mongodb/flow-control.ts: mayWrite, unlimited, writesToGoOn
+  sim/systems/mongodb/flow-control.ts: admitWrite as mayWrite, createFlowControl as unlimited, releaseThrottledWrites as writesToGoOn
 sim/systems/mongodb/following:
-  sim/systems/mongodb/following.ts: follow, followLater, learnCommitted, onBatch, readFrom, report, stopReading
+  sim/systems/mongodb/oplog-fetcher.ts: checkSyncSource as follow, scheduleSyncSourceCheck as followLater, learnCommitted, onBatch, startTailing as readFrom, reportOplogPosition as report, stopTailing as stopReading
 sim/systems/mongodb/hand-over:
-  sim/systems/mongodb/hand-over.ts: handOver, onStepDownAsked
+  sim/systems/mongodb/hand-over.ts: tryHandOver as handOver, onStepDownRequested as onStepDownAsked
 sim/systems/mongodb/heartbeats:
   sim/systems/mongodb/heartbeats.ts: onHeartbeat, sendHeartbeats
 sim/systems/mongodb/journal:
-  sim/systems/mongodb/journal.ts: beginWith, bytesOf, bytesOfCopy, checkpoint, copyOfData, countedAs, countsOnlyDisks, flush, flushSoon, noteJournaled, readBack
+  sim/systems/mongodb/journal.ts: installDataSnapshot as beginWith, computeEntryBytes as bytesOf, computeSnapshotBytes as bytesOfCopy, writeMemberCheckpoint as checkpoint, createDataSnapshot as copyOfData, getReportedPosition as countedAs, reportsOnlyDurable as countsOnlyDisks, flushJournal as flush, scheduleJournalFlush as flushSoon, noteJournaled, replayDiskRecord as readBack
 sim/systems/mongodb/kept-back:
-  sim/systems/mongodb/kept-back.ts: forgetOlder, giveUp, goOn, isCopy, keepBack, type KeptBack, type Waiting, watch
+  sim/systems/mongodb/request-queue.ts: rotateDuplicateFilter as forgetOlder, rejectTimedOutRequests as giveUp, retryQueuedRequests as goOn, checkAndRecordDuplicate as isCopy, enqueueRequest as keepBack, type RequestQueueState as KeptBack, type QueuedRequest as Waiting, scheduleSelectionTimeout as watch
 sim/systems/mongodb/leading:
-  sim/systems/mongodb/leading.ts: becomePrimary, beginToWrite, catchUp, onMajorityTimer
+  sim/systems/mongodb/primary.ts: becomePrimary, startAcceptingWrites as beginToWrite, catchUp, onMajorityTimer
 sim/systems/mongodb/member:
   sim/systems/mongodb/member.ts: member
 sim/systems/mongodb/messages:
-  sim/systems/mongodb/messages.ts: type Answer, type Ask, type AskCopy, type Asked, type Batch, type CannotTail, type Copy, type DataCopy, type Heartbeat, type Hello, type HelloReply, type LastVote, type MemberMessage, type MongoEffects, type MongoMessage, type MongoRecord, type NotPrimary, type Position, type PrimarySeen, type RequestVote, type StaleConfig, type StandNow, type Status, type StopTailing, type Tail, type Undone, type Vote
+  sim/systems/mongodb/messages.ts: type SessionResponse as Answer, type RoutedMongoRequest as Ask, type InitialSyncRequest as AskCopy, type MongoRequest as Asked, type Batch, type CannotTail, type InitialSyncData as Copy, type DataSnapshot as DataCopy, type Heartbeat, type Hello, type HelloReply, type LastVote, type MemberMessage, type MongoEffects, type MongoMessage, type MongoRecord, type NotPrimary, type Position, type PrimarySeen, type RequestVote, type StaleConfig, type StepUpRequest as StandNow, type Status, type StopTailing, type Tail, type RollbackRecord as Undone, type Vote
 sim/systems/mongodb/naming:
-  sim/systems/mongodb/naming.ts: type DocumentKey, keyOf, nameOf
+  sim/systems/mongodb/document-key.ts: type DocumentKey, toDocumentKey as keyOf, formatDocumentName as nameOf
 sim/systems/mongodb/one-request:
-  sim/systems/mongodb/one-request.ts: readAll, writeAll
+  sim/systems/mongodb/single-request-transactions.ts: runReadTransaction as readAll, runWriteTransaction as writeAll
 sim/systems/mongodb/oplog:
-  sim/systems/mongodb/oplog.ts: addEntry, applyUpTo, commonPoint, hasEntry, termAt, undoAfter
+  sim/systems/mongodb/oplog.ts: addEntry, applyUpTo, findCommonPoint as commonPoint, hasEntry, getTermAt as termAt, rollBackAfter as undoAfter
 sim/systems/mongodb/optime:
-  sim/systems/mongodb/optime.ts: beginning, lsnOf, type OpTime, opTime, opTimeText, termOf
+  sim/systems/mongodb/optime.ts: zeroOpTime as beginning, getOpTimeLsn as lsnOf, type OpTime, createOpTime as opTime, formatOpTime as opTimeText, getOpTimeTerm as termOf
 sim/systems/mongodb/reading:
-  sim/systems/mongodb/reading.ts: onRead, readConcernOf, readyReads
+  sim/systems/mongodb/reads.ts: onRead, getReadConcern as readConcernOf, takeReadyReads as readyReads
 sim/systems/mongodb/requests:
-  sim/systems/mongodb/requests.ts: answerParked, onAsk, onFlowTimer
+  sim/systems/mongodb/requests.ts: resumeWaitingRequests as answerParked, onClientRequest as onAsk, onFlowTimer
 sim/systems/mongodb/rollback:
-  sim/systems/mongodb/rollback.ts: onCannotTail, onUndone
+  sim/systems/mongodb/rollback.ts: onCannotTail, onRollbackPersisted as onUndone
 sim/systems/mongodb/searching:
-  sim/systems/mongodb/searching.ts: canFind, type Found, matching, pageOf
+  sim/systems/mongodb/queries.ts: isSupportedQuery as canFind, type DocumentMatch as Found, findMatchingDocuments as matching, buildPage as pageOf
 sim/systems/mongodb/servers:
-  sim/systems/mongodb/servers.ts: askHow, forgetSilent, isPlainRead, lookEvery, memberFor, noteHello, noteNoPrimary, preferenceOf, type Server, type ServersSeen
+  sim/systems/mongodb/server-selection.ts: sendHellos as askHow, dropSilentServers as forgetSilent, isPlainRead, monitorInterval as lookEvery, selectMember as memberFor, noteHello, noteNoPrimary, getReadPreference as preferenceOf, type ServerDescription as Server, type TopologyView as ServersSeen
 sim/systems/mongodb/settings:
   sim/systems/mongodb/settings.ts: type Config, configure, type ReadPreference, readPreferences, settings
 sim/systems/mongodb/sharding/balancing:
-  sim/systems/mongodb/sharding/balancing.ts: balance, onSizeTold, planMoves
+  sim/systems/mongodb/sharding/balancer.ts: startBalancerRound as balance, onShardSize as onSizeTold, planMoves
 sim/systems/mongodb/sharding/cluster-map:
-  sim/systems/mongodb/sharding/cluster-map.ts: type Chunk, type ClusterMap, firstMap, mapName, type Move, rangesOf, shardAt, type ShardSeen, shardsWithChunks, versionOf, withMoves, withoutMove, withPrimary
+  sim/systems/mongodb/sharding/cluster-map.ts: type Chunk, type ClusterMap, createInitialMap as firstMap, mapDocumentName as mapName, type Move, listShardRanges as rangesOf, findShardForHash as shardAt, type ShardVersion as ShardSeen, listShardsWithChunks as shardsWithChunks, getShardVersion as versionOf, withMoves, withoutMove, withPrimary
 sim/systems/mongodb/sharding/config-servers:
-  sim/systems/mongodb/sharding/config-servers.ts: announce, changeTo, onAskMap, onMoveOver, tellShards
+  sim/systems/mongodb/sharding/config-servers.ts: publishMap as announce, createMapChange as changeTo, onMapRequest as onAskMap, onMoveOver, sendMapToShards as tellShards
 sim/systems/mongodb/sharding/donating:
-  sim/systems/mongodb/sharding/donating.ts: donate, onMoveTimer, onPartKept
+  sim/systems/mongodb/sharding/migration-donor.ts: syncOutgoingMigration as donate, onMoveTimer, onPartResponse as onPartKept
 sim/systems/mongodb/sharding/map-here:
-  sim/systems/mongodb/sharding/map-here.ts: mapHere
+  sim/systems/mongodb/sharding/local-map.ts: getLocalMap as mapHere
 sim/systems/mongodb/sharding/messages:
-  sim/systems/mongodb/sharding/messages.ts: type AskMap, type AskSize, type ClusterMessage, type MapTold, type MoveOver, type MovePart, type NewerMap, type PartKept, type SizeTold
+  sim/systems/mongodb/sharding/messages.ts: type MapRequest as AskMap, type ShardSizeRequest as AskSize, type ClusterMessage, type MapResponse as MapTold, type MoveOver, type MovePart, type NewerMap, type MovePartResponse as PartKept, type ShardSizeResponse as SizeTold
 sim/systems/mongodb/sharding/on-the-way:
-  sim/systems/mongodb/sharding/on-the-way.ts: hasToWait, isWithin, noteChanged, rangeOf
+  sim/systems/mongodb/sharding/migration-tracking.ts: isBlockedByMigration as hasToWait, isInMigratedRange as isWithin, trackMigrationChanges as noteChanged, getMigratedRange as rangeOf
 sim/systems/mongodb/sharding/ownership:
-  sim/systems/mongodb/sharding/ownership.ts: askForMap, isAnswerable, isOwn, onMapTold, onMovePart, onNewerMap, shardOf, takeReady, tellSize
+  sim/systems/mongodb/sharding/ownership.ts: requestClusterMap as askForMap, admitByShardVersion as isAnswerable, isOwnedByShard as isOwn, onMapResponse as onMapTold, onMovePart, onNewerMap, getShardName as shardOf, takeRequestsWithMap as takeReady, reportShardSize as tellSize
 sim/systems/mongodb/sharding/receiving:
-  sim/systems/mongodb/sharding/receiving.ts: deleteLeftovers, noteLeftovers, receive
+  sim/systems/mongodb/sharding/migration-recipient.ts: deleteOrphans as deleteLeftovers, recordOrphanedRanges as noteLeftovers, receiveMovePart as receive
 sim/systems/mongodb/sharding/router:
   sim/systems/mongodb/sharding/router.ts: router
 sim/systems/mongodb/state:
-  sim/systems/mongodb/state.ts: buggy, type Cluster, type ClusterState, type Confirmation, type CountingWaiter, type Donation, type FlowControl, isAwaited, isCatchingUp, isUp, type Journal, type KeptWrite, type Leading, type LeadingShard, type Leftover, type MemberSetup, type MemberSpec, type MemberState, type OpenTransaction, otherMembers, type ParkedRead, type Peer, primarySeenBy, type ShardSpec, type Standing, type Tailer, type Waiter
+  sim/systems/mongodb/state.ts: buggy, type Cluster, type ClusterState, type Confirmation, type CountingWaiter, type OutgoingMigration as Donation, type FlowControl, isAwaited, isCatchingUp, isUp, type Journal, type WaitingRequest as KeptWrite, type PrimaryState as Leading, type ShardPrimaryState as LeadingShard, type OrphanedRange as Leftover, type MemberSetup, type MemberSpec, type MemberState, type OpenTransaction, listOtherMembers as otherMembers, type ParkedRead, type Peer, getPrimarySighting as primarySeenBy, type ShardSpec, type CandidateState as Standing, type Tailer, type Waiter
 sim/systems/mongodb/system:
   sim/systems/mongodb/system.ts: type Members, mongodb, type Options
 sim/systems/mongodb/tailing:
-  sim/systems/mongodb/tailing.ts: keepAlive, noteTailed, onResend, onTail, sendBatch, sendNew, tellCommitted
+  sim/systems/mongodb/sync-source.ts: keepAlive, recordTailerPosition as noteTailed, onResend, onTail, sendBatch, sendNewEntries as sendNew, sendCommitPoint as tellCommitted
 sim/systems/mongodb/takeovers:
   sim/systems/mongodb/takeovers.ts: onTakeoverTimer, planTakeover
 sim/systems/mongodb/terms:
-  sim/systems/mongodb/terms.ts: expectPrimary, helloReply, mayStand, notePrimary, noteTerm, stepDown, tellDrivers
+  sim/systems/mongodb/terms.ts: scheduleElectionTimeout as expectPrimary, createHelloReply as helloReply, isElectable as mayStand, notePrimary, noteTerm, stepDown, notifyDrivers as tellDrivers
 sim/systems/mongodb/transactions:
-  sim/systems/mongodb/transactions.ts: endOldTransactions, isTaken, onTransactional
+  sim/systems/mongodb/transactions.ts: abortExpiredTransactions as endOldTransactions, isWrittenByOpenTransaction as isTaken, onTransactional
 sim/systems/mongodb/writing:
-  sim/systems/mongodb/writing.ts: advance, answerOnce, confirmOnce, keepOplogMoving, needsDisk, onPosition, usualWriteConcern, writeEntry
+  sim/systems/mongodb/oplog-writer.ts: advanceCommitPoint as advance, respondWhenConcernMet as answerOnce, sendWhenCommitted as confirmOnce, writePeriodicNoop as keepOplogMoving, needsDisk, onPosition, getDefaultWriteConcern as usualWriteConcern, writeEntry
 sim/systems/raft-election/closed-forms:
-  sim/systems/raft-election/closed-forms.ts: firstTimerUpWithin, meanElection, meanFirstTimer, meanTerms, splitVoteShare
+  sim/systems/raft-election/closed-forms.ts: computeFirstTimeoutProbability as firstTimerUpWithin, computeMeanElectionTime as meanElection, computeMeanFirstTimeout as meanFirstTimer, computeMeanTerms as meanTerms, computeSplitVoteProbability as splitVoteShare
 sim/systems/raft-election/cluster:
-  sim/systems/raft-election/cluster.ts: cluster, type ClusterOptions
+  sim/systems/raft-election/cluster.ts: createRaftCluster as cluster, type ClusterOptions
 sim/systems/raft-election/election:
-  sim/systems/raft-election/election.ts: onHeartbeat, onHeartbeatTimer, onNewerTerm, onRequestVote, onVote, onVoted, restartElectionTimer, stand
+  sim/systems/raft-election/election.ts: onHeartbeat, onHeartbeatTimer, onNewerTerm, onRequestVote, onVote, onVotePersisted as onVoted, restartElectionTimer, startElection as stand
 sim/systems/raft-election/messages:
-  sim/systems/raft-election/messages.ts: type Heartbeat, type NewerTerm, type PreVote, type PreVoteGiven, type RequestVote, type ServerEffects, type ServerMessage, type Term, termAfter, type Vote, type VoteRecord
+  sim/systems/raft-election/messages.ts: type Heartbeat, type NewerTerm, type PreVote, type PreVoteGranted as PreVoteGiven, type RequestVote, type ServerEffects, type ServerMessage, type Term, nextTerm as termAfter, type Vote, type VoteRecord
 sim/systems/raft-election/pre-vote:
-  sim/systems/raft-election/pre-vote.ts: askFirst, onPreVote, onPreVoteGiven
+  sim/systems/raft-election/pre-vote.ts: startPreVote as askFirst, onPreVote, onPreVoteGranted as onPreVoteGiven
 sim/systems/raft-election/server:
   sim/systems/raft-election/server.ts: server
 sim/systems/raft-election/state:
-  sim/systems/raft-election/state.ts: freshState, isElected, type ServerSetup, type ServerState
+  sim/systems/raft-election/state.ts: createServerState as freshState, isElected, type ServerSetup, type ServerState
 sim/systems/relational/answers:
-  sim/systems/relational/answers.ts: answerTo, levelOf
+  sim/systems/relational/commit-responses.ts: createCommitResponder as answerTo, getCommitLevel as levelOf
 sim/systems/relational/bugs:
   sim/systems/relational/bugs.ts: type Bug, bugs
 sim/systems/relational/commits:
-  sim/systems/relational/commits.ts: type Answer, commit, type CommitAsked, confirmedBy, onEnoughStandbys, showCommit, stopWaiting, takeConfirmed, takeShown
+  sim/systems/relational/commits.ts: type CommitResponder as Answer, commit, type CommitRequest as CommitAsked, createConfirmationLookup as confirmedBy, getStandbyQuorumLsn as onEnoughStandbys, makeCommitVisible as showCommit, stopWaiting, takeConfirmed, takeNewlyVisible as takeShown
 sim/systems/relational/conflicts:
-  sim/systems/relational/conflicts.ts: decide, everything, follow, forgetAborted, isDoomed, noteRead, noteShown, noteSingleRead, noteWrite
+  sim/systems/relational/conflicts.ts: recordCommitDecision as decide, wholeTableKey as everything, startSsiTracking as follow, untrackAborted as forgetAborted, isDoomed, trackSsiRead as noteRead, recordCommitVisible as noteShown, trackStandaloneRead as noteSingleRead, trackSsiWrite as noteWrite
 sim/systems/relational/database:
-  sim/systems/relational/database.ts: begin, type Committed, type Database, emptyDatabase, end, oldestSnapshot, type RunningScan, show, type Statement, type Tracked, type Transaction, type Waiting
+  sim/systems/relational/database.ts: beginTransaction as begin, type SsiCommit as Committed, type Database, createDatabase as emptyDatabase, endTransaction as end, findOldestSnapshot as oldestSnapshot, type RunningScan, publishChanges as show, type Statement, type SsiTransaction as Tracked, type Transaction, type LockWait as Waiting
 sim/systems/relational/deadlocks:
-  sim/systems/relational/deadlocks.ts: findCircle, lightest
+  sim/systems/relational/deadlocks.ts: findWaitCycle as findCircle, chooseDeadlockVictim as lightest
 sim/systems/relational/describe:
   sim/systems/relational/describe.ts: describe
 sim/systems/relational/disk:
-  sim/systems/relational/disk.ts: apply, flush, flushSoon, noteFlushed, readBack, rebuild, rewind
+  sim/systems/relational/disk.ts: applyWal as apply, flushWal as flush, scheduleWalFlush as flushSoon, noteFlushed, replayDiskRecord as readBack, rebuildRows as rebuild, rewindWal as rewind
 sim/systems/relational/driver:
   sim/systems/relational/driver.ts: relationalDriver
 sim/systems/relational/errors:
-  sim/systems/relational/errors.ts: type Refusal
+  sim/systems/relational/errors.ts: type SqlErrorReason as Refusal
 sim/systems/relational/failover:
-  sim/systems/relational/failover.ts: demote, hearOf, onLoop, onRenew, onRenewed, onRequestVote, onVote, onVoted, openIfReady, standIfFree
+  sim/systems/relational/failover.ts: demote, adoptTimeline as hearOf, onFailoverLoop as onLoop, onRenew, onRenewed, onRequestVote, onVote, onVotePersisted as onVoted, startServingIfReady as openIfReady, startTrialIfLockFree as standIfFree
 sim/systems/relational/indexes:
-  sim/systems/relational/indexes.ts: answerByIndex, changeEntries, emptyIndexes, type Index, type IndexSpec
+  sim/systems/relational/indexes.ts: queryIndex as answerByIndex, updateIndexEntries as changeEntries, createIndexes as emptyIndexes, type Index, type IndexSpec
 sim/systems/relational/isolation:
-  sim/systems/relational/isolation.ts: type Engine, engines, type Isolation, isolationOf, levels, mistaken, single
+  sim/systems/relational/isolation.ts: type Engine, engines, type Isolation, resolveIsolation as isolationOf, isolationLevels as levels, applyIsolationBugs as mistaken, standaloneIsolation as single
 sim/systems/relational/jobs:
-  sim/systems/relational/jobs.ts: isJobTimer, onJobAnswer, onJobTimer, planJobs
+  sim/systems/relational/jobs.ts: isJobTimer, onJobResponse as onJobAnswer, onJobTimer, scheduleJobs as planJobs
 sim/systems/relational/locks:
-  sim/systems/relational/locks.ts: awaitedAt, type Gap, heldByOthers, isHeldByOther, leaveQueue, lockGap, type LockMode, lockRow, type LockTable, mayInsert, noLocks, unlock
+  sim/systems/relational/locks.ts: findBlockingTransactions as awaitedAt, type Gap, listKeysHeldByOthers as heldByOthers, isHeldByOther, leaveQueue, lockGap, type LockMode, lockRow, type LockTable, mayInsert, createLockTable as noLocks, unlock
 sim/systems/relational/log:
-  sim/systems/relational/log.ts: addRecord, bytesOf, cutAfter, endOf, hasPlace, lastCommon, lsnOf, type Place, positionOf, timelineAt, type TimelineStart, type Wal, type WalRecord
+  sim/systems/relational/log.ts: addRecord, computeWalBytes as bytesOf, truncateWalAfter as cutAfter, getWalEnd as endOf, hasWalPosition as hasPlace, findLastCommonLsn as lastCommon, decodeLsn as lsnOf, type WalPosition as Place, encodeWalPosition as positionOf, getTimelineAt as timelineAt, type TimelineStart, type Wal, type WalRecord
 sim/systems/relational/messages:
-  sim/systems/relational/messages.ts: type Ask, type Asked, type Cancel, type ChangeWhere, type Checked, type DiskRecord, type Misfit, type Received, type RelationalMessage, type Renew, type Renewed, type RequestVote, type ScanWithin, type ServerEffects, type ServerMessage, type Stream, type Vote
+  sim/systems/relational/messages.ts: type ProxiedRequest as Ask, type SqlRequest as Asked, type Cancel, type ChangeWhere, type HealthCheckResponse as Checked, type DiskRecord, type LogMismatch as Misfit, type StandbyStatus as Received, type RelationalMessage, type Renew, type Renewed, type RequestVote, type TransactionalScan as ScanWithin, type ServerEffects, type ServerMessage, type Stream, type Vote
 sim/systems/relational/proxy:
   sim/systems/relational/proxy.ts: proxy
 sim/systems/relational/reads:
-  sim/systems/relational/reads.ts: answerRead, answerScan, type PlainRead
+  sim/systems/relational/reads.ts: executeRead as answerRead, createScanResponse as answerScan, type PlainRead
 sim/systems/relational/replay:
-  sim/systems/relational/replay.ts: onReplayTimer, replay
+  sim/systems/relational/replay.ts: onReplayTimer, replayFlushedWal as replay
 sim/systems/relational/replication:
-  sim/systems/relational/replication.ts: newStandbys, onMisfit, onReceived, onResend, onStream, report, streamNew
+  sim/systems/relational/replication.ts: createStandbyStates as newStandbys, onLogMismatch as onMisfit, onStandbyStatus as onReceived, onResend, onStream, reportStandbyStatus as report, streamFlushedRecords as streamNew
 sim/systems/relational/rows:
-  sim/systems/relational/rows.ts: type Change, nameOf, type Row, rowAt, type RowKey, rowKeyOf, type Rows, showChange
+  sim/systems/relational/rows.ts: type Change, formatRowName as nameOf, type Row, getRowAt as rowAt, type RowKey, toRowKey as rowKeyOf, type Rows, installRowVersion as showChange
 sim/systems/relational/scans:
-  sim/systems/relational/scans.ts: beginScan, cancelScans, cleanedBy, firstConflict, neededByScans, onScanTimer
+  sim/systems/relational/scans.ts: beginScan, cancelScans, computeCleanupLsn as cleanedBy, findFirstRecoveryConflict as firstConflict, getOldestScanLsn as neededByScans, onScanTimer
 sim/systems/relational/semi-sync:
-  sim/systems/relational/semi-sync.ts: awaitStandbys, noteOnStandbys, onSemiSyncTimer
+  sim/systems/relational/semi-sync.ts: awaitStandbys, updateSemiSync as noteOnStandbys, onSemiSyncTimer
 sim/systems/relational/server:
   sim/systems/relational/server.ts: server
 sim/systems/relational/sessions:
-  sim/systems/relational/sessions.ts: answerConfirmed, onCancel, onIdleTimer, onStatement, onWaitsTimer, type SessionAsked
+  sim/systems/relational/sessions.ts: acknowledgeConfirmedCommits as answerConfirmed, onCancel, onIdleTimer, onStatement, onLockWaitTimer as onWaitsTimer, type StatementRequest as SessionAsked
 sim/systems/relational/settings:
   sim/systems/relational/settings.ts: type CommitLevel, commitLevels, type Config, configure, settings, type WaitPoint, waitPoints
 sim/systems/relational/state:
-  sim/systems/relational/state.ts: buggy, type Committing, isFenced, isServing, type Job, type KeptLock, type Leading, others, type SemiSync, type ServerSetup, type ServerSpec, type ServerState, type Standby
+  sim/systems/relational/state.ts: buggy, type PendingCommit as Committing, isFenced, isServing, type Job, type LeaderLock as KeptLock, type PrimaryState as Leading, listOtherServers as others, type SemiSync, type ServerSetup, type ServerSpec, type ServerState, type Standby
 sim/systems/relational/statements:
-  sim/systems/relational/statements.ts: type AllRows, carryOut, hasFailed, lockForUpdate, read, readAll, type Result, seen, write, writeAll
+  sim/systems/relational/statements.ts: type AllRows, executeStatement as carryOut, hasFailed, lockForUpdate, read, readAll, type StatementResult as Result, getVisibleRow as seen, write, writeAll
 sim/systems/relational/system:
   sim/systems/relational/system.ts: type Layout, type Options, relational
 sim/systems/relational/vacuum:
-  sim/systems/relational/vacuum.ts: noteNumber, onVacuumTimer
+  sim/systems/relational/vacuum.ts: trackTransactionId as noteNumber, onVacuumTimer
 sim/systems/single-copy/bugs:
   sim/systems/single-copy/bugs.ts: type Bug, bugs
 sim/systems/single-copy/system:

@@ -1,7 +1,7 @@
 import test from "ava";
-import { layOut } from "../aws/live/tables.ts";
+import { createInitialTables } from "../aws/live/tables.ts";
 import myTable from "../scenarios/catalog/general/my-table.ts";
-import { cutShort } from "../scenarios/engine/overrides/cut-short.ts";
+import { shortenScenario } from "../scenarios/engine/overrides/shorten-scenario.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import * as tools from "./tools.ts";
@@ -22,7 +22,7 @@ Resources:
 test("one table definition serves both capacity simulations and the simulated API", async (t) => {
   const { described, request } = tools.parseTable(template, { name: "orders" });
   t.deepEqual(described.capacity, { mode: "provisioned", read: 5, write: 5 });
-  t.like((await layOut([request], 0)).specs, [{ name: "orders" }]);
+  t.like((await createInitialTables([request], 0)).specs, [{ name: "orders" }]);
   t.is(tools.parseTables(template).length, 2);
 });
 
@@ -54,7 +54,7 @@ test("advice finds that on-demand mode stops the throttling of a small table", (
 
 test("a run is exported in every format", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
-  const { recording, traces } = runScenario(cutShort(myTable, seconds(1)), options);
+  const { recording, traces } = runScenario(shortenScenario(myTable, seconds(1)), options);
   for (const format of [tools.jepsenEdn, tools.elle, tools.porcupine]) {
     const { lines, told } = tools.exportHistory(recording.cases[0]!.operations, format);
     t.true(told > 0);

@@ -9,12 +9,12 @@ export {
 export { elle } from "../properties/export/elle.ts";
 export type { ExportFormat } from "../properties/export/export-format.ts";
 export {
-  type Exported as ExportedHistory,
-  exported as exportHistory,
+  type ExportedHistory,
+  exportHistory,
 } from "../properties/export/exported-lines.ts";
 export { jepsenEdn } from "../properties/export/jepsen-edn.ts";
 export { porcupine } from "../properties/export/porcupine.ts";
-export { shivizLines as exportShiviz } from "../properties/export/shiviz.ts";
+export { formatShivizLines as exportShiviz } from "../properties/export/shiviz.ts";
 export {
   type AdviceOptions,
   adviseOnCapacity,

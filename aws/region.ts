@@ -1,49 +1,51 @@
-/** What the API's operations ask of a simulated Region. Every answer comes at a virtual time. */
+/** A request to the stream servers. */
 
 import type { Response } from "../sim/client/operation.ts";
 import type {
   GetIterator,
   GetRecords,
-  IteratorGiven,
+  IteratorResponse,
   ListShards,
   Shards,
+  StreamReadRejected,
   StreamRecords,
-  StreamRefused,
 } from "../sim/systems/dynamodb/streams/messages.ts";
 import type { TableSpec } from "../sim/systems/dynamodb/tables.ts";
 
-export type StreamQuestion = ListShards | GetIterator | GetRecords;
+export type StreamRequest = ListShards | GetIterator | GetRecords;
 
-export type StreamAnswer =
+export type StreamResponse =
   | Shards
-  | IteratorGiven
-  | StreamRefused
-  /** `came`: when the server took each record in, as Unix milliseconds. */
+  | IteratorResponse
+  | StreamReadRejected
+  /** `came` holds the time at which the server received each record, in Unix milliseconds. */
   | (Omit<StreamRecords, "came"> & { readonly came: readonly number[] });
 
-export interface TableFigures {
+export interface TableStats {
   readonly items: number;
   readonly bytes: number;
 }
 
-export interface Region<Asked> {
-  /** Virtual time as Unix milliseconds. */
+export interface Region<Request> {
+  /** Returns the simulated time in Unix milliseconds. */
   now(): number;
-  /** One attempt. "failed" with "no-answer" once the caller has waited for as long as it does. */
-  ask(request: Asked): Promise<Response>;
-  /** Asks the servers of streams; undefined: no answer came in time. */
-  readStream(question: StreamQuestion): Promise<StreamAnswer | undefined>;
-  /** Resolves so much virtual time later. */
+  /** Sends one attempt. If it times out, the response is "failed" with the reason "no-answer". */
+  ask(request: Request): Promise<Response>;
+  /** Sends a request to the stream servers. Resolves to undefined on timeout. */
+  readStream(request: StreamRequest): Promise<StreamResponse | undefined>;
+  /** Resolves after this much simulated time. */
   wait(milliseconds: number): Promise<void>;
-  /** A whole number in [0, count), drawn from the run's seed. */
+  /** Returns a random integer in [0, count), derived from the run's seed. */
   pick(count: number): number;
-  /** Its partitions are there at once; the status that the API tells of a table is the API's own. */
+  /**
+   * Creates the table's partitions immediately. The API layer tracks the table's status separately.
+   */
   createTable(table: TableSpec): void;
-  /** Capacity, indexes, stream and time to live are these from now on. */
+  /** Updates the table's capacity, indexes, stream and TTL. */
   changeTable(table: TableSpec): void;
   deleteTable(name: string): void;
-  /** Of a table, or of one of its indexes. */
-  figures(table: string, index?: string): TableFigures;
-  /** Whether a global index that was added to the table holds all of it by now. */
+  /** Returns the item count and size of a table or one of its indexes. */
+  figures(table: string, index?: string): TableStats;
+  /** True once the backfill of a GSI that was added to the table is complete. */
   isFilled(table: string, index: string): boolean;
 }

@@ -2,13 +2,18 @@
 
 import { createRequire } from "node:module";
 import type { DescribedTable } from "../scenarios/engine/described-table.ts";
-import { InputError, type Part, partOf, partsIn } from "../scenarios/inputs/parsing.ts";
-import { nameIn, tableOfShape } from "../scenarios/inputs/tables/api-shape.ts";
-import { chosenOf, findTables } from "../scenarios/inputs/tables/find-tables.ts";
+import {
+  asObject,
+  asObjectArray,
+  InputError,
+  type JsonObject,
+} from "../scenarios/inputs/parsing.ts";
+import { parseTableDefinition, sanitizeName } from "../scenarios/inputs/tables/api-shape.ts";
+import { findTables, selectTable } from "../scenarios/inputs/tables/find-tables.ts";
 import { ApiError } from "./operations/api-error.ts";
-import { holdToConstraints } from "./operations/shapes/constraints.ts";
+import { validateConstraints } from "./operations/shapes/constraints.ts";
 import { readRequest } from "./operations/shapes/read.ts";
-import { type Asked, requests } from "./operations/shapes/requests.ts";
+import { type ApiRequest, requests } from "./operations/shapes/requests.ts";
 import { checkKeys } from "./operations/tables/key-schema.ts";
 
 /** A validated table, in the two forms that the simulator uses. */
@@ -16,7 +21,7 @@ export interface TableDefinition {
   /** The input of capacity simulations: `quorate run` and `quorate advise`. */
   readonly described: DescribedTable;
   /** The input of the simulated API: `quorate serve` and the `tables` option of `quorate/aws`. */
-  readonly request: Part;
+  readonly request: JsonObject;
 }
 
 export interface ParseTableOptions {
@@ -36,7 +41,7 @@ const loadYaml = (): typeof import("yaml") => createRequire(import.meta.url)("ya
  */
 export function parseTable(text: string, options: ParseTableOptions = {}): TableDefinition {
   const { from = "the input", name } = options;
-  return validateTable(chosenOf(findTables(text, from, loadYaml), from, name).shape, from);
+  return validateTable(selectTable(findTables(text, from, loadYaml), from, name).shape, from);
 }
 
 /** Like `parseTable`, but returns every table unless `name` selects one. */
@@ -50,19 +55,19 @@ export function parseTables(
 }
 
 /** @throws InputError with DynamoDB's message for a table that it would reject */
-function validateTable(shape: Part, file: string): TableDefinition {
-  const described = tableOfShape(shape, file);
-  const request: Part = {
+function validateTable(shape: JsonObject, file: string): TableDefinition {
+  const described = parseTableDefinition(shape, file);
+  const request: JsonObject = {
     ...shape,
     TableName: resolveName(shape.TableName) ?? described.name,
     GlobalSecondaryIndexes: normalizeIndexes(shape.GlobalSecondaryIndexes),
     LocalSecondaryIndexes: normalizeIndexes(shape.LocalSecondaryIndexes),
-    ...(partOf(shape.StreamSpecification).StreamEnabled === false && {
+    ...(asObject(shape.StreamSpecification).StreamEnabled === false && {
       StreamSpecification: undefined,
     }),
   };
   try {
-    validateSchema(JSON.parse(JSON.stringify(request, fillParameter)) as Part);
+    validateSchema(JSON.parse(JSON.stringify(request, fillParameter)) as JsonObject);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     throw new InputError(`${file}, table ${described.name}: ${error.message}`);
@@ -70,7 +75,7 @@ function validateTable(shape: Part, file: string): TableDefinition {
   return { described, request };
 }
 
-const sampleValues: Part = {
+const sampleValues: JsonObject = {
   AttributeType: "S",
   BillingMode: "PROVISIONED",
   NonKeyAttributes: ["attribute"],
@@ -80,22 +85,22 @@ const sampleValues: Part = {
 
 /** A template parameter without a default does not make a table invalid, so it gets a valid value. */
 function fillParameter(field: string, value: unknown): unknown {
-  const [name = ""] = Object.keys(partOf(value));
+  const [name = ""] = Object.keys(asObject(value));
   if (name !== "Ref" && !name.startsWith("Fn::")) return value;
   return sampleValues[field] ?? JSON.stringify(value);
 }
 
 /** Removes the placeholders that only a deployed stack could fill in. */
 const resolveName = (name: unknown): string | undefined =>
-  typeof name === "string" && !name.includes("${") ? name : nameIn(name);
+  typeof name === "string" && !name.includes("${") ? name : sanitizeName(name);
 
-/** Tools write an empty list where the API wants the field left out. */
+/** Tools write an empty list where the API expects the field to be omitted. */
 const omitEmpty = (list: unknown): unknown =>
   Array.isArray(list) && list.length === 0 ? undefined : list;
 
 function normalizeIndexes(indexes: unknown): unknown {
-  const normalized = partsIn(indexes).map((index, position) => {
-    const { ProjectionType = "ALL", NonKeyAttributes } = partOf(index.Projection);
+  const normalized = asObjectArray(indexes).map((index, position) => {
+    const { ProjectionType = "ALL", NonKeyAttributes } = asObject(index.Projection);
     return {
       ...index,
       IndexName: resolveName(index.IndexName) ?? `index-${position + 1}`,
@@ -105,19 +110,22 @@ function normalizeIndexes(indexes: unknown): unknown {
   return omitEmpty(normalized);
 }
 
-/** Capacity is validated by `tableOfShape`. Tags and the like may depend on the stack, and are left out. */
-function validateSchema(table: Part): void {
+/**
+ * Capacity is validated by `parseTableDefinition`. Tags and similar fields may depend on the stack,
+ * so they are omitted.
+ */
+function validateSchema(table: JsonObject): void {
   const [globals = [], locals = []] = [
     table.GlobalSecondaryIndexes,
     table.LocalSecondaryIndexes,
   ].map((indexes) =>
-    partsIn(indexes).map(({ IndexName, KeySchema, Projection }) => ({
+    asObjectArray(indexes).map(({ IndexName, KeySchema, Projection }) => ({
       IndexName,
       KeySchema,
       Projection,
     })),
   );
-  const keys = [table, ...globals, ...locals].flatMap(({ KeySchema }) => partsIn(KeySchema));
+  const keys = [table, ...globals, ...locals].flatMap(({ KeySchema }) => asObjectArray(KeySchema));
   const parsed = readRequest(requests.CreateTable, {
     TableName: table.TableName,
     KeySchema: table.KeySchema,
@@ -129,12 +137,12 @@ function validateSchema(table: Part): void {
     GlobalSecondaryIndexes: omitEmpty(globals),
     LocalSecondaryIndexes: omitEmpty(locals),
     StreamSpecification: table.StreamSpecification && {
-      ...partOf(table.StreamSpecification),
+      ...asObject(table.StreamSpecification),
       StreamEnabled: true,
     },
   });
-  holdToConstraints(requests.CreateTable, parsed);
-  const request = parsed as Asked<"CreateTable">;
+  validateConstraints(requests.CreateTable, parsed);
+  const request = parsed as ApiRequest<"CreateTable">;
   checkKeys(request.KeySchema, request.AttributeDefinitions, {
     globals: request.GlobalSecondaryIndexes,
     locals: request.LocalSecondaryIndexes,

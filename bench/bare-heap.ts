@@ -1,9 +1,9 @@
 /**
- * The yardstick: a binary heap over typed arrays ordered by (time, sequence), and nothing else. It
- * gives out no slots, cancels nothing and never grows.
+ * The baseline for benchmarks: a minimal binary heap over typed arrays, ordered by (time,
+ * sequence). It does not allocate slots, cancel entries or grow.
  */
 export class BareHeap {
-  /** When what was popped last was due. */
+  /** The time of the most recently popped entry. */
   now = 0;
   private size = 0;
   private pushed = 0;

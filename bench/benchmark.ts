@@ -1,62 +1,68 @@
-/** The contract between benchmarks and whatever shows their figures. */
+/** The types shared by the benchmarks and the code that displays their results. */
 
-/** What a figure has to reach. Of the ratio where there is one: machines differ, ratios less. */
+/**
+ * The target for a result. It applies to a ratio where possible, because ratios vary less between
+ * machines.
+ */
 export interface Goal {
   readonly of: "value" | "ratio";
   readonly atLeast?: number;
   readonly atMost?: number;
 }
 
-export interface Figure {
+export interface BenchmarkResult {
   readonly name: string;
-  /** Median over the repetitions. */
+  /** The median over the repetitions. */
   readonly value: number;
   readonly unit: string;
-  /** The value over that of something else, measured in the same breath; median as well. */
+  /** The median ratio of the value to a baseline that was measured in the same repetitions. */
   readonly ratio?: number;
-  /** What that something else is. */
+  /** A description of that baseline. */
   readonly ratioTo?: string;
-  /** What the value would be at the speed of the machine on which the goals were set. */
+  /** The value scaled to the speed of the reference machine, on which the goals were set. */
   readonly atReference?: number;
   readonly goal?: Goal;
   readonly repetitions: number;
-  /** What was seen on the way, one line each. */
+  /** Additional observations, one per line. */
   readonly notes?: readonly string[];
 }
 
 export interface Effort {
-  /** How often each thing is measured, after the rounds that warm up. */
+  /** The number of measurements after warm-up. */
   readonly repetitions: number;
-  /** Share of the usual work; figures mean something at 1 only. */
+  /** The fraction of the normal amount of work. Results are meaningful only at 1. */
   readonly share: number;
 }
 
-/** Measures in a process of its own: in one that others have used, their objects slow its code. */
+/**
+ * Each benchmark runs in its own process, because objects left by other benchmarks would slow its
+ * code.
+ */
 export interface Benchmark {
   readonly name: string;
   readonly about: string;
-  /** Takes minutes: only when asked for by name, or with `--full`. */
+  /** The benchmark takes minutes, so it runs only if it is named or with `--full`. */
   readonly slow?: boolean;
-  run(effort: Effort): readonly Figure[];
+  run(effort: Effort): readonly BenchmarkResult[];
 }
 
 /**
- * Holds of the bare heap, 100 pending, per CPU second on the machine on which the goals were set: an
- * idle AMD EPYC (Zen 3), node 20.20. Values scaled by it are a guess, as no two programs are slowed
- * alike; but on a slower or a busy machine a better one than the value itself.
+ * The speed of the reference machine (an idle AMD EPYC Zen 3 with Node.js 20.20), in bare-heap
+ * holds per CPU second with 100 events pending. Scaling by it is approximate, because programs slow
+ * down differently, but on a slow or busy machine it is more useful than the raw value.
  */
 export const referenceHolds = 11_300_000;
 
-/** Undefined where nothing has to be reached. */
-export function isReached({ value, ratio, goal }: Figure): boolean | undefined {
+/** Returns undefined if the result has no goal. */
+export function isReached({ value, ratio, goal }: BenchmarkResult): boolean | undefined {
   if (goal === undefined) return undefined;
-  const reached = goal.of === "value" ? value : (ratio ?? Number.NaN);
+  const actual = goal.of === "value" ? value : (ratio ?? Number.NaN);
   return (
-    reached >= (goal.atLeast ?? Number.NEGATIVE_INFINITY) &&
-    reached <= (goal.atMost ?? Number.POSITIVE_INFINITY)
+    actual >= (goal.atLeast ?? Number.NEGATIVE_INFINITY) &&
+    actual <= (goal.atMost ?? Number.POSITIVE_INFINITY)
   );
 }
 
-/** So much of `usual` as the effort allows, in whole units. */
-export const scaled = (usual: number, { share }: Effort): number =>
-  Math.max(1, Math.round(usual * share));
+/** Scales an amount of work by the effort's share, rounded to an integer of at least 1. */
+export const scaled = (amount: number, { share }: Effort): number =>
+  Math.max(1, Math.round(amount * share));

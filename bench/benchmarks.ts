@@ -17,7 +17,7 @@ import { sweep } from "./sweep.ts";
 import { systems } from "./systems.ts";
 import { traceCost } from "./trace-cost.ts";
 
-/** In the order in which they run and are shown. */
+/** All benchmarks, in the order in which they run and are displayed. */
 export const benchmarks: readonly Benchmark[] = [
   holdModel,
   startUp,

@@ -1,28 +1,28 @@
-/** Check mode by itself: from the first event to the last. */
+/** Measures the event rate when an entire run is in check mode. */
 
 import { type Benchmark, scaled } from "./benchmark.ts";
-import { eventRate } from "./healthy-run.ts";
-import { besideYardstick, yardstick } from "./hold-model.ts";
-import { inTurns, median } from "./measure.ts";
+import { measureEventRate } from "./healthy-run.ts";
+import { compareWithBaseline, measureBaseline } from "./hold-model.ts";
+import { measureInterleaved, median } from "./measure.ts";
 
-/** About fifty thousand events. */
+/** About 50,000 events. */
 const virtualSeconds = 10;
 
 export const checkMode: Benchmark = {
   name: "check",
-  about: "events of healthy-day in check mode, with invariants",
+  about: "event rate of healthy-day in check mode, with invariants",
   run(effort) {
     const load = scaled(virtualSeconds, effort);
-    const rates = inTurns(effort, {
-      yardstick: () => yardstick(effort),
-      checked: () => eventRate(load, { mode: "check", invariants: true }),
+    const rates = measureInterleaved(effort, {
+      yardstick: () => measureBaseline(effort),
+      checked: () => measureEventRate(load, { mode: "check", invariants: true }),
     });
     return [
       {
         name: "healthy-day, check mode",
         value: median(rates.checked),
         unit: "events per CPU second",
-        ...besideYardstick(rates.checked, rates.yardstick),
+        ...compareWithBaseline(rates.checked, rates.yardstick),
         goal: { of: "value", atLeast: 25_000 },
         repetitions: effort.repetitions,
       },

@@ -1,34 +1,42 @@
-/** Checking histories that lie in files: long ones on one object, and many small ones. */
+/** Measures checking stored histories: long histories of one object, and many short ones. */
 
-import { check } from "../properties/linearizability/check.ts";
+import { checkLinearizable } from "../properties/linearizability/check.ts";
 import { casRegister } from "../properties/linearizability/models/cas-register.ts";
+import { createMultiObjectModel } from "../properties/linearizability/models/multi-object.ts";
 import { type RegisterCall, register } from "../properties/linearizability/models/register.ts";
-import { several } from "../properties/linearizability/models/several.ts";
-import { type Part, partOf, type Timed } from "../properties/linearizability/part.ts";
+import { createPart, type Part, type TimedCall } from "../properties/linearizability/part.ts";
 import { checkText } from "../properties/stored/check-text.ts";
-import { type RandomStream, streamsOf } from "../sim/kernel/random/random.ts";
-import { type Benchmark, type Effort, type Figure, scaled } from "./benchmark.ts";
-import { cpuSecondsOf, inTurns, median } from "./measure.ts";
+import { createStreams, type RandomStream } from "../sim/kernel/random/random.ts";
+import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
+import { measureCpuSeconds, measureInterleaved, median } from "./measure.ts";
 
-/** How much one write differs from another: all of them, or a few values again and again. */
+/** Whether every write has a distinct value or writes repeat a few values. */
 type Values = "distinct" | "few";
 
 export const checkStored: Benchmark = {
   name: "check-stored",
-  about: "judging stored histories: one register, long; texts of many short ones",
+  about: "checking stored histories: long single-register histories, and many short text histories",
   run(effort) {
     const work = {
-      "distinct values, one register, 100,000 operations": judgingOf(100_000, "distinct", effort),
-      "few values, one register, 50,000 operations of 10 clients": judgingOf(50_000, "few", effort),
-      "ten registers taken for one, 400 operations": togetherOf(effort),
-      "100 texts of 80 operations, read and judged": textsOf(effort),
+      "distinct values, one register, 100,000 operations": measureSingleRegister(
+        100_000,
+        "distinct",
+        effort,
+      ),
+      "few values, one register, 50,000 operations of 10 clients": measureSingleRegister(
+        50_000,
+        "few",
+        effort,
+      ),
+      "ten registers checked as one object, 400 operations": measureCombinedRegisters(effort),
+      "100 text histories of 80 operations, parsed and checked": measureTextHistories(effort),
     };
     const goals: Readonly<Record<string, number>> = {
       "distinct values, one register, 100,000 operations": 150,
       "few values, one register, 50,000 operations of 10 clients": 2_000,
     };
-    const rates = inTurns(effort, work);
-    return Object.entries(rates).map(([name, each]): Figure => {
+    const rates = measureInterleaved(effort, work);
+    return Object.entries(rates).map(([name, each]): BenchmarkResult => {
       const goal = goals[name];
       const value = 1_000 / median(each);
       return {
@@ -39,41 +47,44 @@ export const checkStored: Benchmark = {
   },
 };
 
-function judgingOf(count: number, values: Values, effort: Effort): () => number {
-  const part = registerPart(scaled(count, effort), 10, values, streamsOf(1)("check-stored"));
-  return () => timesASecond(() => check([part], register).verdict);
+function measureSingleRegister(count: number, values: Values, effort: Effort): () => number {
+  const part = registerPart(scaled(count, effort), 10, values, createStreams(1)("check-stored"));
+  return () => measureCheckRate(() => checkLinearizable([part], register).verdict);
 }
 
-/** Ten clients with ten registers, all taken for one object. */
-function togetherOf(effort: Effort): () => number {
-  const timed = drawnCalls(scaled(400, effort), 10, 10, "few", streamsOf(2)("check-stored"));
-  const whole = partOf(
+/** Ten clients use ten registers, which are checked as a single object. */
+function measureCombinedRegisters(effort: Effort): () => number {
+  const timed = generateCalls(scaled(400, effort), 10, 10, "few", createStreams(2)("check-stored"));
+  const whole = createPart(
     "all",
     timed.map(({ object, call, invoked, returned }) => {
       return { call: { object, call }, invoked, returned };
     }),
   );
-  return () => timesASecond(() => check([whole], several(casRegister, 10)).verdict);
+  return () =>
+    measureCheckRate(
+      () => checkLinearizable([whole], createMultiObjectModel(casRegister, 10)).verdict,
+    );
 }
 
-function textsOf(effort: Effort): () => number {
-  const random = streamsOf(3)("check-stored");
+function measureTextHistories(effort: Effort): () => number {
+  const random = createStreams(3)("check-stored");
   const texts = Array.from({ length: scaled(100, effort) }, () =>
-    asEdn(registerPart(80, 5, "few", random)),
+    formatEdnHistory(registerPart(80, 5, "few", random)),
   );
   return () =>
-    timesASecond(() => {
+    measureCheckRate(() => {
       const found = texts.map((text) => checkText(text, {})[0]!.outcome.verdict);
       return found.find((verdict) => verdict !== "holds") ?? "holds";
     });
 }
 
-function timesASecond(judge: () => string): number {
+function measureCheckRate(runCheck: () => string): number {
   let verdict = "";
-  const seconds = cpuSecondsOf(() => {
-    verdict = judge();
+  const seconds = measureCpuSeconds(() => {
+    verdict = runCheck();
   });
-  if (verdict !== "holds") throw new Error(`a history that is right is judged ${verdict}`);
+  if (verdict !== "holds") throw new Error(`a valid history got the verdict ${verdict}`);
   return 1 / seconds;
 }
 
@@ -82,18 +93,21 @@ const registerPart = (
   clients: number,
   values: Values,
   random: RandomStream,
-): Part<RegisterCall> => partOf("register", drawnCalls(count, clients, 1, values, random));
+): Part<RegisterCall> => createPart("register", generateCalls(count, clients, 1, values, random));
 
-/** What right registers answered: each call takes effect at a random time between its two ends. */
-function drawnCalls(
+/**
+ * Generates a valid register history, in which each call takes effect at a random time between its
+ * invocation and response.
+ */
+function generateCalls(
   count: number,
   clients: number,
   objects: number,
   values: Values,
   random: RandomStream,
-): readonly (Timed<RegisterCall> & { readonly object: number })[] {
+): readonly (TimedCall<RegisterCall> & { readonly object: number })[] {
   const free = new Float64Array(clients);
-  const drawn = Array.from({ length: count }, () => {
+  const calls = Array.from({ length: count }, () => {
     const client = random.below(clients);
     const invoked = free[client]! + 1 + random.below(100);
     const returned = invoked + 1 + random.below(1_000);
@@ -101,23 +115,23 @@ function drawnCalls(
     const point = invoked + random.below(returned - invoked);
     return { invoked, returned, point, object: random.below(objects) };
   });
-  drawn.sort((one, two) => one.point - two.point || one.invoked - two.invoked);
-  const held: (number | undefined)[] = Array.from({ length: objects });
+  calls.sort((one, two) => one.point - two.point || one.invoked - two.invoked);
+  const registers: (number | undefined)[] = Array.from({ length: objects });
   let last = 0;
-  return drawn.map(({ invoked, returned, object }) => {
+  return calls.map(({ invoked, returned, object }) => {
     const kind = random.below(2) === 0 ? "write" : "read";
-    if (kind === "write") held[object] = values === "few" ? 1 + random.below(5) : ++last;
-    return { call: { kind, value: held[object] }, invoked, returned, object };
+    if (kind === "write") registers[object] = values === "few" ? 1 + random.below(5) : ++last;
+    return { call: { kind, value: registers[object] }, invoked, returned, object };
   });
 }
 
-/** The same as Jepsen writes it: an event a line, in the order of time. */
-function asEdn({ calls, invoked, returned }: Part<RegisterCall>): string {
+/** Formats a history as Jepsen does, with one event per line in time order. */
+function formatEdnHistory({ calls, invoked, returned }: Part<RegisterCall>): string {
   const events = calls.flatMap(({ kind, value }, process) => {
-    const told = `:f :${kind}, :value ${value ?? 0}, :process ${process}}`;
+    const fields = `:f :${kind}, :value ${value ?? 0}, :process ${process}}`;
     return [
-      { at: invoked[process]!, line: `{:type :invoke, ${told}` },
-      { at: returned[process]! + 0.5, line: `{:type :ok, ${told}` },
+      { at: invoked[process]!, line: `{:type :invoke, ${fields}` },
+      { at: returned[process]! + 0.5, line: `{:type :ok, ${fields}` },
     ];
   });
   return events

@@ -1,33 +1,36 @@
-/** Check mode as a window inside a long run in fast mode, and what it leaves behind. */
+/**
+ * Measures a window of check mode inside a long fast-mode run, and whether the run is slower
+ * afterward.
+ */
 
 import type { Simulation } from "../sim/kernel/simulation.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { type Benchmark, type Effort, scaled } from "./benchmark.ts";
-import { healthyRun } from "./healthy-run.ts";
-import { besideYardstick, yardstick } from "./hold-model.ts";
-import { cpuSecondsOf, inTurns, median, medianRatio } from "./measure.ts";
+import { createHealthyRun } from "./healthy-run.ts";
+import { compareWithBaseline, measureBaseline } from "./hold-model.ts";
+import { measureCpuSeconds, measureInterleaved, median, medianRatio } from "./measure.ts";
 
-/** Events: how many before the window, in it and behind it. */
+/** The number of events before, in and after the window. */
 const interval = { before: 300_000, window: 40_000, after: 300_000 };
 
 export const checkWindow: Benchmark = {
   name: "check-window",
-  about: "events of healthy-day in a window of check mode inside a long fast run",
+  about: "event rate of healthy-day in a check-mode window inside a long fast-mode run",
   run(effort) {
     const { repetitions } = effort;
     const unit = "events per CPU second";
-    const { yardsticks, before, inside, after } = ratesOf(effort);
+    const { yardsticks, before, inside, after } = measureRates(effort);
     return [
       {
-        name: "healthy-day, window of check mode",
+        name: "healthy-day, in the check-mode window",
         value: median(inside),
         unit,
-        ...besideYardstick(inside, yardsticks),
+        ...compareWithBaseline(inside, yardsticks),
         goal: { of: "value", atLeast: 25_000 },
         repetitions,
       },
       {
-        name: "healthy-day, fast again after the window",
+        name: "healthy-day, fast mode after the window",
         value: median(after),
         unit,
         ratio: medianRatio(after, before),
@@ -38,38 +41,38 @@ export const checkWindow: Benchmark = {
   },
 };
 
-function ratesOf(effort: Effort) {
-  const intervals: Intervals[] = [];
-  const rates = inTurns(effort, {
-    yardsticks: () => yardstick(effort),
+function measureRates(effort: Effort) {
+  const intervals: WindowRates[] = [];
+  const rates = measureInterleaved(effort, {
+    yardsticks: () => measureBaseline(effort),
     inside: () => {
-      const rates = aroundWindow(effort);
+      const rates = measureAroundWindow(effort);
       intervals.push(rates);
       return rates.inside;
     },
   });
-  // Those of the rounds that warm up came first.
+  // Drop the warm-up rounds, which came first.
   const counted = intervals.slice(-effort.repetitions);
   const before = counted.map((each) => each.before);
   return { ...rates, before, after: counted.map((each) => each.after) };
 }
 
-/** Rates before, in and after the window of one run. */
-type Intervals = Readonly<Record<"before" | "inside" | "after", number>>;
+/** The event rates before, in and after the window of one run. */
+type WindowRates = Readonly<Record<"before" | "inside" | "after", number>>;
 
-function aroundWindow(effort: Effort): Intervals {
+function measureAroundWindow(effort: Effort): WindowRates {
   const first = scaled(interval.before, effort);
   const inside = scaled(interval.window, effort);
   const last = scaled(interval.after, effort);
   const checkUntil = first + inside;
-  // Longer than the events last: the load must not end before the measurement.
+  // The workload is longer than necessary, so that it cannot end during the measurement.
   const load = seconds((checkUntil + last) / 1_000);
   const mode = { checkFrom: first, checkUntil };
-  const { simulation } = healthyRun(load, { mode, invariants: true });
+  const { simulation } = createHealthyRun(load, { mode, invariants: true });
   return {
-    before: first / cpuSecondsOf(() => stepTo(simulation, first)),
-    inside: inside / cpuSecondsOf(() => stepTo(simulation, checkUntil)),
-    after: last / cpuSecondsOf(() => stepTo(simulation, checkUntil + last)),
+    before: first / measureCpuSeconds(() => stepTo(simulation, first)),
+    inside: inside / measureCpuSeconds(() => stepTo(simulation, checkUntil)),
+    after: last / measureCpuSeconds(() => stepTo(simulation, checkUntil + last)),
   };
 }
 

@@ -1,4 +1,7 @@
-/** What DynamoDB's expressions and items take of a call, and that long expressions take no more by the character. */
+/**
+ * Measures the CPU time that one call spends on DynamoDB expressions and items, and checks that
+ * parsing time is linear in the length of an expression.
+ */
 
 import { changeDocument } from "../sim/systems/dynamodb/documents/change.ts";
 import {
@@ -7,7 +10,13 @@ import {
 } from "../sim/systems/dynamodb/documents/read-expressions.ts";
 import { readDocument } from "../sim/systems/dynamodb/documents/read-value.ts";
 import { type Benchmark, type Effort, scaled } from "./benchmark.ts";
-import { cpuSecondsOf, inTurns, type Measurement, median, medianRatio } from "./measure.ts";
+import {
+  type Measurement,
+  measureCpuSeconds,
+  measureInterleaved,
+  median,
+  medianRatio,
+} from "./measure.ts";
 
 const key = { pk: { S: "customer 123" }, sk: { S: "order 2026-01-01" } };
 const order = readDocument({
@@ -38,58 +47,59 @@ function changeOrder(): void {
     write: { kind: "update", key, actions: actions! },
   } as const;
   if (changeDocument(change, order).kind !== "written")
-    throw new Error("the order was not written");
+    throw new Error("the conditional update of the order failed");
 }
 
 const text = JSON.stringify(order);
 const copyAsJson = (): void => {
-  if (JSON.stringify(JSON.parse(text)) !== text) throw new Error("JSON did not come back");
+  if (JSON.stringify(JSON.parse(text)) !== text)
+    throw new Error("the JSON round trip changed the item");
 };
 
-const conditionOf = (terms: number): ExpressionParameters => ({
+const createCondition = (terms: number): ExpressionParameters => ({
   FilterExpression: Array.from({ length: terms }, () => "abcdefgh.ijk[1] <> :v").join(" AND "),
   ExpressionAttributeValues: { ":v": { N: "1" } },
 });
-const [short, long] = [conditionOf(15), conditionOf(150)];
+const [short, long] = [createCondition(15), createCondition(150)];
 
-/** Times that `work` is done per CPU second. */
-const rateOf =
-  (effort: Effort, usual: number, work: () => void): Measurement =>
+/** Measures how many times `work` runs per CPU second. */
+const measureRate =
+  (effort: Effort, defaultIterations: number, work: () => void): Measurement =>
   () => {
-    const times = scaled(usual, effort);
-    const taken = cpuSecondsOf(() => {
-      for (let time = 0; time < times; time += 1) work();
+    const iterations = scaled(defaultIterations, effort);
+    const cpuSeconds = measureCpuSeconds(() => {
+      for (let iteration = 0; iteration < iterations; iteration += 1) work();
     });
-    return times / taken;
+    return iterations / cpuSeconds;
   };
 
 export const expressions: Benchmark = {
   name: "expressions",
-  about: "updates of DynamoDB's API from their texts to the item left",
+  about: "DynamoDB update expressions, from parsing to the updated item",
   run(effort) {
     const { repetitions } = effort;
-    const rates = inTurns(effort, {
-      change: rateOf(effort, 20_000, changeOrder),
-      json: rateOf(effort, 20_000, copyAsJson),
-      short: rateOf(effort, 10_000, () => readExpressions(short)),
-      long: rateOf(effort, 1_000, () => readExpressions(long)),
+    const rates = measureInterleaved(effort, {
+      change: measureRate(effort, 20_000, changeOrder),
+      json: measureRate(effort, 20_000, copyAsJson),
+      short: measureRate(effort, 10_000, () => readExpressions(short)),
+      long: measureRate(effort, 1_000, () => readExpressions(long)),
     });
     return [
       {
-        name: "a conditional update, read and done",
+        name: "parse and apply a conditional update",
         value: median(rates.change.map((rate) => 1_000_000 / rate)),
         unit: "µs of CPU time",
         ratio: medianRatio(rates.json, rates.change),
-        ratioTo: "its item as JSON, there and back",
+        ratioTo: "a JSON round trip of the item",
         goal: { of: "ratio", atMost: 4 },
         repetitions,
       },
       {
-        name: "a condition of 3,900 characters, read",
+        name: "parse a condition of 3,900 characters",
         value: median(rates.long.map((rate) => 1_000_000 / rate)),
         unit: "µs of CPU time",
         ratio: medianRatio(rates.short, rates.long) / 10,
-        ratioTo: "ten of a tenth",
+        ratioTo: "ten conditions of a tenth of the length",
         goal: { of: "ratio", atMost: 1.5 },
         repetitions,
       },

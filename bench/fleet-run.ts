@@ -1,7 +1,10 @@
-/** A fleet with one table under an even load, seed 1: what the benchmarks of scale run. */
+/**
+ * Builds the simulation for the scale benchmarks: a fleet with one table under a uniform workload,
+ * with seed 1.
+ */
 
 import { prepare } from "../scenarios/engine/runner/prepare.ts";
-import { worldOf } from "../scenarios/engine/runner/world-of.ts";
+import { toSimulationOptions } from "../scenarios/engine/runner/simulation-options.ts";
 import { scenario } from "../scenarios/engine/scenario.ts";
 import { fleet } from "../scenarios/systems/dynamodb.ts";
 import { poisson } from "../sim/client/workload/arrivals.ts";
@@ -18,21 +21,21 @@ export interface FleetSize {
   readonly nodesPerZone: number;
   readonly requestsPerSecond: number;
   readonly virtualSeconds: number;
-  /** What the table holds, as a number. */
+  /** The size of the table's existing data in bytes. */
   readonly bytes?: number;
-  /** What the table is beside that. */
+  /** Other properties of the table. */
   readonly table?: Partial<TableSpec>;
-  /** Default: half reads, half writes, of 100,000 keys. */
+  /** Defaults to 50% reads and 50% writes over 100,000 keys. */
   readonly load?: Partial<Load>;
   readonly settings?: Partial<Config>;
 }
 
-export function fleetRun(size: FleetSize): Simulation {
+export function createFleetSimulation(size: FleetSize): Simulation {
   const { partitions, nodesPerZone, requestsPerSecond, virtualSeconds, bytes = 0 } = size;
-  const { table: more, load, settings } = size;
+  const { table: tableOverrides, load, settings } = size;
   const zones = ["a", "b", "c"].map((name) => ({ name, machines: nodesPerZone, clients: 5 }));
   const capacity = { mode: "on-demand" } as const;
-  const table = { name: "orders", capacity, partitions, bytes, ...more };
+  const table = { name: "orders", capacity, partitions, bytes, ...tableOverrides };
   const { assembled } = prepare(
     scenario({
       name: "fleet",
@@ -55,5 +58,5 @@ export function fleetRun(size: FleetSize): Simulation {
     }),
     { seed: 1, changes: {} },
   )[0]!;
-  return createSimulation({ seed: 1, mode: "fast", ...worldOf(assembled) });
+  return createSimulation({ seed: 1, mode: "fast", ...toSimulationOptions(assembled) });
 }

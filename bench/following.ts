@@ -1,15 +1,22 @@
 /**
- * What indexes and streams cost: as many messages more as they need, at the price of any other. And
- * what a change weighs that an index has not taken yet: the log has it already, so not much.
+ * Measures the cost of GSIs and streams. They add messages, but each message should cost the same
+ * as any other. Also measures the memory per change in a GSI backlog, which should be small because
+ * the log already holds the change.
  */
 
 import { prefixed, uniformKeys } from "../sim/client/workload/keys.ts";
 import { at, seconds } from "../sim/kernel/time.ts";
 import { replica } from "../sim/systems/dynamodb/replication-group/replica.ts";
 import type { TableSpec } from "../sim/systems/dynamodb/tables.ts";
-import { type Benchmark, type Figure, scaled } from "./benchmark.ts";
-import { type FleetSize, fleetRun } from "./fleet-run.ts";
-import { collectGarbage, cpuSecondsOf, inTurns, median, medianRatio } from "./measure.ts";
+import { type Benchmark, type BenchmarkResult, scaled } from "./benchmark.ts";
+import { createFleetSimulation, type FleetSize } from "./fleet-run.ts";
+import {
+  collectGarbage,
+  measureCpuSeconds,
+  measureInterleaved,
+  median,
+  medianRatio,
+} from "./measure.ts";
 
 const names = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"];
 const attributes = names.map((name) => ({
@@ -38,48 +45,47 @@ const size = (table: Partial<TableSpec>, virtualSeconds: number): FleetSize => (
 
 export const following: Benchmark = {
   name: "following",
-  about: "a fleet whose table has no index, one, five, or a stream: events and requests",
+  about: "event and request rates of a table with no GSI, one GSI, five GSIs or a stream",
   run(effort) {
     const load = scaled(10, effort);
     const events = { none: 0, one: 0, five: 0, stream: 0 };
     const measure = (kind: keyof typeof kinds) => () => {
-      const simulation = fleetRun(size(kinds[kind], load));
-      const taken = cpuSecondsOf(() => simulation.runUntil(at(seconds(load))));
+      const simulation = createFleetSimulation(size(kinds[kind], load));
+      const cpuSeconds = measureCpuSeconds(() => simulation.runUntil(at(seconds(load))));
       events[kind] = simulation.events;
-      return simulation.events / taken;
+      return simulation.events / cpuSeconds;
     };
-    const rates = inTurns(effort, {
+    const rates = measureInterleaved(effort, {
       none: measure("none"),
       one: measure("one"),
       five: measure("five"),
       stream: measure("stream"),
     });
     const requests = 200 * load;
-    const figure = (kind: "one" | "five" | "stream", what: string): Figure => ({
-      name: `events with ${what}`,
+    const figure = (kind: "one" | "five" | "stream", label: string): BenchmarkResult => ({
+      name: `events with ${label}`,
       value: median(rates[kind]),
       unit: "events per CPU second",
       ratio: medianRatio(rates[kind], rates.none),
-      ratioTo: "the same load without",
+      ratioTo: "the same workload on a plain table",
       goal: { of: "ratio", atLeast: 0.85 },
       repetitions: effort.repetitions,
       notes: [
-        `${(events[kind] / requests).toFixed(1)} events a request, ${(events.none / requests).toFixed(1)} without`,
-        `${Math.round((median(rates[kind]) * requests) / events[kind])} requests per CPU second, ${Math.round((median(rates.none) * requests) / events.none)} without`,
+        `${(events[kind] / requests).toFixed(1)} events per request, ${(events.none / requests).toFixed(1)} on a plain table`,
+        `${Math.round((median(rates[kind]) * requests) / events[kind])} requests per CPU second, ${Math.round((median(rates.none) * requests) / events.none)} on a plain table`,
       ],
     });
-    return [
-      figure("one", "one index"),
-      figure("five", "five indexes"),
-      figure("stream", "a stream"),
-    ];
+    return [figure("one", "one GSI"), figure("five", "five GSIs"), figure("stream", "a stream")];
   },
 };
 
-/** An index that takes hardly anything, behind a table that is not held back. */
+/**
+ * Builds a large backlog: the GSI has almost no write capacity, and back pressure on the table is
+ * disabled.
+ */
 export const backlog: Benchmark = {
   name: "backlog",
-  about: "changes that wait for an index: bytes of heap each",
+  about: "heap bytes per change in a GSI backlog",
   slow: true,
   run(effort) {
     const load = scaled(1_000, effort);
@@ -92,26 +98,26 @@ export const backlog: Benchmark = {
         },
       ],
     };
-    const [, without] = heapAfter({}, load);
-    const [waiting, held] = heapAfter(stuck, load);
+    const [, without] = measureBacklogHeap({}, load);
+    const [waiting, heapBytes] = measureBacklogHeap(stuck, load);
     return [
       {
-        name: "a change that waits",
-        value: (held - without) / Math.max(1, waiting),
+        name: "one change in a GSI backlog",
+        value: (heapBytes - without) / Math.max(1, waiting),
         unit: "bytes of heap",
         goal: { of: "value", atMost: 200 },
         repetitions: 1,
-        notes: [`${waiting} changes wait`],
+        notes: [`${waiting} changes in the backlog`],
       },
     ];
   },
 };
 
-/** Changes that wait, and the heap of the whole run. */
-function heapAfter(table: Partial<TableSpec>, virtualSeconds: number): [number, number] {
+/** Returns the number of changes in the backlog and the heap used by the whole run. */
+function measureBacklogHeap(table: Partial<TableSpec>, virtualSeconds: number): [number, number] {
   collectGarbage();
   const before = process.memoryUsage().heapUsed;
-  const simulation = fleetRun({
+  const simulation = createFleetSimulation({
     partitions: 1,
     nodesPerZone: 1,
     requestsPerSecond: 900,
@@ -122,10 +128,10 @@ function heapAfter(table: Partial<TableSpec>, virtualSeconds: number): [number, 
   });
   simulation.runUntil(at(seconds(virtualSeconds)));
   collectGarbage();
-  const held = process.memoryUsage().heapUsed - before;
+  const heapBytes = process.memoryUsage().heapUsed - before;
   let waiting = 0;
   for (const { state } of simulation.world.playing(replica)) {
     for (const feed of state.propagating?.feeds ?? []) waiting += feed.backlog;
   }
-  return [waiting, held];
+  return [waiting, heapBytes];
 }

@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { bugsOf } from "../cli/commands/bugs/bug-catalogs.ts";
+import { loadSystemBugs } from "../cli/commands/bugs/bug-catalogs.ts";
 import type { Summary } from "../cli/commands/sweep/summary.ts";
 import { fuzzGenerators } from "../scenarios/engine/fuzz/databases.ts";
 import { didYouMean } from "../sim/parts/nearest.ts";
@@ -63,7 +63,7 @@ const formatCpu = (cpu: number): string =>
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 
 async function searchForBugs(system: string): Promise<void> {
-  const bugs = await bugsOf(system);
+  const bugs = await loadSystemBugs(system);
   const times: number[] = [];
   for (const { bug } of bugs) {
     const { verdict, runs, groups, cpu } = runFuzz(
@@ -101,8 +101,8 @@ function searchWithoutBug(system: string): void {
 }
 
 const [modes, systems] = [["bugs", "clean"], [...fuzzGenerators.keys()]];
-const given = process.argv.slice(2);
-const unknown = given.find((word) => !modes.includes(word) && !systems.includes(word));
+const args = process.argv.slice(2);
+const unknown = args.find((word) => !modes.includes(word) && !systems.includes(word));
 if (unknown !== undefined) {
   process.stderr.write(
     `unknown argument "${unknown}"${didYouMean(unknown, [...modes, ...systems])}\n`,
@@ -110,7 +110,7 @@ if (unknown !== undefined) {
   process.exit(254);
 }
 const select = (all: readonly string[]): readonly string[] =>
-  all.some((each) => given.includes(each)) ? all.filter((each) => given.includes(each)) : all;
+  all.some((each) => args.includes(each)) ? all.filter((each) => args.includes(each)) : all;
 for (const system of select(systems)) {
   if (select(modes).includes("bugs")) await searchForBugs(system);
   if (select(modes).includes("clean")) searchWithoutBug(system);

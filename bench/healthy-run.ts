@@ -1,76 +1,83 @@
-/** The load of the scenario healthy-day, for as long as a benchmark needs it, seed 1. */
+/**
+ * Runs the workload of the healthy-day scenario with seed 1, for the duration that a benchmark
+ * needs.
+ */
 
 import type { World } from "../properties/property.ts";
 import { recordHistory } from "../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../properties/recorders/invariant-monitor.ts";
-import { checksOf } from "../properties/system-checks.ts";
+import { getSystemChecks } from "../properties/system-checks.ts";
 import healthyDay from "../scenarios/catalog/cost/healthy-day.ts";
-import { invariantsFor } from "../scenarios/engine/runner/invariants-for.ts";
 import { prepare } from "../scenarios/engine/runner/prepare.ts";
-import { worldOf } from "../scenarios/engine/runner/world-of.ts";
+import { selectInvariants } from "../scenarios/engine/runner/select-invariants.ts";
+import { toSimulationOptions } from "../scenarios/engine/runner/simulation-options.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
 import type { History } from "../sim/client/history.ts";
 import { createSimulation, type Simulation } from "../sim/kernel/simulation.ts";
 import type { System } from "../sim/kernel/system.ts";
 import { at, type Duration, seconds } from "../sim/kernel/time.ts";
-import { cpuSecondsOf } from "./measure.ts";
+import { measureCpuSeconds } from "./measure.ts";
 
 const seed = 1;
 
-export interface Watching {
+export interface HealthyRunOptions {
   readonly invariants?: boolean;
   readonly history?: boolean;
   readonly trace?: boolean;
-  /** In place of DynamoDB. */
+  /** The system to simulate. Defaults to DynamoDB. */
   readonly system?: System;
   readonly mode?: "fast" | "check" | { readonly checkFrom: number; readonly checkUntil: number };
 }
 
 export interface HealthyRun {
   readonly simulation: Simulation;
-  /** Throws if an invariant has broken: then the figures are of something else. */
+  /**
+   * Throws if an invariant was violated, because the measurements would then not describe a healthy
+   * run.
+   */
   assertSound(world: World): void;
   history(): History;
 }
 
 export const healthyDayFor = (load: Duration): Scenario => ({ ...healthyDay, duration: load });
 
-export function healthyRun(load: Duration, watching: Watching): HealthyRun {
+export function createHealthyRun(load: Duration, options: HealthyRunOptions): HealthyRun {
   const scenario = healthyDayFor(load);
-  const { system } = watching;
-  const asked = system === undefined ? scenario : { ...scenario, cases: [{ system, expect: [] }] };
-  const { assembled } = prepare(asked, { seed, changes: {} })[0]!;
-  const watch = monitorInvariants(watching.invariants === true ? invariantsFor(assembled) : []);
-  const history = recordHistory(checksOf(assembled.system).readCommits?.());
+  const { system } = options;
+  const scenarioToRun =
+    system === undefined ? scenario : { ...scenario, cases: [{ system, expect: [] }] };
+  const { assembled } = prepare(scenarioToRun, { seed, changes: {} })[0]!;
+  const watch = monitorInvariants(options.invariants === true ? selectInvariants(assembled) : []);
+  const history = recordHistory(getSystemChecks(assembled.system).readCommits?.());
   const simulation = createSimulation({
     seed,
-    ...worldOf(assembled),
-    mode: watching.mode ?? "fast",
-    keepTrace: watching.trace ?? false,
+    ...toSimulationOptions(assembled),
+    mode: options.mode ?? "fast",
+    keepTrace: options.trace ?? false,
     observers: [
-      ...(watching.invariants === true ? [watch.observer] : []),
-      ...(watching.history === true ? [history.observer] : []),
+      ...(options.invariants === true ? [watch.observer] : []),
+      ...(options.history === true ? [history.observer] : []),
     ],
   });
   const assertSound = (world: World): void => {
-    const wrong = watch
+    const violation = watch
       .findings(world)
       .find(
         ({ invariant, finding }) =>
           finding.verdict === "broken" ||
           (finding.verdict === "unknown" && invariant.onOccasion !== true),
       );
-    if (wrong === undefined) return;
-    throw new Error(`${wrong.invariant.name} does not hold: ${wrong.finding.reason}`);
+    if (violation === undefined) return;
+    throw new Error(`${violation.invariant.name} does not hold: ${violation.finding.reason}`);
   };
   return { simulation, assertSound, history: history.history };
 }
 
-/** Events per CPU second under the load alone, without what comes before and after. */
-export function eventRate(virtualSeconds: number, watching: Watching): number {
+/** Returns events per CPU second while the workload runs, excluding setup and final checks. */
+export function measureEventRate(virtualSeconds: number, options: HealthyRunOptions): number {
   const load = seconds(virtualSeconds);
-  const { simulation, assertSound } = healthyRun(load, watching);
-  const taken = cpuSecondsOf(() => simulation.runUntil(at(load)));
+  const { simulation, assertSound } = createHealthyRun(load, options);
+  const cpuSeconds = measureCpuSeconds(() => simulation.runUntil(at(load)));
   assertSound(simulation.world);
-  return simulation.events / taken;
+  return simulation.events / cpuSeconds;
 }

@@ -1,37 +1,47 @@
 /**
- * The hold model (Jones, CACM 29 (1986)): pop the next event, push one at now + a delay drawn
- * before. The kernel's queue beside a bare heap, on the same delays; both must pop the same order.
+ * The hold model (Jones, CACM 29 (1986)): pop the next event, then push one at the current time
+ * plus a precomputed random delay. Compares the kernel's queue with a bare heap on the same delays.
+ * Both must pop events in the same order.
  */
 
 import { EventQueue } from "../sim/kernel/event-queue.ts";
 import { exponential, sampler } from "../sim/kernel/random/distribution.ts";
-import { streamsOf } from "../sim/kernel/random/random.ts";
+import { createStreams } from "../sim/kernel/random/random.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { BareHeap } from "./bare-heap.ts";
-import { type Benchmark, type Effort, type Figure, referenceHolds, scaled } from "./benchmark.ts";
-import { cpuSecondsOf, inTurns, median, medianRatio } from "./measure.ts";
+import {
+  type Benchmark,
+  type BenchmarkResult,
+  type Effort,
+  referenceHolds,
+  scaled,
+} from "./benchmark.ts";
+import { measureCpuSeconds, measureInterleaved, median, medianRatio } from "./measure.ts";
 
 const sizes = [100, 10_000, 1_000_000];
 const holds = 1_000_000;
 
 export const holdModel: Benchmark = {
   name: "hold",
-  about: "the kernel's event queue beside a bare binary heap: pop one, push one",
-  run: (effort) => sizes.map((size) => holdAt(scaled(size, effort), scaled(holds, effort), effort)),
+  about: "the kernel's event queue compared with a bare binary heap (one hold is a pop and a push)",
+  run: (effort) =>
+    sizes.map((size) => measureHolds(scaled(size, effort), scaled(holds, effort), effort)),
 };
 
-function holdAt(pending: number, count: number, effort: Effort): Figure {
+function measureHolds(pending: number, count: number, effort: Effort): BenchmarkResult {
   const sums = new Set<number>();
-  const rateOf = (hold: Holding) => count / cpuSecondsOf(() => sums.add(hold(count)));
-  const rates = inTurns(effort, {
-    queue: () => rateOf(queueHolding(pending)),
-    bare: () => rateOf(heapHolding(pending)),
+  const measureRate = (hold: HoldLoop) => count / measureCpuSeconds(() => sums.add(hold(count)));
+  const rates = measureInterleaved(effort, {
+    queue: () => measureRate(createQueueLoop(pending)),
+    bare: () => measureRate(createHeapLoop(pending)),
   });
   if (sums.size !== 1) {
-    throw new Error(`the queue popped another order than the bare heap, ${pending} pending`);
+    throw new Error(
+      `the queue and the bare heap popped events in different orders with ${pending} events pending`,
+    );
   }
   return {
-    name: `hold, ${pending} pending`,
+    name: `hold model, ${pending} events pending`,
     value: median(rates.queue),
     unit: "holds per CPU second",
     ratio: medianRatio(rates.queue, rates.bare),
@@ -41,17 +51,19 @@ function holdAt(pending: number, count: number, effort: Effort): Figure {
   };
 }
 
-/** A power of two, so that going round costs a bit mask. */
-const drawn = 1 << 16;
-const random = streamsOf(1)("hold-model");
+/**
+ * The number of precomputed delays. It is a power of two so that the index wraps with a bit mask.
+ */
+const delayCount = 1 << 16;
+const random = createStreams(1)("hold-model");
 const draw = sampler(exponential({ mean: seconds(0.001) }));
-const delays = Float64Array.from({ length: drawn }, () => draw(random));
-const delay = (index: number): number => delays[index & (drawn - 1)]!;
+const delays = Float64Array.from({ length: delayCount }, () => draw(random));
+const delay = (index: number): number => delays[index & (delayCount - 1)]!;
 
-/** What pops and pushes so often, and returns a checksum of the order in which slots came up. */
-type Holding = (count: number) => number;
+/** Pops and pushes `count` times and returns a checksum of the order in which slots were popped. */
+type HoldLoop = (count: number) => number;
 
-function queueHolding(pending: number): Holding {
+function createQueueLoop(pending: number): HoldLoop {
   const queue = new EventQueue();
   for (let index = 0; index < pending; index += 1) queue.push(delay(index));
   return (count) => {
@@ -67,7 +79,7 @@ function queueHolding(pending: number): Holding {
   };
 }
 
-function heapHolding(pending: number): Holding {
+function createHeapLoop(pending: number): HoldLoop {
   const heap = new BareHeap(pending);
   for (let index = 0; index < pending; index += 1) heap.push(delay(index), index);
   return (count) => {
@@ -81,18 +93,21 @@ function heapHolding(pending: number): Holding {
   };
 }
 
-/** Holds per CPU second of the bare heap with 100 pending: the speed of this machine, now. */
-export function yardstick(effort: Effort): number {
+/**
+ * Measures the machine's current speed as a baseline: holds per CPU second of the bare heap with
+ * 100 events pending.
+ */
+export function measureBaseline(effort: Effort): number {
   const count = scaled(2_000_000, effort);
-  const hold = heapHolding(100);
-  return count / cpuSecondsOf(() => hold(count));
+  const hold = createHeapLoop(100);
+  return count / measureCpuSeconds(() => hold(count));
 }
 
-/** How a figure stands beside the yardstick, measured in the same repetitions. */
-export function besideYardstick(
+/** Compares a rate with the baseline that was measured in the same repetitions. */
+export function compareWithBaseline(
   rates: readonly number[],
-  yardsticks: readonly number[],
-): Pick<Figure, "ratio" | "ratioTo" | "atReference"> {
-  const ratio = medianRatio(rates, yardsticks);
-  return { ratio, ratioTo: "the yardstick", atReference: ratio * referenceHolds };
+  baselines: readonly number[],
+): Pick<BenchmarkResult, "ratio" | "ratioTo" | "atReference"> {
+  const ratio = medianRatio(rates, baselines);
+  return { ratio, ratioTo: "the yardstick (bare heap)", atReference: ratio * referenceHolds };
 }

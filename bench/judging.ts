@@ -1,4 +1,4 @@
-/** What comes after a run: judging its history, drawing its report. */
+/** Measures the work that follows a run: checking its history and rendering its report. */
 
 import { linearizable } from "../properties/histories/linearizable.ts";
 import { linearizableInTheLog } from "../properties/histories/linearizable-in-the-log.ts";
@@ -7,17 +7,17 @@ import { runScenario } from "../scenarios/engine/run.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { type Benchmark, scaled } from "./benchmark.ts";
 import { healthyDayFor } from "./healthy-run.ts";
-import { cpuSecondsOf, inTurns, median } from "./measure.ts";
+import { measureCpuSeconds, measureInterleaved, median } from "./measure.ts";
 
-/** As long as the scenario itself. */
+/** The duration of the healthy-day scenario. */
 const virtualSeconds = 60;
 
-/** One pass over the log's order takes a few ms: too short to be measured by itself. */
+/** One log-order check takes a few milliseconds, which is too short to measure on its own. */
 const passes = 10;
 
 export const judging: Benchmark = {
   name: "judging",
-  about: "both linearizability checks of one healthy-day, and the drawing of its report",
+  about: "both linearizability checks of one healthy-day run, and rendering its report",
   run(effort) {
     const { repetitions } = effort;
     const scenario = healthyDayFor(seconds(scaled(virtualSeconds, effort)));
@@ -28,28 +28,30 @@ export const judging: Benchmark = {
       record: true,
     });
     const { operations } = recording.cases[0]!;
-    const judged = linearizable.judge({ operations });
-    if (judged.verdict !== "holds") throw new Error(`healthy-day is judged: ${judged.reason}`);
-    const inTheLog = linearizableInTheLog.judge({ operations });
-    if (inTheLog.verdict !== "holds") throw new Error(`the log is judged: ${inTheLog.reason}`);
-    const rates = inTurns(effort, {
-      judge: () => judged.checked / cpuSecondsOf(() => linearizable.judge({ operations })),
+    const result = linearizable.judge({ operations });
+    if (result.verdict !== "holds")
+      throw new Error(`healthy-day did not pass the linearizability check: ${result.reason}`);
+    const logOrderResult = linearizableInTheLog.judge({ operations });
+    if (logOrderResult.verdict !== "holds")
+      throw new Error(`healthy-day did not pass the log-order check: ${logOrderResult.reason}`);
+    const rates = measureInterleaved(effort, {
+      judge: () => result.checked / measureCpuSeconds(() => linearizable.judge({ operations })),
       log: () =>
-        (passes * inTheLog.checked) /
-        cpuSecondsOf(() => {
+        (passes * logOrderResult.checked) /
+        measureCpuSeconds(() => {
           for (let pass = 0; pass < passes; pass += 1) linearizableInTheLog.judge({ operations });
         }),
-      report: () => 1 / cpuSecondsOf(() => renderReport(recording)),
+      report: () => 1 / measureCpuSeconds(() => renderReport(recording)),
     });
     return [
       {
-        name: `linearizability of ${judged.checked} operations`,
+        name: `linearizability of ${result.checked} operations`,
         value: median(rates.judge),
         unit: "operations per CPU second",
         repetitions,
       },
       {
-        name: `the same in the log's own order`,
+        name: "linearizability in log order",
         value: 1_000_000 / median(rates.log),
         unit: "CPU µs an operation",
         goal: { of: "value", atMost: 0.3 },

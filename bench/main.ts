@@ -1,48 +1,53 @@
 /**
- * `npm run bench`: how fast it is, as medians in CPU time and as ratios within one process. Of
- * several benchmarks each is measured in a process of its own; one alone is measured in this one.
+ * `npm run bench`: reports performance as median CPU times and as ratios measured within one
+ * process. If several benchmarks are selected, each runs in its own process. A single benchmark
+ * runs in this process.
  */
 
 import { parseArgs } from "node:util";
-import { paintFor, widthOf } from "../cli/terminal/terminal.ts";
+import { createPaint, getOutputWidth } from "../cli/terminal/terminal.ts";
 import { didYouMean } from "../sim/parts/nearest.ts";
-import type { Benchmark, Figure } from "./benchmark.ts";
+import type { Benchmark, BenchmarkResult } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
-import { measuredApart } from "./measured-apart.ts";
-import { asJson, asTable, thisMachine } from "./show.ts";
+import { measureInChildProcess } from "./child-process.ts";
+import { formatResultsJson, formatResultsTable, readMachineInfo } from "./show.ts";
 
 const help = `Usage: npm run bench -- [options]
 
 Options:
-  --only <name>        one benchmark; may be repeated
-  --full               those that take minutes as well
-  --repetitions <n>    how often each thing is measured; default 7
-  --json               one JSON document on standard output and nothing else
+  --only <name>        run only this benchmark; may be repeated
+  --full               include the benchmarks that take minutes
+  --repetitions <n>    number of times to repeat each measurement; default 7
+  --json               print only one JSON document on standard output
   -h, --help           show this help
 
 Benchmarks:
 ${benchmarks.map(({ name, about, slow }) => `  ${name.padEnd(20)} ${about}${slow ? " (--full)" : ""}`).join("\n")}
 `;
 
-const values = options();
+const values = parseOptions();
 
 if (values.help) {
   process.stdout.write(help);
 } else {
-  const repetitions = repetitionsOf(values.repetitions);
-  const figures: Figure[] = [];
-  const all = chosen(values.only, values.full);
+  const repetitions = parseRepetitions(values.repetitions);
+  const figures: BenchmarkResult[] = [];
+  const all = selectBenchmarks(values.only, values.full);
   for (const benchmark of all) {
     if (!values.json) process.stderr.write(`${benchmark.name}: ${benchmark.about}\n`);
     const alone = all.length === 1;
     figures.push(
-      ...(alone ? benchmark.run({ repetitions, share: 1 }) : measuredApart(benchmark, repetitions)),
+      ...(alone
+        ? benchmark.run({ repetitions, share: 1 })
+        : measureInChildProcess(benchmark, repetitions)),
     );
   }
-  process.stdout.write(values.json ? asJson(thisMachine(), figures) : tableOf(figures));
+  process.stdout.write(
+    values.json ? formatResultsJson(readMachineInfo(), figures) : renderResults(figures),
+  );
 }
 
-function options() {
+function parseOptions() {
   try {
     return parseArgs({
       options: {
@@ -58,7 +63,10 @@ function options() {
   }
 }
 
-function chosen(only: readonly string[] | undefined, full: boolean): readonly Benchmark[] {
+function selectBenchmarks(
+  only: readonly string[] | undefined,
+  full: boolean,
+): readonly Benchmark[] {
   if (only === undefined) return benchmarks.filter(({ slow }) => full || slow !== true);
   const names = benchmarks.map(({ name }) => name);
   for (const name of only) {
@@ -67,24 +75,29 @@ function chosen(only: readonly string[] | undefined, full: boolean): readonly Be
   return benchmarks.filter(({ name }) => only.includes(name));
 }
 
-function repetitionsOf(text: string): number {
+function parseRepetitions(text: string): number {
   const count = Number(text);
   if (Number.isInteger(count) && count >= 1) return count;
-  return fail(`--repetitions cannot be "${text}": expected a whole number from 1`);
+  return fail(`invalid --repetitions "${text}": expected an integer of at least 1`);
 }
 
-function tableOf(figures: readonly Figure[]): string {
+function renderResults(figures: readonly BenchmarkResult[]): string {
   const { stdout, env } = process;
   const screen = {
     write: (text: string) => void stdout.write(text),
     isTerminal: stdout.isTTY === true,
     columns: stdout.columns,
   };
-  const paint = paintFor(screen, { environment: env });
-  return asTable(thisMachine(), figures, paint, Math.max(120, widthOf(screen)));
+  const paint = createPaint(screen, { environment: env });
+  return formatResultsTable(
+    readMachineInfo(),
+    figures,
+    paint,
+    Math.max(120, getOutputWidth(screen)),
+  );
 }
 
-function fail(sentence: string): never {
-  process.stderr.write(`bench: ${sentence}\n`);
+function fail(message: string): never {
+  process.stderr.write(`bench: ${message}\n`);
   process.exit(254);
 }

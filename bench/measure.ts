@@ -1,7 +1,7 @@
 /**
- * Measuring in CPU time of the whole process: compiling and collecting garbage count, waiting for
- * a core that others use does not. What is compared runs in turns within one process, so that a
- * noisy machine hurts all of it alike.
+ * Measures the CPU time of the whole process. This includes JIT compilation and garbage collection,
+ * and excludes waiting for a busy core. Compared measurements are interleaved in one process, so
+ * that noise affects them equally.
  */
 
 import { setFlagsFromString } from "node:v8";
@@ -11,34 +11,41 @@ import { type Effort, scaled } from "./benchmark.ts";
 setFlagsFromString("--expose-gc");
 const gc = runInNewContext("gc") as (options?: { readonly type: "minor" }) => void;
 
-/** Collects all garbage. V8 forgets compiled code as it does so: not for between measurements. */
+/**
+ * Runs a full garbage collection. Do not call this between measurements, because V8 also discards
+ * compiled code.
+ */
 export const collectGarbage = (): void => gc();
 
-/** Nobody pays for the young garbage of the one before, and everybody's code stays compiled. */
+/** Collects the previous measurement's young garbage without discarding compiled code. */
 const collectYoungGarbage = (): void => gc({ type: "minor" });
 
-/** CPU seconds, user and system, that `work` takes. */
-export function cpuSecondsOf(work: () => void): number {
+/** Returns the CPU seconds (user and system) that `work` takes. */
+export function measureCpuSeconds(work: () => void): number {
   const before = process.cpuUsage();
   work();
   const { user, system } = process.cpuUsage(before);
-  // The clock ticks in µs: an empty measurement must not make an infinite rate.
+  // The clock resolution is 1 µs. An empty measurement must not produce an infinite rate.
   return Math.max(1, user + system) / 1_000_000;
 }
 
-/** Work done per CPU second: one measurement. */
+/** Takes one measurement and returns the work done per CPU second. */
 export type Measurement = () => number;
 
-/** In rounds. The best is what counts: a busy machine makes a round slower, never faster. */
+/**
+ * Warm-up limits, in rounds. Warm-up tracks the best rate, because a busy machine can only make a
+ * round slower.
+ */
 const warmUp = { atLeast: 4, atMost: 10, calm: 2, betterBy: 1.05 };
 
 /**
- * Measures all in turns, `repetitions` times, each time beginning with another. The rounds before
- * that warm up and do not count: at least four, until two in a row have brought no rate that is 5 %
- * above the best of its kind so far, at most ten. Returns the rates by name, in the order of the
- * repetitions.
+ * Runs all measurements in turn, `repetitions` times, starting each round with a different one.
+ * Returns the rates by name, in repetition order.
+ *
+ * Warm-up rounds run first and are discarded. There are four to ten of them. Warm-up ends when two
+ * consecutive rounds improve no measurement's best rate by more than 5%.
  */
-export function inTurns<Name extends string>(
+export function measureInterleaved<Name extends string>(
   effort: Effort,
   measurements: Readonly<Record<Name, Measurement>>,
 ): Readonly<Record<Name, readonly number[]>> {
@@ -58,7 +65,7 @@ export function inTurns<Name extends string>(
   return rates as Record<Name, number[]>;
 }
 
-/** Whether the rates of all have settled, given those of the rounds so far. */
+/** True once all rates have stabilized, given the rates of the rounds so far. */
 function isWarm(rates: readonly (readonly number[])[], effort: Effort): boolean {
   const rounds = rates[0]!.length;
   if (rounds < scaled(warmUp.atLeast, effort)) return false;
@@ -70,12 +77,15 @@ function isSettled(rates: readonly number[]): boolean {
   return Math.max(...rates.slice(-warmUp.calm)) <= before * warmUp.betterBy;
 }
 
-/** The middle one; of an even number, the lower of the two in the middle. */
+/** Returns the median. For an even number of values, returns the lower of the two middle values. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((left, right) => left - right);
   return sorted[(sorted.length - 1) >> 1] ?? Number.NaN;
 }
 
-/** Median of the ratios within each repetition: what slows one slows the other. */
+/**
+ * Returns the median of the per-repetition ratios, which cancels noise that slows both
+ * measurements.
+ */
 export const medianRatio = (values: readonly number[], others: readonly number[]): number =>
   median(values.map((value, index) => value / others[index]!));

@@ -1,46 +1,49 @@
 /**
- * Memory over 100 simulated minutes of healthy-day's load at its full rate, without trace and
- * without history. What a run holds must not grow with its length.
+ * Measures memory over 100 simulated minutes of the healthy-day workload at its full rate, without
+ * a trace or a history. Memory use must not grow with the length of a run.
  */
 
 import { at, seconds } from "../sim/kernel/time.ts";
-import { type Benchmark, type Effort, type Figure, scaled } from "./benchmark.ts";
-import { healthyRun } from "./healthy-run.ts";
+import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
+import { createHealthyRun } from "./healthy-run.ts";
 import { collectGarbage, median } from "./measure.ts";
 
-/** Virtual seconds between two looks. */
+/** Simulated seconds between samples. */
 const interval = 600;
-const looks = 10;
-/** Logs grow until a checkpoint cuts them, every 40 s: one look is the middle of some in between. */
+const sampleCount = 10;
+/**
+ * Logs grow until a checkpoint truncates them every 40 s, so each sample is the median of several
+ * readings across that period.
+ */
 const betweenCheckpoints = 40;
-const glances = 8;
+const readingsPerSample = 8;
 
 interface Sample {
   readonly minutes: number;
-  /** MB, after a collection. */
+  /** Heap size in MB after a garbage collection. */
   readonly heap: number;
   readonly resident: number;
 }
 
 export const memory: Benchmark = {
   name: "memory",
-  about: "heap and resident memory over 100 simulated minutes without trace and history",
+  about: "heap and resident memory over 100 simulated minutes, without a trace or a history",
   slow: true,
   run(effort) {
-    const samples = sampled(effort);
+    const samples = collectSamples(effort);
     const notes = samples.map(
       ({ minutes, heap, resident }) =>
         `after ${minutes.toFixed(0)} min: heap ${heap.toFixed(1)} MB, resident ${resident.toFixed(1)} MB`,
     );
     return [
       {
-        ...growthOf(
+        ...computeGrowth(
           "heap",
           samples.map(({ heap }) => heap),
         ),
         notes,
       },
-      growthOf(
+      computeGrowth(
         "resident memory",
         samples.map(({ resident }) => resident),
       ),
@@ -48,36 +51,36 @@ export const memory: Benchmark = {
   },
 };
 
-function sampled(effort: Effort): Sample[] {
+function collectSamples(effort: Effort): Sample[] {
   const step = scaled(interval, effort);
-  const load = seconds(step * looks);
-  const { simulation, assertSound } = healthyRun(load, { invariants: true });
+  const load = seconds(step * sampleCount);
+  const { simulation, assertSound } = createHealthyRun(load, { invariants: true });
   const samples: Sample[] = [];
-  for (let look = 1; look <= looks; look += 1) {
-    const glimpses = Array.from({ length: glances }, (_, glance) => {
-      const left = scaled(betweenCheckpoints, effort) * (1 - (glance + 1) / glances);
-      simulation.runUntil(at(seconds(step * look - left)));
+  for (let sample = 1; sample <= sampleCount; sample += 1) {
+    const readings = Array.from({ length: readingsPerSample }, (_, reading) => {
+      const left = scaled(betweenCheckpoints, effort) * (1 - (reading + 1) / readingsPerSample);
+      simulation.runUntil(at(seconds(step * sample - left)));
       collectGarbage();
       return process.memoryUsage();
     });
     samples.push({
-      minutes: (step * look) / 60,
-      heap: median(glimpses.map(({ heapUsed }) => heapUsed)) / 1e6,
-      resident: median(glimpses.map(({ rss }) => rss)) / 1e6,
+      minutes: (step * sample) / 60,
+      heap: median(readings.map(({ heapUsed }) => heapUsed)) / 1e6,
+      resident: median(readings.map(({ rss }) => rss)) / 1e6,
     });
   }
   assertSound(simulation.world);
   return samples;
 }
 
-function growthOf(what: string, sizes: readonly number[]): Figure {
+function computeGrowth(label: string, sizes: readonly number[]): BenchmarkResult {
   const half = sizes.length / 2;
   return {
-    name: `${what} over a long run`,
+    name: `${label} over a long run`,
     value: median(sizes),
     unit: "MB",
     ratio: median(sizes.slice(half)) / median(sizes.slice(0, half)),
-    ratioTo: "its first half",
+    ratioTo: "the first half of the run",
     goal: { of: "ratio", atMost: 1.1 },
     repetitions: 1,
   };

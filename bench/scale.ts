@@ -1,25 +1,32 @@
 /**
- * What size costs: an event must not cost more where there are more partitions, an idle replica
- * must be small, and a large table must be built at once and run for an hour.
+ * Measures how cost scales with size. The cost of an event must not grow with the number of
+ * partitions, an idle replica must use little memory, and a large table must be quick to build and
+ * to run for an hour.
  */
 
 import { at, seconds } from "../sim/kernel/time.ts";
-import { type Benchmark, type Effort, type Figure, scaled } from "./benchmark.ts";
-import { fleetRun } from "./fleet-run.ts";
-import { collectGarbage, cpuSecondsOf, inTurns, median, medianRatio } from "./measure.ts";
+import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
+import { createFleetSimulation } from "./fleet-run.ts";
+import {
+  collectGarbage,
+  measureCpuSeconds,
+  measureInterleaved,
+  median,
+  medianRatio,
+} from "./measure.ts";
 
-const many = 10_000;
-/** Storage nodes in each of three zones, for one partition and for many. */
+const manyPartitions = 10_000;
+/** Storage nodes in each of the three zones, regardless of the number of partitions. */
 const nodesPerZone = 20;
 
 export const scale: Benchmark = {
   name: "scale",
-  about: "a fleet of 60 storage nodes: events with 10,000 partitions and with 1; idle replicas",
+  about: "60 storage nodes: event rate with 10,000 partitions and with 1; memory per idle replica",
   run(effort) {
     const load = scaled(60, effort);
-    const rates = inTurns(effort, {
+    const rates = measureInterleaved(effort, {
       one: () => eventsPerSecond(1, load),
-      many: () => eventsPerSecond(scaled(many, effort), load),
+      many: () => eventsPerSecond(scaled(manyPartitions, effort), load),
     });
     return [
       {
@@ -27,11 +34,11 @@ export const scale: Benchmark = {
         value: median(rates.many),
         unit: "events per CPU second",
         ratio: medianRatio(rates.many, rates.one),
-        ratioTo: "the same load on 1 partition",
+        ratioTo: "the same workload on 1 partition",
         goal: { of: "ratio", atLeast: 0.7 },
         repetitions: effort.repetitions,
       },
-      idleReplica(effort),
+      measureIdleReplica(effort),
     ];
   },
 };
@@ -40,23 +47,26 @@ const size = (partitions: number, virtualSeconds: number, bytes = 0) =>
   ({ partitions, nodesPerZone, requestsPerSecond: 500, virtualSeconds, bytes }) as const;
 
 function eventsPerSecond(partitions: number, virtualSeconds: number): number {
-  const simulation = fleetRun(size(partitions, virtualSeconds));
-  const taken = cpuSecondsOf(() => simulation.runUntil(at(seconds(virtualSeconds))));
-  return simulation.events / taken;
+  const simulation = createFleetSimulation(size(partitions, virtualSeconds));
+  const cpuSeconds = measureCpuSeconds(() => simulation.runUntil(at(seconds(virtualSeconds))));
+  return simulation.events / cpuSeconds;
 }
 
-/** Heap of a fleet with many partitions that nobody asks, above that of one with a single one. */
-function idleReplica(effort: Effort): Figure {
-  const partitions = scaled(many, effort);
+/**
+ * Measures the heap per idle replica, by comparing a fleet with many partitions to a fleet with
+ * one.
+ */
+function measureIdleReplica(effort: Effort): BenchmarkResult {
+  const partitions = scaled(manyPartitions, effort);
   const heapWith = (count: number): number => {
     collectGarbage();
     const before = process.memoryUsage().heapUsed;
-    const simulation = fleetRun(size(count, 1));
+    const simulation = createFleetSimulation(size(count, 1));
     collectGarbage();
-    const held = process.memoryUsage().heapUsed - before;
-    // Keeps it alive until it has been weighed.
-    if (simulation.events > 0) throw new Error("expected a fleet that has not begun");
-    return held;
+    const heapBytes = process.memoryUsage().heapUsed - before;
+    // This use keeps the simulation reachable until the heap has been measured.
+    if (simulation.events > 0) throw new Error("expected a simulation that has not started");
+    return heapBytes;
   };
   heapWith(1);
   const replicas = 3 * partitions;
@@ -71,14 +81,14 @@ function idleReplica(effort: Effort): Figure {
 
 export const terabyte: Benchmark = {
   name: "terabyte",
-  about: "a table of 1 TB in 100 partitions: built, and run for an hour at 100 requests/s",
+  about: "build a 1 TB table with 100 partitions and run it for an hour at 100 requests/s",
   slow: true,
   run(effort) {
     const hour = scaled(3_600, effort);
     const table = { ...size(100, hour, 1e12), nodesPerZone: 3, requestsPerSecond: 100 };
-    const built = cpuSecondsOf(() => void fleetRun(table));
-    const simulation = fleetRun(table);
-    const taken = cpuSecondsOf(() => simulation.runUntil(at(seconds(hour))));
+    const built = measureCpuSeconds(() => void createFleetSimulation(table));
+    const simulation = createFleetSimulation(table);
+    const cpuSeconds = measureCpuSeconds(() => simulation.runUntil(at(seconds(hour))));
     return [
       {
         name: "building a table of 1 TB",
@@ -89,7 +99,7 @@ export const terabyte: Benchmark = {
       },
       {
         name: "an hour of 100 requests/s on 1 TB",
-        value: taken,
+        value: cpuSeconds,
         unit: "CPU seconds",
         goal: { of: "value", atMost: 20 },
         repetitions: 1,

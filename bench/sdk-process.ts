@@ -1,8 +1,11 @@
-/** Reads and writes one item of a simulated table, in turns with and without the SDK: what `sdk.ts` starts. */
+/**
+ * The child process of `sdk.ts`. Reads and writes one item of a simulated table, alternately with
+ * and without the SDK.
+ */
 
 import { DynamoDBClient, GetItemCommand, UpdateItemCommand } from "@aws-sdk/client-dynamodb";
+import { currentProcessContext } from "../aws/clock/process-context.ts";
 import { type Program, runProgram } from "../aws/clock/run-program.ts";
-import { siteHere } from "../aws/clock/site.ts";
 import type { SdkRates } from "./sdk.ts";
 
 const [calls, rounds] = process.argv.slice(2).map(Number) as [number, number];
@@ -13,19 +16,19 @@ const table = {
   KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
   BillingMode: "PAY_PER_REQUEST",
 };
-const place = { TableName: "orders", Key: { id: { S: "o-1" } } };
-const read = { ...place, ConsistentRead: true };
+const itemKey = { TableName: "orders", Key: { id: { S: "o-1" } } };
+const read = { ...itemKey, ConsistentRead: true };
 const update = {
-  ...place,
+  ...itemKey,
   UpdateExpression: "ADD visits :one",
   ExpressionAttributeValues: { ":one": { N: "1" } },
 };
 const put = { TableName: "orders", Item: { id: { S: "o-1" }, visits: { N: "0" } } };
 
-/** Calls per CPU second of this process. */
-async function rateOf(ask: () => Promise<unknown>, count: number): Promise<number> {
+/** Returns calls per CPU second of this process. */
+async function measureRate(sendRequest: () => Promise<unknown>, count: number): Promise<number> {
   const before = process.cpuUsage();
-  for (let done = 0; done < count; done += 1) await ask();
+  for (let done = 0; done < count; done += 1) await sendRequest();
   const { user, system } = process.cpuUsage(before);
   return count / ((user + system) / 1e6);
 }
@@ -48,7 +51,7 @@ const program: Program = async ({ client }) => {
   const simulated = new DynamoDBClient(client);
   const command = new GetItemCommand(read);
   const change = new UpdateItemCommand(update);
-  const { call } = siteHere()!;
+  const { call } = currentProcessContext()!;
   let writes = 0;
   const write = (): Promise<unknown> => {
     writes += 1;
@@ -56,14 +59,14 @@ const program: Program = async ({ client }) => {
   };
   for (let round = -2; round < rounds; round += 1) {
     const measured = {
-      handler: await rateOf(() => handler.send(command), calls),
-      sdkReads: await rateOf(() => simulated.send(command), calls),
-      sdkWrites: await rateOf(() => simulated.send(change), calls),
-      reads: await rateOf(() => call("GetItem", read), calls * 5),
-      writes: await rateOf(write, calls * 5),
+      handler: await measureRate(() => handler.send(command), calls),
+      sdkReads: await measureRate(() => simulated.send(command), calls),
+      sdkWrites: await measureRate(() => simulated.send(change), calls),
+      reads: await measureRate(() => call("GetItem", read), calls * 5),
+      writes: await measureRate(write, calls * 5),
       heap: heapMegabytes(),
     };
-    // The first two warm up.
+    // The first two rounds are warm-up.
     if (round < 0) continue;
     for (const name of Object.keys(measured) as (keyof SdkRates)[])
       rates[name].push(measured[name]);

@@ -1,33 +1,36 @@
-/** What a simulated table costs programs on the AWS SDK, beside a handler that answers nothing. */
+/**
+ * Measures the overhead of a simulated table for AWS SDK programs, compared with a handler that
+ * returns an empty response.
+ */
 
 import { spawnSync } from "node:child_process";
 import { extname } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type Benchmark, type Figure, scaled } from "./benchmark.ts";
+import { type Benchmark, type BenchmarkResult, scaled } from "./benchmark.ts";
 import { median, medianRatio } from "./measure.ts";
 
-/** Calls per CPU second, round by round; and the heap behind each, in MB. */
+/** Calls per CPU second in each round, and the heap size in MB after each round. */
 export interface SdkRates {
-  /** Through the SDK to an empty handler. */
+  /** Calls through the SDK to an empty handler. */
   readonly handler: readonly number[];
-  /** Through the SDK to the table. */
+  /** Calls through the SDK to the table. */
   readonly sdkReads: readonly number[];
   readonly sdkWrites: readonly number[];
-  /** To the table without the SDK. */
+  /** Direct calls to the table, without the SDK. */
   readonly reads: readonly number[];
   readonly writes: readonly number[];
   readonly heap: readonly number[];
 }
 
-const usualCalls = 2_000;
+const defaultCalls = 2_000;
 
 export const sdk: Benchmark = {
   name: "sdk",
-  about: "reads and writes of one item of a simulated table, through the AWS SDK and without it",
+  about: "single-item reads and writes on a simulated table, with and without the AWS SDK",
   run(effort) {
     const { repetitions } = effort;
-    const { handler, heap, ...rates } = measured(scaled(usualCalls, effort), repetitions);
-    const figure = (name: string, of: readonly number[], atLeast: number): Figure => ({
+    const { handler, heap, ...rates } = measureSdkRates(scaled(defaultCalls, effort), repetitions);
+    const figure = (name: string, of: readonly number[], atLeast: number): BenchmarkResult => ({
       name,
       value: median(of),
       unit: "calls per CPU second",
@@ -48,7 +51,7 @@ export const sdk: Benchmark = {
   },
 };
 
-function measured(calls: number, rounds: number): SdkRates {
+function measureSdkRates(calls: number, rounds: number): SdkRates {
   const extension = extname(import.meta.url);
   const program = fileURLToPath(new URL(`sdk-process${extension}`, import.meta.url));
   const loader =
@@ -60,6 +63,7 @@ function measured(calls: number, rounds: number): SdkRates {
     ["--expose-gc", ...loader, program, `${calls}`, `${rounds}`],
     { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] },
   );
-  if (status !== 0) throw new Error(`${calls} calls ended with exit code ${status}`);
+  if (status !== 0)
+    throw new Error(`the process that measures ${calls} calls exited with code ${status}`);
   return JSON.parse(stdout) as SdkRates;
 }

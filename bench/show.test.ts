@@ -1,9 +1,9 @@
 import test from "ava";
-import type { Figure } from "./benchmark.ts";
-import { asJson, figuresIn, thisMachine } from "./show.ts";
+import type { BenchmarkResult } from "./benchmark.ts";
+import { formatResultsJson, parseResultsJson, readMachineInfo } from "./show.ts";
 
-test("figures written as JSON are read back as they were", (t) => {
-  const figures: Figure[] = [
+test("benchmark results survive a JSON round trip", (t) => {
+  const figures: BenchmarkResult[] = [
     { name: "plain", value: 1.5, unit: "s", repetitions: 2, notes: [] },
     {
       name: "whole",
@@ -17,5 +17,5 @@ test("figures written as JSON are read back as they were", (t) => {
       notes: ["seen"],
     },
   ];
-  t.like(figuresIn(asJson(thisMachine(), figures)), figures);
+  t.like(parseResultsJson(formatResultsJson(readMachineInfo(), figures)), figures);
 });

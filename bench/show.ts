@@ -1,26 +1,32 @@
-/** Figures as a table for people, and as one JSON document for programs. */
+/** Formats benchmark results as a text table or as a JSON document. */
 
 import { availableParallelism, cpus, loadavg } from "node:os";
-import { fields, type Paint, table } from "../cli/terminal/terminal.ts";
+import { type Paint, renderFields, table } from "../cli/terminal/terminal.ts";
 import { plainText } from "../properties/number-text.ts";
-import { type Figure, type Goal, isReached, referenceHolds } from "./benchmark.ts";
+import { type BenchmarkResult, type Goal, isReached, referenceHolds } from "./benchmark.ts";
 
-export interface MachineLine {
+export interface MachineInfo {
   readonly cpu: string;
   readonly cores: number;
   readonly node: string;
-  /** Of the last minute; more than the cores: others were at work, take ratios only. */
+  /**
+   * The one-minute load average. If it exceeds the number of cores, the machine was busy and only
+   * the ratios are reliable.
+   */
   readonly load: number;
 }
 
-export const thisMachine = (): MachineLine => ({
+export const readMachineInfo = (): MachineInfo => ({
   cpu: cpus()[0]?.model.trim() ?? "unknown processor",
   cores: availableParallelism(),
   node: process.version,
   load: loadavg()[0]!,
 });
 
-export function asJson(machine: MachineLine, figures: readonly Figure[]): string {
+export function formatResultsJson(
+  machine: MachineInfo,
+  figures: readonly BenchmarkResult[],
+): string {
   const all = figures.map((figure) => ({
     name: figure.name,
     value: figure.value,
@@ -36,18 +42,18 @@ export function asJson(machine: MachineLine, figures: readonly Figure[]): string
   return `${JSON.stringify({ machine, figures: all }, undefined, 2)}\n`;
 }
 
-/** The figures in what `asJson` has written. */
-export function figuresIn(json: string): Figure[] {
+/** Parses the output of `formatResultsJson`. */
+export function parseResultsJson(json: string): BenchmarkResult[] {
   const { figures } = JSON.parse(json) as { readonly figures: readonly object[] };
   return figures.map((figure) => {
-    const there = Object.entries(figure).filter(([, value]) => value !== null);
-    return Object.fromEntries(there) as unknown as Figure;
+    const present = Object.entries(figure).filter(([, value]) => value !== null);
+    return Object.fromEntries(present) as unknown as BenchmarkResult;
   });
 }
 
-export function asTable(
-  machine: MachineLine,
-  figures: readonly Figure[],
+export function formatResultsTable(
+  machine: MachineInfo,
+  figures: readonly BenchmarkResult[],
   paint: Paint,
   width: number,
 ): string {
@@ -59,7 +65,7 @@ export function asTable(
     { text: figure.ratio?.toFixed(3) ?? "" },
     { text: figure.ratioTo ?? "" },
     { text: figure.atReference === undefined ? "" : plainText(figure.atReference) },
-    { text: figure.goal === undefined ? "" : goalText(figure.goal) },
+    { text: figure.goal === undefined ? "" : formatGoal(figure.goal) },
     reachedCell(figure, paint),
   ]);
   const notes = figures.flatMap(({ name, notes = [] }) =>
@@ -67,24 +73,24 @@ export function asTable(
   );
   return [
     `${machine.cpu}, ${machine.cores} cores, node ${machine.node}, load ${machine.load.toFixed(1)}\n`,
-    `At reference: scaled to ${plainText(referenceHolds)} holds of the bare heap per CPU second.\n`,
+    `"At reference" is the value scaled to a machine that runs ${plainText(referenceHolds)} bare-heap holds per CPU second.\n`,
     table([head.map((text) => ({ text, paint: paint.bold })), ...rows], width),
-    ...(notes.length === 0 ? [] : [fields(notes, width)]),
+    ...(notes.length === 0 ? [] : [renderFields(notes, width)]),
   ].join("\n");
 }
 
-function goalText({ of, atLeast, atMost }: Goal): string {
-  const what = of === "ratio" ? "ratio " : "";
-  if (atLeast !== undefined) return `${what}≥ ${plainText(atLeast)}`;
-  return `${what}≤ ${plainText(atMost ?? Number.NaN)}`;
+function formatGoal({ of, atLeast, atMost }: Goal): string {
+  const prefix = of === "ratio" ? "ratio " : "";
+  if (atLeast !== undefined) return `${prefix}≥ ${plainText(atLeast)}`;
+  return `${prefix}≤ ${plainText(atMost ?? Number.NaN)}`;
 }
 
-function reachedCell(figure: Figure, paint: Paint) {
+function reachedCell(figure: BenchmarkResult, paint: Paint) {
   const reached = isReached(figure);
   if (reached === undefined) return { text: "" };
   if (reached) return { text: "reached", paint: paint.verdict.holds };
   const { atReference = Number.NaN } = figure;
   return isReached({ ...figure, value: atReference })
-    ? { text: "missed, at reference reached", paint: paint.verdict.unknown }
+    ? { text: "missed; reached at reference speed", paint: paint.verdict.unknown }
     : { text: "missed", paint: paint.verdict.broken };
 }

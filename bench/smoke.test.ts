@@ -1,14 +1,14 @@
 import test from "ava";
-import { type Figure, isReached } from "./benchmark.ts";
+import { type BenchmarkResult, isReached } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 
 for (const benchmark of benchmarks) {
-  test(`the benchmark ${benchmark.name} yields finite figures [long]`, (t) => {
+  test(`the benchmark ${benchmark.name} produces finite results [long]`, (t) => {
     const figures = benchmark.run({ repetitions: 1, share: 0.01 });
     t.true(figures.length > 0);
     for (const { name, value, ratio = 1, unit } of figures) {
-      // What the trace costs, and what an idle replica weighs, are differences: at this size they
-      // may come out below zero.
+      // The trace overhead and the memory per idle replica are differences, which can be negative
+      // at this small size.
       const isDifference = unit.startsWith("%") || unit === "bytes of heap";
       t.true(Number.isFinite(value) && (value > 0 || isDifference), `${name}: ${value}`);
       t.true(Number.isFinite(ratio) && ratio > 0, `${name}: ratio ${ratio}`);
@@ -16,9 +16,15 @@ for (const benchmark of benchmarks) {
   });
 }
 
-const figure: Figure = { name: "speed", value: 10, unit: "per second", ratio: 0.5, repetitions: 1 };
+const figure: BenchmarkResult = {
+  name: "speed",
+  value: 10,
+  unit: "per second",
+  ratio: 0.5,
+  repetitions: 1,
+};
 
-test("a goal is reached by the value or by the ratio, whichever it is of", (t) => {
+test("a goal applies to either the value or the ratio", (t) => {
   t.true(isReached({ ...figure, goal: { of: "value", atLeast: 10 } }));
   t.false(isReached({ ...figure, goal: { of: "value", atMost: 9 } }));
   t.true(isReached({ ...figure, goal: { of: "ratio", atMost: 0.5 } }));
@@ -26,7 +32,7 @@ test("a goal is reached by the value or by the ratio, whichever it is of", (t) =
   t.is(isReached(figure), undefined);
 });
 
-test("a goal of a ratio that was not measured is missed", (t) => {
+test("a ratio goal is missed if no ratio was measured", (t) => {
   const { ratio: _, ...bare } = figure;
   t.false(isReached({ ...bare, goal: { of: "ratio", atLeast: 0 } }));
 });

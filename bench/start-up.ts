@@ -1,17 +1,22 @@
-/** How much CPU time a command takes that runs nothing, beside a bare node: what users wait for each time. */
+/**
+ * Measures CLI startup: the CPU time of commands that run no simulation, compared with an empty
+ * Node.js process.
+ */
 
 import { spawnSync } from "node:child_process";
 import { extname } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Benchmark, Figure } from "./benchmark.ts";
+import type { Benchmark, BenchmarkResult } from "./benchmark.ts";
 import { median } from "./measure.ts";
 
-/** Compiled, as it is installed; benchmarks may run from their sources or compiled. */
+/** Locates the compiled CLI, whether the benchmarks run from source or compiled. */
 const root = extname(import.meta.url) === ".ts" ? "../" : "../../";
 const program = fileURLToPath(new URL(`${root}dist/cli/main.js`, import.meta.url));
 
-/** Told by the process itself: nobody else can ask for the CPU time of one child. */
-const tellCpu = `process.on("exit", () => {
+/**
+ * The child reports its own CPU time, because Node.js cannot query the CPU time of a single child.
+ */
+const reportCpuHook = `process.on("exit", () => {
   const { user, system } = process.cpuUsage();
   process.stderr.write("cpu " + (user + system) / 1000 + "\\n");
 })`;
@@ -23,13 +28,13 @@ const commands = [
 
 export const startUp: Benchmark = {
   name: "start-up",
-  about: "commands that load no system",
+  about: "startup time of commands that load no simulated system",
   run({ repetitions }) {
     const rounds = Array.from({ length: repetitions + 1 }, () => ({
-      bare: cpuOf(["--eval", "0"]),
-      taken: commands.map(({ words }) => cpuOf([program, ...words])),
-    })).slice(1); // The first one reads the files from disk.
-    return commands.map(({ name, more }, index): Figure => {
+      bare: measureCpuMs(["--eval", "0"]),
+      taken: commands.map(({ words }) => measureCpuMs([program, ...words])),
+    })).slice(1); // The first round is discarded because it reads the files from disk.
+    return commands.map(({ name, more }, index): BenchmarkResult => {
       const values = rounds.map(({ taken }) => taken[index]!);
       const allowed = rounds.map(({ bare }) => 2 * bare + more);
       return {
@@ -37,7 +42,7 @@ export const startUp: Benchmark = {
         value: median(values),
         unit: "ms of CPU time",
         ratio: median(values.map((value, round) => value / allowed[round]!)),
-        ratioTo: `twice \`node -e 0\` and ${more} ms`,
+        ratioTo: `twice \`node -e 0\` plus ${more} ms`,
         goal: { of: "ratio", atMost: 1 },
         repetitions,
       };
@@ -45,14 +50,15 @@ export const startUp: Benchmark = {
   },
 };
 
-/** ms */
-function cpuOf(words: readonly string[]): number {
+/** Returns the CPU time of a Node.js process in milliseconds. */
+function measureCpuMs(words: readonly string[]): number {
   const { stderr } = spawnSync(
     process.execPath,
-    ["--import", `data:text/javascript,${encodeURIComponent(tellCpu)}`, ...words],
+    ["--import", `data:text/javascript,${encodeURIComponent(reportCpuHook)}`, ...words],
     { encoding: "utf8" },
   );
   const [, found] = /^cpu ([\d.]+)$/m.exec(stderr) ?? [];
-  if (found === undefined) throw new Error(`no CPU time was told: ${stderr}`);
+  if (found === undefined)
+    throw new Error(`the child process did not report its CPU time: ${stderr}`);
   return Number(found);
 }

@@ -1,6 +1,7 @@
 /**
- * What it costs to share a sweep between two threads: the CPU time of the whole process, against that of
- * one which judges the same seeds in line. Each thread has to load the program and to warm up.
+ * Measures the overhead of running a sweep on two threads, by comparing the process's total CPU
+ * time with that of a single-threaded sweep of the same seeds. Each thread must load the program
+ * and warm up.
  */
 
 import { spawnSync } from "node:child_process";
@@ -9,31 +10,32 @@ import { fileURLToPath } from "node:url";
 import { type Benchmark, scaled } from "./benchmark.ts";
 import { median, medianRatio } from "./measure.ts";
 
-/** What a process took for its seeds. */
-export interface Taken {
-  /** CPU seconds of the whole process, from its start. */
+/** The time that a process took to run its seeds. */
+export interface SweepTiming {
+  /** CPU seconds of the whole process since it started. */
   readonly cpu: number;
-  /** s */
+  /** Wall-clock seconds. */
   readonly wall: number;
   readonly events: number;
 }
 
-/** A sweep of a minute: in a much shorter one, warming up is most of it. */
-const usualRuns = 3_000;
+/** Enough runs for about a minute. Warm-up would dominate a much shorter sweep. */
+const defaultRuns = 3_000;
 
 export const sweep: Benchmark = {
   name: "sweep",
-  about: "3,000 short seeds of leader-crash on two threads, and in line",
+  about: "3,000 short seeds of leader-crash on two threads and on one",
   slow: true,
   run(effort) {
-    const runs = scaled(usualRuns, effort);
+    const runs = scaled(defaultRuns, effort);
     const pairs = Array.from({ length: effort.repetitions }, () => {
-      const inLine = judged(runs, 1);
-      const byTwo = judged(runs, 2);
-      if (inLine.events !== byTwo.events) throw new Error("two threads judged other runs");
+      const inLine = measureSweep(runs, 1);
+      const byTwo = measureSweep(runs, 2);
+      if (inLine.events !== byTwo.events)
+        throw new Error("the sweeps on one and two threads ran different numbers of events");
       return { inLine, byTwo };
     });
-    const rate = ({ cpu }: Taken): number => runs / cpu;
+    const rate = ({ cpu }: SweepTiming): number => runs / cpu;
     const rates = pairs.map(({ byTwo }) => rate(byTwo));
     const efficiencies = pairs.map(({ inLine, byTwo }) => inLine.cpu / (2 * byTwo.wall));
     const extra = pairs.map(({ inLine, byTwo }) => byTwo.cpu - inLine.cpu);
@@ -46,19 +48,19 @@ export const sweep: Benchmark = {
           rates,
           pairs.map(({ inLine }) => rate(inLine)),
         ),
-        ratioTo: "in line",
+        ratioTo: "one thread",
         goal: { of: "ratio", atLeast: 0.85 },
         repetitions: effort.repetitions,
         notes: [
           `a second thread takes ${median(extra).toFixed(1)} CPU seconds to load and to warm up`,
-          `${(100 * median(efficiencies)).toFixed(0)} % of two cores did what one would have done in line; on a busy machine the others' share is missing`,
+          `parallel efficiency on two cores: ${(100 * median(efficiencies)).toFixed(0)} % (lower on a busy machine)`,
         ],
       },
     ];
   },
 };
 
-function judged(runs: number, jobs: number): Taken {
+function measureSweep(runs: number, jobs: number): SweepTiming {
   const extension = extname(import.meta.url);
   const program = fileURLToPath(new URL(`sweep-process${extension}`, import.meta.url));
   const loader =
@@ -70,6 +72,6 @@ function judged(runs: number, jobs: number): Taken {
     [...loader, program, `${runs}`, `${jobs}`],
     { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] },
   );
-  if (status !== 0) throw new Error(`a sweep of ${runs} seeds ended with exit code ${status}`);
-  return JSON.parse(stdout) as Taken;
+  if (status !== 0) throw new Error(`a sweep of ${runs} seeds exited with code ${status}`);
+  return JSON.parse(stdout) as SweepTiming;
 }

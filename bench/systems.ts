@@ -1,4 +1,7 @@
-/** The load of healthy-day on other databases, beside DynamoDB's: each in a process of its own. */
+/**
+ * Runs the healthy-day workload on other databases and compares their event rates with DynamoDB's.
+ * Each benchmark runs in its own process.
+ */
 
 import { cassandra } from "../scenarios/systems/cassandra.ts";
 import { dynamo } from "../scenarios/systems/dynamo.ts";
@@ -6,20 +9,20 @@ import { mongodb } from "../scenarios/systems/mongodb.ts";
 import { relational } from "../scenarios/systems/relational.ts";
 import type { System } from "../sim/kernel/system.ts";
 import { type Benchmark, scaled } from "./benchmark.ts";
-import { eventRate } from "./healthy-run.ts";
-import { inTurns, median, medianRatio } from "./measure.ts";
+import { measureEventRate } from "./healthy-run.ts";
+import { measureInterleaved, median, medianRatio } from "./measure.ts";
 
-/** As long as the scenario: about a hundred thousand events each. */
+/** Long enough for about 100,000 events on each system. */
 const virtualSeconds = 20;
 
-const besideDynamodb = (name: string, title: string, system: System): Benchmark => ({
+const createComparison = (name: string, title: string, system: System): Benchmark => ({
   name,
-  about: `events of healthy-day on ${title}, beside DynamoDB's`,
+  about: `event rate of healthy-day on ${title}, compared with DynamoDB`,
   run(effort) {
     const load = scaled(virtualSeconds, effort);
-    const rates = inTurns(effort, {
-      dynamodb: () => eventRate(load, {}),
-      other: () => eventRate(load, { system }),
+    const rates = measureInterleaved(effort, {
+      dynamodb: () => measureEventRate(load, {}),
+      other: () => measureEventRate(load, { system }),
     });
     return [
       {
@@ -36,8 +39,8 @@ const besideDynamodb = (name: string, title: string, system: System): Benchmark 
 });
 
 export const systems: readonly Benchmark[] = [
-  besideDynamodb("dynamo", "Dynamo", dynamo()),
-  besideDynamodb("cassandra", "Cassandra", cassandra()),
-  besideDynamodb("mongodb", "MongoDB", mongodb()),
-  besideDynamodb("relational", "a relational database", relational()),
+  createComparison("dynamo", "Dynamo", dynamo()),
+  createComparison("cassandra", "Cassandra", cassandra()),
+  createComparison("mongodb", "MongoDB", mongodb()),
+  createComparison("relational", "a relational database", relational()),
 ];

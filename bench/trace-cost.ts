@@ -1,32 +1,35 @@
-/** What keeping the trace costs: with it and without it in turns, in one process. */
+/**
+ * Measures the overhead of recording a trace, by alternating runs with and without one in the same
+ * process.
+ */
 
 import { type Benchmark, scaled } from "./benchmark.ts";
-import { eventRate } from "./healthy-run.ts";
-import { inTurns, median, medianRatio } from "./measure.ts";
+import { measureEventRate } from "./healthy-run.ts";
+import { measureInterleaved, median, medianRatio } from "./measure.ts";
 
 const virtualSeconds = 100;
 
 export const traceCost: Benchmark = {
   name: "trace",
-  about: "events of healthy-day with its trace kept, and what that costs",
+  about: "event rate of healthy-day with a trace, and the overhead of the trace",
   run(effort) {
     const { repetitions } = effort;
     const load = scaled(virtualSeconds, effort);
-    const rates = inTurns(effort, {
-      bare: () => eventRate(load, {}),
-      trace: () => eventRate(load, { trace: true }),
+    const rates = measureInterleaved(effort, {
+      bare: () => measureEventRate(load, {}),
+      trace: () => measureEventRate(load, { trace: true }),
     });
     return [
       {
-        name: "healthy-day, trace kept, invariants off",
+        name: "healthy-day, trace on, invariants off",
         value: median(rates.trace),
         unit: "events per CPU second",
         ratio: medianRatio(rates.trace, rates.bare),
-        ratioTo: "without it",
+        ratioTo: "trace off",
         repetitions,
       },
       {
-        name: "cost of the trace",
+        name: "trace overhead",
         value: 100 * (medianRatio(rates.bare, rates.trace) - 1),
         unit: "% more CPU time",
         goal: { of: "value", atMost: 35 },

@@ -1,4 +1,6 @@
-/** House rules that no linter knows: a test of the code's form, each rule with what to use instead. */
+/**
+ * Enforces coding conventions that the linter cannot check. Each rule names what to use instead.
+ */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -15,7 +17,7 @@ const filesUnder = (folder: string): string[] =>
 
 const pure = ["sim", "scenarios", "properties", "reports"].flatMap(filesUnder);
 
-/** What makes a run depend on the machine, the engine or the moment. */
+/** Constructs that make a run depend on the machine, the JavaScript engine or the current time. */
 const banned: readonly (readonly [pattern: RegExp, instead: string, except?: RegExp])[] = [
   [/\bDate\b\s*[.(]|new Date\b/, "event.at, or times given as data", /timestamp\.ts$/],
   [/\bperformance\s*\./, "event.at"],
@@ -26,7 +28,7 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
   [/\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/, "exact-math.ts"],
   [/[\w)\]]\s\*\*\s/, "multiplication, or exact-math.ts"],
   [/\.localeCompare\b|\.toLocale\w+|\bIntl\b/, "comparison of code units, our own formatting"],
-  // Typed arrays sort by number, and a map's keys by code units, as they should.
+  // The default sort is correct for typed arrays (numeric) and for map keys (by code unit).
   [
     /\.(sort|toSorted)\(\)/,
     "a comparison: sort() sorts as text",
@@ -37,7 +39,7 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
 ];
 
 for (const [pattern, instead, except] of banned) {
-  test(`nothing in the pure folders matches ${pattern.source}; instead: ${instead}`, (t) => {
+  test(`no file in the deterministic folders matches ${pattern.source}; use instead: ${instead}`, (t) => {
     const found = pure
       .filter((file) => except === undefined || !except.test(file))
       .flatMap((file) =>
@@ -49,13 +51,16 @@ for (const [pattern, instead, except] of banned) {
   });
 }
 
-/** Lines keep their numbers; texts stay, as a banned word in one is as good as gone wrong. */
+/**
+ * Strips comments but preserves line numbers. Strings are kept, because a banned word in a string
+ * is probably a bug too.
+ */
 const withoutComments = (text: string): string =>
   text
     .replaceAll(/\/\*[\s\S]*?\*\//g, (comment) => comment.replaceAll(/[^\n]/g, ""))
     .replaceAll(/(^|\s)\/\/.*$/gm, "");
 
-test("every invariant of a system's folder, and those for any system, watch every run", async (t) => {
+test("every run checks all invariants of its system and all generic invariants", async (t) => {
   const inFolder = filesUnder("properties")
     .filter((file) => file.includes("/invariants/"))
     .map((file) => file.replace(/^.*\//, "").replace(".ts", ""));
@@ -69,7 +74,7 @@ test("every invariant of a system's folder, and those for any system, watch ever
   t.deepEqual([...declared].sort(compare), inFolder.sort(compare));
 });
 
-test("counts that people read are followed by the right form: 1 item, 2 items", (t) => {
+test("counts in messages use the correct singular or plural: 1 item, 2 items", (t) => {
   const plural = /\$\{[^}]*\.(length|size)\} (\w+ )?(?!is|has|was|times|names|invariants)[a-z]+s\b/;
   const thrown = /Error\(|Violation\(/;
   const found = [...pure, ...filesUnder("aws"), ...filesUnder("cli")].flatMap((file) =>
@@ -82,7 +87,7 @@ test("counts that people read are followed by the right form: 1 item, 2 items", 
   t.deepEqual(found, []);
 });
 
-test("no file of the pure folders has outgrown its room", (t) => {
+test("no file in the deterministic folders exceeds its size limit", (t) => {
   const long = pure
     .map((file) => ({ file, lines: readFileSync(root + file, "utf8").split("\n").length - 1 }))
     .filter(({ lines }) => lines > 330);

@@ -4,70 +4,76 @@ import type { ExitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
 import { UsageError } from "./usage-error.ts";
 
-/** A command's file exports one of these. `done` is told the exit code. */
-export type CommandFile = (io: Io, done: (code: ExitCode) => void) => Command;
+/**
+ * Creates a command. Each command's file exports one such function. The command passes its exit
+ * code to `done`.
+ */
+export type CommandFactory = (io: Io, done: (code: ExitCode) => void) => Command;
 
-/** A command whose help goes to `io` and whose errors become a UsageError of one sentence. */
-export function command(io: Io, name: string, summary: string): Command {
-  const made = new Command(name)
+/**
+ * Creates a command that writes its help to `io` and throws parse errors as a one-sentence
+ * UsageError.
+ */
+export function createCommand(io: Io, name: string, summary: string): Command {
+  const command = new Command(name)
     .description(summary)
     .summary(summary)
     .helpOption("-h, --help", "show this help")
     .showSuggestionAfterError(false)
     .configureOutput({
       writeOut: (text) => io.out.write(text),
-      writeErr: () => {}, // The sentence is written once, by `main`.
+      writeErr: () => {}, // `main` prints the error, so Commander must not print it too.
       getOutHelpWidth: () => Math.min(100, io.out.columns ?? 100),
       getOutHasColors: () => false,
     });
-  return made.exitOverride((error) => {
+  return command.exitOverride((error) => {
     if (error.exitCode === 0 || error.code === "commander.help") throw error;
-    throw new UsageError(inOneSentence(made, error));
+    throw new UsageError(formatCommanderError(command, error));
   });
 }
 
-/** What commander found wrong, in the form that all our messages have. */
-function inOneSentence(made: Command, error: CommanderError): string {
+/** Rewrites a Commander error in the style of the other CLI errors. */
+function formatCommanderError(command: Command, error: CommanderError): string {
   const [, quoted = ""] = /'([^']*)'/.exec(error.message) ?? [];
-  const usage = `expected \`${fullName(made)} ${made.usage()}\``;
+  const usage = `expected \`${fullName(command)} ${command.usage()}\``;
   switch (error.code) {
     case "commander.unknownOption": {
-      const of = made.parent === null ? "" : ` of ${made.name()}`;
-      return `unknown option "${quoted}"${of}${didYouMean(quoted, optionsOf(made))}`;
+      const scope = command.parent === null ? "" : ` for ${command.name()}`;
+      return `unknown option "${quoted}"${scope}${didYouMean(quoted, listOptions(command))}`;
     }
     case "commander.optionMissingArgument":
-      return `${quoted.split(" ")[0]} needs a value: expected ${quoted}`;
+      return `${quoted.split(" ")[0]} requires a value: expected ${quoted}`;
     case "commander.missingMandatoryOptionValue":
-      return `${made.name()} needs the option ${quoted}: ${usage}`;
+      return `${command.name()} requires the option ${quoted}: ${usage}`;
     case "commander.missingArgument":
-      // Where there may be several, one will do.
-      return `${made.name()} needs a ${quoted.replace(/s$/, "")}: ${usage}`;
+      // A variadic argument has a plural name, but one value is enough.
+      return `${command.name()} requires a ${quoted.replace(/s$/, "")}: ${usage}`;
     case "commander.excessArguments":
-      return `"${made.args[made.registeredArguments.length]}" is one word too many: ${usage}`;
+      return `unexpected argument "${command.args[command.registeredArguments.length]}": ${usage}`;
     default:
       return error.message.replace(/^error: /, "").replaceAll("'", '"');
   }
 }
 
-/** "quorate run" */
-function fullName(made: Command): string {
-  return made.parent === null ? made.name() : `${fullName(made.parent)} ${made.name()}`;
+/** Returns the name including its parents, such as "quorate run". */
+function fullName(command: Command): string {
+  return command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`;
 }
 
-const optionsOf = (made: Command): readonly string[] => [
-  ...made.options.map((option) => option.long ?? option.flags),
+const listOptions = (command: Command): readonly string[] => [
+  ...command.options.map((option) => option.long ?? option.flags),
   "--help",
 ];
 
 /**
- * Worked examples for the end of a command's help: what to type, and what comes out, where "…" stands
- * for whatever is left out. A test types them.
+ * Formats the examples at the end of a command's help. `type` is the command line and `get` is its
+ * output, in which "…" stands for omitted text. A test runs every example.
  */
-export const examples = (
-  ...shown: readonly { readonly type: string; readonly get: readonly string[] }[]
+export const formatExamples = (
+  ...entries: readonly { readonly type: string; readonly get: readonly string[] }[]
 ): string =>
   [
     "",
     "Examples:",
-    ...shown.flatMap(({ type, get }) => [`  $ ${type}`, ...get.map((line) => `  ${line}`), ""]),
+    ...entries.flatMap(({ type, get }) => [`  $ ${type}`, ...get.map((line) => `  ${line}`), ""]),
   ].join("\n");

@@ -6,35 +6,38 @@ import type { Io } from "./io.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 
-export interface Said {
+export interface CommandOutput {
   readonly code: number;
   readonly out: string;
   readonly err: string;
 }
 
-export interface Desk {
-  /** An empty folder of its own: where commands run, and write. */
+export interface TestCli {
+  /** A private temporary directory in which commands run and write files. */
   readonly directory: string;
   /** Runs one command line. */
-  type(...words: readonly string[]): Promise<Said>;
-  /** The same with another terminal, environment or clock. */
-  with(given: Partial<Io> & { readonly terminal?: boolean }): Desk;
+  type(...words: readonly string[]): Promise<CommandOutput>;
+  /** Returns a copy with a different terminal, environment or clock. */
+  with(given: Partial<Io> & { readonly terminal?: boolean }): TestCli;
 }
 
-/** A place to type commands at, with the scenarios of `fixtures/`. Gone when the test is over. */
-export function desk(t: ExecutionContext): Desk {
+/**
+ * Creates an in-process CLI that uses the scenarios in `fixtures/`. Its directory is removed when
+ * the test ends.
+ */
+export function createTestCli(t: ExecutionContext): TestCli {
   const directory = mkdtempSync(join(tmpdir(), "quorate-cli-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   return deskIn({ directory, scenarios });
 }
 
-/** The same outside a test; it stays until somebody takes it away. */
-export const standingDesk = (): Desk =>
+/** Like `createTestCli`, for use outside a test. The caller must remove the directory. */
+export const createPersistentTestCli = (): TestCli =>
   deskIn({ directory: mkdtempSync(join(tmpdir(), "quorate-cli-")), scenarios });
 
 const scenarios = new URL("fixtures/", import.meta.url);
 
-function deskIn(given: Parameters<typeof memoryIo>[0]): Desk {
+function deskIn(given: Parameters<typeof memoryIo>[0]): TestCli {
   return {
     directory: given.directory,
     async type(...words) {

@@ -1,21 +1,23 @@
-/** Every command, in the order of the help. Each is a file of its own, loaded when it is asked for. */
+/**
+ * Lists every command in help order. Each command is in its own file, which is loaded on demand.
+ */
 
-import type { CommandFile } from "./command.ts";
+import type { CommandFactory } from "./command.ts";
 
 export interface ListedCommand {
   readonly name: string;
   /** The heading under which `quorate --help` lists the command. */
   readonly group: string;
-  /** As its own help begins; a test compares them. */
+  /** Must match the first line of the command's own help. A test compares them. */
   readonly summary: string;
-  load(): Promise<CommandFile>;
+  load(): Promise<CommandFactory>;
 }
 
 export const commands: readonly ListedCommand[] = [
   {
     name: "list",
     group: "Run scenarios",
-    summary: "show every scenario and the question it answers",
+    summary: "list every scenario and the question it answers",
     load: async () => (await import("./commands/list/list.ts")).listCommand,
   },
   {
@@ -27,13 +29,13 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "compare",
     group: "Run scenarios",
-    summary: "send the same requests and faults to several databases, side by side",
+    summary: "send the same requests and faults to several databases and compare them",
     load: async () => (await import("./commands/compare/compare.ts")).compareCommand,
   },
   {
     name: "advise",
     group: "Run scenarios",
-    summary: "try what DynamoDB offers against what a load suffered, with its price",
+    summary: "rerun a workload with each possible DynamoDB fix, and compare the costs",
     load: async () => (await import("./commands/advise/advise.ts")).adviseCommand,
   },
   {
@@ -45,19 +47,19 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "sweep",
     group: "Search for bugs",
-    summary: "run scenarios on many seeds and cores; a sweep that was stopped goes on",
+    summary: "run scenarios with many seeds in parallel; an interrupted sweep resumes",
     load: async () => (await import("./commands/sweep/sweep.ts")).sweepCommand,
   },
   {
     name: "explore",
     group: "Search for bugs",
-    summary: "try every order of events in a small group, within a bound",
+    summary: "try every event ordering in a small replica group, up to a bound",
     load: async () => (await import("./commands/explore/explore.ts")).exploreCommand,
   },
   {
     name: "bugs",
     group: "Search for bugs",
-    summary: "inject every known bug, and show which check catches it and how soon",
+    summary: "inject every known bug, and show which check catches it and how quickly",
     load: async () => (await import("./commands/bugs/bugs.ts")).bugsCommand,
   },
   {
@@ -69,13 +71,13 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "work",
     group: "Search for bugs",
-    summary: "do a share of a `quorate sweep --redis` on this machine, until stopped",
+    summary: "run a worker for `quorate sweep --redis` on this machine until stopped",
     load: async () => (await import("./commands/work/work.ts")).workCommand,
   },
   {
     name: "replay",
     group: "Investigate a run",
-    summary: "run a recorded run again and compare every event",
+    summary: "repeat a recorded run and verify that every event matches",
     load: async () => (await import("./commands/replay/replay.ts")).replayCommand,
   },
   {
@@ -87,61 +89,62 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "trace",
     group: "Investigate a run",
-    summary: "show what happened, event by event",
+    summary: "show the events of a run in order",
     load: async () => (await import("./commands/trace/trace.ts")).traceCommand,
   },
   {
     name: "check",
     group: "Investigate a run",
-    summary: "check stored histories, ours or other tools'",
+    summary: "check stored histories from Quorate or other tools",
     load: async () => (await import("./commands/check/check.ts")).checkCommand,
   },
   {
     name: "export",
     group: "Investigate a run",
-    summary: "convert a stored run for other tools to check or to draw",
+    summary: "convert a stored run for other checkers and visualizers",
     load: async () => (await import("./commands/export/export.ts")).exportCommand,
   },
   {
     name: "serve",
     group: "Test your own code",
-    summary: "answer DynamoDB's API from a simulated Region, for programs in any language",
+    summary: "serve the DynamoDB API from a simulated Region, for clients in any language",
     load: async () => (await import("./commands/serve/serve.ts")).serveCommand,
   },
   {
     name: "new",
     group: "Test your own code",
-    summary: "write the start of a scenario or a protocol of your own",
+    summary: "create a starter file for your own scenario or protocol",
     load: async () => (await import("./commands/new/new.ts")).newCommand,
   },
   {
     name: "film",
     group: "Write pages",
-    summary: "write a film of a run, step by step, to be shown full screen",
+    summary: "write a step-by-step, full-screen animation of a run",
     load: async () => (await import("./commands/film/film.ts")).filmCommand,
   },
   {
     name: "site",
     group: "Write pages",
-    summary: "write every scenario's page, the claims and a playground for a static host",
+    summary: "build a static site with all scenario pages, the claims and a playground",
     load: async () => (await import("./commands/site/site.ts")).siteCommand,
   },
   {
     name: "stored",
     group: "Write pages",
-    summary: "list stored runs and sweeps in a page that sorts and searches",
+    summary: "write a sortable, searchable page of stored runs and sweeps",
     load: async () => (await import("./commands/stored/stored.ts")).storedCommand,
   },
   {
     name: "validate",
     group: "Other commands",
-    summary: "measure what others have published, and compare the figures",
+    summary: "compare simulated results with published measurements",
     load: async () => (await import("./commands/validate/validate.ts")).validateCommand,
   },
   {
     name: "completion",
     group: "Other commands",
-    summary: "print a script that completes command lines with the tab key",
-    load: async () => (await import("./commands/completion/completion.ts")).completionOf(commands),
+    summary: "print a shell script for tab completion",
+    load: async () =>
+      (await import("./commands/completion/completion.ts")).createCompletionCommand(commands),
   },
 ];

@@ -1,9 +1,9 @@
-/** Files that people edited, or that were cut off: one sentence says where, at once. */
+/** An invalid or truncated file fails immediately with one sentence that locates the problem. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "./commands.test-helper.ts";
+import { createTestCli } from "./commands.test-helper.ts";
 
 const read = (name: string): string =>
   readFileSync(new URL(`released/${name}`, import.meta.url), "utf8");
@@ -64,8 +64,8 @@ const scenarios: readonly (readonly [from: string, to: string, sentence: string]
 ];
 
 for (const [from, to, sentence] of scenarios) {
-  test(`a shrunk scenario with ${to || `no ${from}`} is refused`, async (t) => {
-    const { type, directory } = desk(t);
+  test(`a shrunk scenario with ${to || `no ${from}`} is rejected`, async (t) => {
+    const { type, directory } = createTestCli(t);
     t.true(least.includes(from));
     writeFileSync(join(directory, "least.json"), least.replace(from, to));
     const { code, out, err } = await type("replay", "least.json");
@@ -73,8 +73,8 @@ for (const [from, to, sentence] of scenarios) {
   });
 }
 
-test("a fault may be added to a shrunk scenario as the manual writes it", async (t) => {
-  const { type, directory } = desk(t);
+test("a fault in the documented format can be added to a shrunk scenario", async (t) => {
+  const { type, directory } = createTestCli(t);
   const fault = '{"kind":"crash","machine":"storage-c","from":90000,"until":90500}';
   const edited = least.replace('"faults": []', `"faults": [${fault}]`);
   writeFileSync(join(directory, "least.json"), edited);
@@ -100,8 +100,8 @@ const damaged: readonly (readonly [what: string, content: string, sentence: RegE
 ];
 
 for (const [what, content, sentence] of damaged) {
-  test(`results of a sweep with ${what} are refused`, async (t) => {
-    const { type, directory } = desk(t);
+  test(`sweep results with ${what} are rejected`, async (t) => {
+    const { type, directory } = createTestCli(t);
     writeFileSync(join(directory, "one.jsonl"), content);
     const { code, out, err } = await type("merge", "one.jsonl");
     t.is(code, 254, err);
@@ -110,8 +110,8 @@ for (const [what, content, sentence] of damaged) {
   });
 }
 
-test("results without a last newline, with empty lines, or as Windows saves them, are whole", async (t) => {
-  const { type, directory } = desk(t);
+test("results with no final newline, with blank lines or in Windows format are read completely", async (t) => {
+  const { type, directory } = createTestCli(t);
   const whole = await type("merge", join(import.meta.dirname, "released", "one.jsonl"));
   t.regex(whole.out, /in any of 2 runs\.\n$/);
   const saved = [

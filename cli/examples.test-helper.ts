@@ -1,16 +1,22 @@
-/** For tests: types what help and manuals show, and holds what comes out against what they say. */
+/**
+ * Runs the example commands in help text and docs, and compares their output with the documented
+ * output.
+ */
 
 import type { ExecutionContext } from "ava";
-import type { Desk } from "./commands.test-helper.ts";
+import type { TestCli } from "./commands.test-helper.ts";
 
 interface Example {
   readonly words: readonly string[];
-  /** Lines that come out, "…" for what is left out: of a line, or whole lines. */
+  /** The expected output. "…" matches part of a line or any number of whole lines. */
   readonly shown: readonly string[];
 }
 
-/** What is typed behind "$ npx quorate", and what is shown below it, up to the next or a blank. */
-function examplesIn(text: string): readonly Example[] {
+/**
+ * Extracts each command after "$ npx quorate" and the output below it, up to the next command or
+ * blank line.
+ */
+function parseExamples(text: string): readonly Example[] {
   const found: { words: readonly string[]; shown: string[] }[] = [];
   let open: { shown: string[] } | undefined;
   for (const line of text.split("\n")) {
@@ -25,7 +31,7 @@ function examplesIn(text: string): readonly Example[] {
   return found;
 }
 
-/** The indentation of help is no part of what is shown. */
+/** The indentation of the help text is not part of the expected output. */
 const pattern = (shown: readonly string[], indent: number): RegExp => {
   const lines = shown.map((line) => line.slice(indent));
   const parts = lines.map((line) =>
@@ -39,14 +45,14 @@ const pattern = (shown: readonly string[], indent: number): RegExp => {
   return new RegExp(`^${parts.join("")}$`);
 };
 
-/** Types every example of a text at a desk; how many there were. */
-export async function typeAll(
+/** Runs every example in a text and returns the number of examples. */
+export async function runExamples(
   t: ExecutionContext,
-  { type }: Desk,
+  { type }: TestCli,
   text: string,
   indent: number,
 ): Promise<number> {
-  const found = examplesIn(text);
+  const found = parseExamples(text);
   for (const { words, shown } of found) {
     const { out, err } = await type(...words);
     t.regex(out + err, pattern(shown, indent), `quorate ${words.join(" ")}`);

@@ -1,11 +1,11 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { desk } from "./commands.test-helper.ts";
-import { typeAll } from "./examples.test-helper.ts";
+import { createTestCli } from "./commands.test-helper.ts";
+import { runExamples } from "./examples.test-helper.ts";
 
 const withScenarios = (t: ExecutionContext) =>
-  desk(t).with({ scenarios: new URL("../scenarios/catalog/", import.meta.url) });
+  createTestCli(t).with({ scenarios: new URL("../scenarios/catalog/", import.meta.url) });
 
 for (const words of [
   [],
@@ -30,9 +30,9 @@ for (const words of [
   ["site"],
   ["completion"],
 ]) {
-  test(`what quorate ${[...words, "--help"].join(" ")} shows is what comes out [long]`, async (t) => {
-    const { out } = await desk(t).type(...words, "--help");
-    t.true((await typeAll(t, withScenarios(t), out, 2)) > 0);
+  test(`the examples in quorate ${[...words, "--help"].join(" ")} match the actual output [long]`, async (t) => {
+    const { out } = await createTestCli(t).type(...words, "--help");
+    t.true((await runExamples(t, withScenarios(t), out, 2)) > 0);
   });
 }
 
@@ -47,7 +47,7 @@ for (const page of [
   "histories",
   "injected-bugs",
 ]) {
-  test(`what docs/${page}.md shows is what comes out [long]`, (t) =>
+  test(`the examples in docs/${page}.md match the actual output [long]`, (t) =>
     checkExamples(t, readPage(page)));
 }
 
@@ -71,5 +71,5 @@ async function checkExamples(t: ExecutionContext, text: string): Promise<void> {
   // The examples refer to files of the checkout, but must not write there.
   const files = new URL("../docs/example", import.meta.url);
   cpSync(files, join(place.directory, "docs/example"), { recursive: true });
-  t.true((await typeAll(t, place, text, 0)) > 0);
+  t.true((await runExamples(t, place, text, 0)) > 0);
 }

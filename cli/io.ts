@@ -1,29 +1,34 @@
 /**
- * Everything a command may touch outside the program. `main.ts` fills it from the process; tests
- * fill it from memory. No command reads `process` itself.
+ * A command's only access to its environment. `main.ts` builds it from the process, and tests build
+ * it in memory. Commands never read `process` directly.
  */
 export interface Io {
   readonly out: Screen;
   readonly err: Screen;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Relative paths, and `store/`, start here. */
+  /** The base directory for relative paths and `store/`. */
   readonly directory: string;
-  /** The folder that holds the scenarios, as sources (`.ts`) or compiled (`.js`). */
+  /** The folder that contains the scenarios, as source (`.ts`) or compiled (`.js`) files. */
   readonly scenarios: URL;
-  /** The wall clock: names folders and paces the progress line, and never enters a result. */
+  /**
+   * The wall clock. It is used for folder names and progress updates, and never affects a result.
+   */
   now(): Date;
-  /** A seed for runs that name none. */
+  /** Returns a random seed for runs that do not specify one. */
   drawSeed(): number;
-  /** Fulfilled by a first SIGINT or SIGTERM, which then does nothing else; a second one ends all at once. */
+  /**
+   * Resolves on the first SIGINT or SIGTERM, which then has no other effect. A second signal
+   * terminates the process immediately.
+   */
   askedToEnd(): Promise<void>;
 }
 
 export interface Screen {
   write(text: string): void;
-  /** Whoever read has gone, as `head` does: what is written now goes nowhere. */
+  /** True once the reader has closed the pipe, as `head` does. Further output is discarded. */
   readonly isClosed: boolean;
-  /** Someone is watching: colours and a progress line make sense. */
+  /** True for an interactive terminal, where colors and a progress line are useful. */
   readonly isTerminal: boolean;
-  /** Width in characters; undefined when nobody knows. */
+  /** The width in characters, or undefined if it is unknown. */
   readonly columns: number | undefined;
 }

@@ -25,7 +25,7 @@ const quorate = (directory: string, ...words: readonly string[]): Promise<Ended>
 
 const emptyFolder = (): string => mkdtempSync(join(tmpdir(), "quorate-main-"));
 
-test("another process gives the same fingerprint, and writes where it runs", async (t) => {
+test("a separate process gives the same fingerprint and writes to its working directory", async (t) => {
   const directory = emptyFolder();
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const words = ["run", "leader-crash", "--seed", "7", "--json"];
@@ -41,15 +41,15 @@ test("another process gives the same fingerprint, and writes where it runs", asy
   t.true(report.startsWith("<!doctype html>"));
 });
 
-test("the process ends with the code of the command [long]", async (t) => {
+test("the process exits with the command's exit code [long]", async (t) => {
   const { code, out, err } = await quorate(tmpdir(), "run", "leader-crsh");
   t.is(code, 254);
   t.is(out, "");
   t.regex(err, /^quorate: unknown scenario "leader-crsh": did you mean leader-crash\? .+\n$/);
 });
 
-/** The program with its output in a pipe that nobody has read from yet. */
-const started = (...words: readonly string[]) => {
+/** Starts the program with its output connected to a pipe that has not been read yet. */
+const startCli = (...words: readonly string[]) => {
   const args = [...cliArguments, ...words];
   const child = spawn(process.execPath, args, { cwd: tmpdir(), stdio: ["ignore", "pipe", "pipe"] });
   const ended = new Promise<number | null>((resolve) => child.on("close", resolve));
@@ -58,8 +58,8 @@ const started = (...words: readonly string[]) => {
 
 const trace = ["trace", "leader-crash", "--seed", "7", "--until", "2s"];
 
-test("a reader that leaves early, as head does, ends a trace without an error", async (t) => {
-  const { out, err, ended } = started(...trace);
+test("trace exits without an error if the reader closes the pipe early, as head does", async (t) => {
+  const { out, err, ended } = startCli(...trace);
   let said = "";
   err.on("data", (piece) => {
     said += String(piece);
@@ -69,8 +69,8 @@ test("a reader that leaves early, as head does, ends a trace without an error", 
   t.is(said, "");
 });
 
-test("a reader that is slow gets every line [long]", async (t) => {
-  const { out, err, ended } = started(...trace);
+test("a slow reader receives every line [long]", async (t) => {
+  const { out, err, ended } = startCli(...trace);
   err.resume();
   let length = 0;
   out.on("data", (piece: Buffer) => {

@@ -1,15 +1,19 @@
 import type { Io } from "./io.ts";
 
-/** What a command wrote, and an `Io` that caught it: how tests run commands without a process. */
+/**
+ * An `Io` that captures output in memory, so that tests can run commands without starting a
+ * process.
+ */
 export interface MemoryIo extends Io {
   readonly written: { out: string; err: string };
 }
 
 /**
- * @param given what differs from a pipe in an empty environment on 1 January 2026, with seed 7
+ * By default, output is a pipe, the environment is empty, the date is January 1, 2026, and the seed
+ * is 7.
  */
 export function memoryIo(
-  given: Partial<Io> & Pick<Io, "directory"> & { readonly terminal?: boolean },
+  overrides: Partial<Io> & Pick<Io, "directory"> & { readonly terminal?: boolean },
 ): MemoryIo {
   const written = { out: "", err: "" };
   const screen = (name: "out" | "err") => ({
@@ -17,8 +21,8 @@ export function memoryIo(
       written[name] += text;
     },
     isClosed: false,
-    isTerminal: given.terminal ?? false,
-    columns: given.terminal ? 100 : undefined,
+    isTerminal: overrides.terminal ?? false,
+    columns: overrides.terminal ? 100 : undefined,
   });
   return {
     out: screen("out"),
@@ -29,6 +33,6 @@ export function memoryIo(
     drawSeed: () => 7,
     askedToEnd: () => new Promise(() => {}),
     written,
-    ...given,
+    ...overrides,
   };
 }

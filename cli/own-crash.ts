@@ -1,4 +1,4 @@
-/** An error of quorate itself, with the command that shows it again. The exit code is 255. */
+/** An internal error in Quorate, with the command that reproduces it. The exit code is 255. */
 export class OwnCrash extends Error {
   readonly replay: string;
 

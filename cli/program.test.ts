@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import test from "ava";
-import { desk } from "./commands.test-helper.ts";
+import { createTestCli } from "./commands.test-helper.ts";
 
-/** A line that is wrong, and the one sentence that says so. */
-const wrong: readonly (readonly [line: string, sentence: string | RegExp])[] = [
+/** Invalid command lines and their expected error messages. */
+const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])[] = [
   ["lst", 'unknown command or scenario "lst": did you mean list?'],
   ["goes-wron", 'unknown command or scenario "goes-wron": did you mean goes-wrong?'],
   ["--sed 7", 'unknown option "--sed": expected --version or --help'],
@@ -132,9 +132,9 @@ const wrong: readonly (readonly [line: string, sentence: string | RegExp])[] = [
   ["trace all-well --from 2s --until 1s", "--until 1s is before --from 2s: expected it later"],
 ];
 
-for (const [line, sentence] of wrong) {
-  test(`wrong usage is one sentence and exit code 254: quorate ${line}`, async (t) => {
-    const { directory, type } = desk(t);
+for (const [line, sentence] of usageErrors) {
+  test(`a usage error prints one sentence and exits with code 254: quorate ${line}`, async (t) => {
+    const { directory, type } = createTestCli(t);
     const { code, out, err } = await type(...line.split(" "));
     t.is(code, 254);
     t.is(out, "");
@@ -146,21 +146,21 @@ for (const [line, sentence] of wrong) {
   });
 }
 
-test("what a user typed cannot write to their terminal", async (t) => {
-  const { err } = await desk(t).type("run", "a\u001b[2J\nb");
+test("control characters in user input are not written to the terminal", async (t) => {
+  const { err } = await createTestCli(t).type("run", "a\u001b[2J\nb");
   t.true(err.startsWith('quorate: unknown scenario "a[2J b": '));
 });
 
-test("a seed from the environment that is none is named as such", async (t) => {
-  const { code, err } = await desk(t)
+test("the error for an invalid seed in the environment names the variable", async (t) => {
+  const { code, err } = await createTestCli(t)
     .with({ environment: { QUORATE_SEED: "x" } })
     .type("all-well");
   t.is(code, 254);
   t.true(err.startsWith('quorate: QUORATE_SEED is "x": expected a whole number'));
 });
 
-test("a mistake of ours says that it is ours, and how to see it again", async (t) => {
-  const { code, out, err } = await desk(t).type("run", "crashes", "--seed", "3", "--json");
+test("an internal error is reported as a bug, with a command to reproduce it", async (t) => {
+  const { code, out, err } = await createTestCli(t).type("run", "crashes", "--seed", "3", "--json");
   t.is(code, 255);
   t.is(out, "");
   t.true(
@@ -172,7 +172,7 @@ test("a mistake of ours says that it is ours, and how to see it again", async (t
 
 for (const words of [[], ["--help"], ["help"]]) {
   test(`help lists the commands: quorate ${words.join(" ")}`, async (t) => {
-    const { code, out, err } = await desk(t).type(...words);
+    const { code, out, err } = await createTestCli(t).type(...words);
     t.is(code, 0);
     t.is(err, "");
     for (const command of ["list", "run", "replay", "trace"]) {
@@ -182,16 +182,16 @@ for (const words of [[], ["--help"], ["help"]]) {
 }
 
 for (const command of ["list", "run", "replay", "trace"]) {
-  test(`quorate ${command} --help ends in worked examples`, async (t) => {
-    const { code, out } = await desk(t).type(command, "--help");
+  test(`quorate ${command} --help ends with examples`, async (t) => {
+    const { code, out } = await createTestCli(t).type(command, "--help");
     t.is(code, 0);
     t.regex(out, new RegExp(`\nExamples:\n[^]*  \\$ npx quorate ${command}\\b`));
-    t.is(out, (await desk(t).type("help", command)).out);
+    t.is(out, (await createTestCli(t).type("help", command)).out);
   });
 }
 
-test("the version is that of the package", async (t) => {
-  const { code, out } = await desk(t).type("--version");
+test("the version matches the package version", async (t) => {
+  const { code, out } = await createTestCli(t).type("--version");
   t.is(code, 0);
   t.regex(out, /^quorate \d+\.\d+\.\d+( \(commit [0-9a-f]{12}(, modified)?\))?\n$/);
 });

@@ -1,116 +1,117 @@
 import { CommanderError } from "commander";
 import { resolveScenarioAlias } from "../scenarios/catalog/aliases.ts";
 import { didYouMean } from "../sim/parts/nearest.ts";
-import { listedScenarios } from "./catalog/scenario-index.ts";
-import { ownMistake } from "./catalog/user-scenario/mistake.ts";
+import { readScenarioIndex } from "./catalog/scenario-index.ts";
 import { isFile } from "./catalog/user-scenario/path.ts";
-import { command, examples } from "./command.ts";
+import { describeUserCodeError } from "./catalog/user-scenario/user-code-error.ts";
+import { createCommand, formatExamples } from "./command.ts";
 import { commands } from "./commands.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
 import { OwnCrash } from "./own-crash.ts";
 import { printable, withoutPasswords } from "./terminal/printable.ts";
-import { isSystemError, systemReason, UsageError } from "./usage-error.ts";
+import { describeSystemError, isSystemError, UsageError } from "./usage-error.ts";
 import { formatVersion, readVersion } from "./version.ts";
 
 /**
- * Runs one command line, without the program's own name in it. Never throws: what goes wrong is a
- * sentence on standard error and an exit code.
+ * Runs one command line, given without the program name. Never throws: a failure produces a message
+ * on standard error and an exit code.
  */
-export async function main(words: readonly string[], io: Io): Promise<ExitCode> {
+export async function main(args: readonly string[], io: Io): Promise<ExitCode> {
   try {
-    return await dispatch(words, io);
+    return await dispatch(args, io);
   } catch (error) {
-    if (error instanceof CommanderError) return exitCode.holds; // Help or version was asked for.
+    if (error instanceof CommanderError) return exitCode.holds; // The user requested help or the version.
     if (error instanceof UsageError) {
       io.err.write(`quorate: ${withoutPasswords(error.message)}\n`);
       return exitCode.usage;
     }
     const cause = error instanceof OwnCrash ? error.cause : error;
-    const mistake =
-      ownMistake(cause, io.directory) ?? (isSystemError(cause) ? refusal(cause) : undefined);
-    if (mistake !== undefined) {
-      io.err.write(`quorate: ${withoutPasswords(printable(mistake))}\n`);
+    const userError =
+      describeUserCodeError(cause, io.directory) ??
+      (isSystemError(cause) ? formatSystemError(cause) : undefined);
+    if (userError !== undefined) {
+      io.err.write(`quorate: ${withoutPasswords(printable(userError))}\n`);
       return exitCode.usage;
     }
-    io.err.write(withoutPasswords(crashNote(error, words)));
+    io.err.write(withoutPasswords(formatCrashReport(error, args)));
     return exitCode.crash;
   }
 }
 
-async function dispatch(words: readonly string[], io: Io): Promise<ExitCode> {
+async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
   let code: ExitCode = exitCode.holds;
-  const program = command(
+  const program = createCommand(
     io,
     "quorate",
-    "Simulates the inside of Amazon DynamoDB, and of databases it is compared with: failovers, hot partitions, stale reads, index lag.",
+    "Simulates the internals of Amazon DynamoDB and comparable databases: failovers, hot partitions, stale reads, index lag.",
   )
     .usage("<command> [options]")
-    .version(versionFor(words), "-V, --version", "show the version")
+    .version(readVersionIfRequested(args), "-V, --version", "show the version")
     .addHelpText(
       "after",
       "\n`quorate SCENARIO` is short for `quorate run SCENARIO`; `quorate list` shows all scenarios.",
     )
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate leader-crash --seed 7 --quiet",
         get: ["verdict: holds — …"],
       }),
     );
-  const asked = await withCommand(words, io);
-  const chosen = asked[0] === "help" ? asked[1] : asked[0];
+  const commandLine = await addDefaultCommand(args, io);
+  const chosen = commandLine[0] === "help" ? commandLine[1] : commandLine[0];
   for (const { name, group, summary, load } of commands) {
-    // Only what was asked for is loaded: the others are a line of the help.
+    // Only the requested command is loaded. The others are stubs for the help listing.
     const added =
       name === chosen
-        ? (await load())(io, (given) => {
-            code = given;
+        ? (await load())(io, (result) => {
+            code = result;
           })
-        : command(io, name, summary);
+        : createCommand(io, name, summary);
     program.addCommand(added.helpGroup(`${group}:`));
   }
-  program
-    .commandsGroup("Other commands:")
-    .helpCommand("help [command]", "show the help of a command");
-  await program.parseAsync(asked, { from: "user" });
+  program.commandsGroup("Other commands:").helpCommand("help [command]", "show help for a command");
+  await program.parseAsync(commandLine, { from: "user" });
   return code;
 }
 
-/** Git is asked for the commit: only where somebody wants to know. */
-const versionFor = (words: readonly string[]): string =>
-  words.some((word) => word === "-V" || word === "--version") ? formatVersion(readVersion()) : "";
+/**
+ * Reading the version runs Git to get the commit, so it is done only when the version is requested.
+ */
+const readVersionIfRequested = (args: readonly string[]): string =>
+  args.some((word) => word === "-V" || word === "--version") ? formatVersion(readVersion()) : "";
 
 const names = [...commands.map(({ name }) => name), "help"];
 
-/** The words with a command in front: the name of a scenario alone means to run it. */
-async function withCommand(words: readonly string[], io: Io): Promise<readonly string[]> {
-  const [first, second] = words;
+/** Ensures that the arguments start with a command. A bare scenario name means `run`. */
+async function addDefaultCommand(args: readonly string[], io: Io): Promise<readonly string[]> {
+  const [first, second] = args;
   if (first === undefined) return ["--help"];
   if (first === "help" && second !== undefined && !names.includes(second)) {
     throw new UsageError(`unknown command "${second}"${didYouMean(second, names)}`);
   }
-  if (first.startsWith("-") || names.includes(first)) return words;
-  if (isFile(first)) return ["run", ...words];
-  const scenarios = (await listedScenarios(io)).map((each) => each.name);
-  if (scenarios.includes(resolveScenarioAlias(first))) return ["run", ...words];
+  if (first.startsWith("-") || names.includes(first)) return args;
+  if (isFile(first)) return ["run", ...args];
+  const scenarios = (await readScenarioIndex(io)).map((each) => each.name);
+  if (scenarios.includes(resolveScenarioAlias(first))) return ["run", ...args];
   throw new UsageError(
     `unknown command or scenario "${first}"${didYouMean(first, [...names, ...scenarios])}`,
   );
 }
 
-/** The machine's doing, not ours: "the disk is full (write)". */
-const refusal = (error: NodeJS.ErrnoException): string =>
-  `the machine does not let it go on: ${systemReason(error)} (${[error.syscall, error.path].filter(Boolean).join(" ")})`;
+/** Describes an operating system error, such as "the disk is full (write)". */
+const formatSystemError = (error: NodeJS.ErrnoException): string =>
+  `operating system error: ${describeSystemError(error)} (${[error.syscall, error.path].filter(Boolean).join(" ")})`;
 
-/** What to show, and to send us, when the mistake is ours. */
-function crashNote(error: unknown, words: readonly string[]): string {
+/** Formats an internal error with the details needed for a bug report. */
+function formatCrashReport(error: unknown, args: readonly string[]): string {
   const cause = error instanceof OwnCrash ? error.cause : error;
-  const replay = error instanceof OwnCrash ? error.replay : ["quorate", ...words].join(" ");
+  const replay = error instanceof OwnCrash ? error.replay : ["quorate", ...args].join(" ");
   const stack = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
   const lines = stack.split("\n").map((line) => printable(line));
   return [
-    "quorate: this is a bug of quorate, not of what you typed; please report it with these lines",
+    "quorate: internal error; this is a bug in quorate, so please report it with the following lines",
     ...lines,
     `replay   ${printable(replay)}`,
     "",

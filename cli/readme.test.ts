@@ -1,16 +1,16 @@
 /**
- * The README's commands run, and its picture and the tables of the pages behind it are what the code
- * says. `npm run golden` rewrites them.
+ * Checks that the README's commands run, and that its image and the tables in the docs match the
+ * code. `npm run golden` regenerates them.
  */
 
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { filmFile } from "../reports/film/film-file.ts";
+import { renderAnimationFile } from "../reports/film/film-file.ts";
 import leaderZoneOutage from "../scenarios/catalog/partitions/leader-zone-outage.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
-import { allScenarios } from "./catalog/catalog.ts";
+import { loadAllScenarios } from "./catalog/catalog.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 import { settingsPage } from "./settings-page.test-helper.ts";
@@ -18,10 +18,10 @@ import { settingsPage } from "./settings-page.test-helper.ts";
 const root = new URL("../", import.meta.url);
 const scenarios = new URL("scenarios/catalog/", root);
 
-test.serial("every command of the README does what it says [long]", async (t) => {
+test.serial("every command in the README works as documented [long]", async (t) => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-readme-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
-  // As in a checkout, without writing there.
+  // Mimic a checkout without writing to the real one.
   cpSync(new URL("docs/example", root), join(directory, "docs/example"), { recursive: true });
   const readme = readFileSync(new URL("README.md", root), "utf8");
   const lines = readme.split("\n").filter((line) => line.startsWith("npx quorate "));
@@ -34,14 +34,14 @@ test.serial("every command of the README does what it says [long]", async (t) =>
   }
 });
 
-test.serial("the README's film is of the run that `npm start` makes [long]", (t) => {
+test.serial("the README's animation shows the run that `npm start` produces [long]", (t) => {
   const { recording } = runScenario(leaderZoneOutage, {
     seed: 7,
     changes: {},
     mode: "fast",
     record: true,
   });
-  const drawn = filmFile(recording.cases[0]!.film!);
+  const drawn = renderAnimationFile(recording.cases[0]!.film!);
   const file = new URL("docs/fail-over.svg", root);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, drawn);
   t.is(drawn, readFileSync(file, "utf8"), "look at it, then rewrite it with UPDATE_GOLDEN=1");
@@ -49,7 +49,7 @@ test.serial("the README's film is of the run that `npm start` makes [long]", (t)
   t.notRegex(drawn, /<script|<image|https?:(?!\/\/www\.w3\.org\/2000\/svg")/);
 });
 
-/** Rows of a table that a page keeps between its head and an empty line. */
+/** Returns the rows of a table, from its header to the next blank line. */
 function rowsAfter(text: string, head: string): readonly string[] {
   const lines = text.split("\n");
   const from = lines.indexOf(head) + 2;
@@ -71,14 +71,14 @@ function hold(t: ExecutionContext, page: string, head: string, rows: readonly st
   } else t.deepEqual(rowsAfter(text, head), rows);
 }
 
-test.serial("the page of loads and settings is what the code has", async (t) => {
-  const page = settingsPage(await allScenarios({ scenarios }));
+test.serial("the page of workloads and settings matches the code", async (t) => {
+  const page = settingsPage(await loadAllScenarios({ scenarios }));
   const file = new URL("docs/settings.md", root);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);
   t.is(readFileSync(file, "utf8"), page);
 });
 
-test.serial("the table of bugs is the one that was counted", (t) => {
+test.serial("the table of bugs matches the recorded results", (t) => {
   const rows = golden("hunts.tsv")
     .trim()
     .split("\n")
@@ -89,7 +89,7 @@ test.serial("the table of bugs is the one that was counted", (t) => {
 });
 
 test.serial(
-  "the table of scenarios lists them all, with what their golden runs answered",
+  "the table of scenarios lists every scenario with the answer from its golden run",
   async (t) => {
     const io = memoryIo({ directory: tmpdir(), scenarios });
     t.is(await main(["list", "--json"], io), 0);

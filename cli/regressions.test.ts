@@ -1,4 +1,4 @@
-/** Failures that were found once and shrunk: they still fail with their mistake, and not without it. */
+/** Replays shrunk failures. Each must fail with its injected bug and pass without it. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
@@ -11,7 +11,7 @@ const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 const folder = new URL("../regressions/", scenarios);
 const files = readdirSync(folder).filter((name) => name.endsWith(".json"));
 
-test("the corpus has a file each for several mistakes, named after them", (t) => {
+test("the corpus covers several bugs, with one file named after each", (t) => {
   t.true(files.length >= 8);
   for (const file of files) t.true(Object.hasOwn(bugs, file.replace(".json", "")), file);
 });
@@ -19,7 +19,7 @@ test("the corpus has a file each for several mistakes, named after them", (t) =>
 for (const name of files) {
   const file = parseScenarioFile(readFileSync(new URL(name, folder), "utf8"), name);
 
-  test(`${name}: ${file.breaks.property} breaks with the mistake, and not without it`, async (t) => {
+  test(`${name}: ${file.breaks.property} is violated with the bug and holds without it`, async (t) => {
     const scenario = await findScenario({ scenarios }, file.scenario);
     t.deepEqual(file.changes, { bug: name.replace(".json", "") });
     const again = replayScenario(scenario, file);

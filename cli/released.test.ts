@@ -1,30 +1,33 @@
-/** Files of version 0.1.0 open whole. Those in `released/` were written by it and are never renewed. */
+/**
+ * Files written by version 0.1.0 must remain readable. The fixtures in `released/` came from that
+ * version and are never regenerated.
+ */
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { desk } from "./commands.test-helper.ts";
+import { createTestCli } from "./commands.test-helper.ts";
 import { parseRunFile } from "./run-store/run-file.ts";
 
 const path = (name: string): string => fileURLToPath(new URL(`released/${name}`, import.meta.url));
 
-test("a run's config.json is as it was written, and is run again", async (t) => {
+test("a run's config.json is read unchanged and can be rerun", async (t) => {
   const { run, edited } = parseRunFile(readFileSync(path("config.json"), "utf8"), "config.json");
   t.false(edited);
   t.like(run, { scenario: "all-well", seed: 7, fingerprint: "6b84fe77b9c7617c" });
-  const { code, out, err } = await desk(t).type("replay", path("config.json"), "--json");
+  const { code, out, err } = await createTestCli(t).type("replay", path("config.json"), "--json");
   t.is(code, 0, out + err);
   t.is(JSON.parse(out).recorded, run.fingerprint);
 });
 
-test("a shrunk scenario still breaks", async (t) => {
-  const { code, out, err } = await desk(t).type("replay", path("least.json"), "--quiet");
+test("a shrunk scenario still fails", async (t) => {
+  const { code, out, err } = await createTestCli(t).type("replay", path("least.json"), "--quiet");
   t.is(code, 0, err);
   t.regex(out, /^reproduced — acknowledged-is-durable breaks again/);
 });
 
-test("results of a sweep's shards are put together, every byte of their runs as it was", async (t) => {
-  const { type, directory } = desk(t);
+test("the results of a sweep's shards are merged, and each run is preserved byte for byte", async (t) => {
+  const { type, directory } = createTestCli(t);
   const parts = [path("one.jsonl"), path("two.jsonl")];
   const { code, err } = await type("merge", ...parts, "--out", "whole.jsonl");
   t.is(code, 0, err);
@@ -32,8 +35,8 @@ test("results of a sweep's shards are put together, every byte of their runs as 
   t.deepEqual(runs(`${directory}/whole.jsonl`), parts.flatMap(runs));
 });
 
-test("a stored history is judged, and written down for other tools", async (t) => {
-  const { type } = desk(t);
+test("a stored history can be checked and exported for other tools", async (t) => {
+  const { type } = createTestCli(t);
   const checked = await type("check", path("run"), "--json");
   t.is(checked.code, 0, checked.err);
   for (const [format, first] of [

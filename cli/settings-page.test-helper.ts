@@ -1,11 +1,11 @@
-/** The page that lists every published load and every setting, as the code has them. */
+/** Generates the docs page that lists every published workload and every setting. */
 
-import { shownClientSettings } from "../scenarios/engine/runner/client-settings.ts";
+import { describeClientSettings } from "../scenarios/engine/runner/client-settings.ts";
 import { prepare } from "../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { clientSettings } from "../sim/client/settings.ts";
 import { presets } from "../sim/client/workload/presets.ts";
-import { defaults, type SettingShown, shownSettings } from "../sim/parts/setting.ts";
+import { type DisplayedSetting, defaults, listDisplayedSettings } from "../sim/parts/setting.ts";
 
 export function settingsPage(scenarios: readonly Scenario[]): string {
   const systems = [...settingsBySystem(scenarios)].sort(([one], [other]) => (one < other ? -1 : 1));
@@ -24,7 +24,7 @@ export function settingsPage(scenarios: readonly Scenario[]): string {
     "",
     "`--set client.timeout=2s` changes one of these. Clients of every system retry as AWS's SDKs do, so that\nthey can be compared.",
     "",
-    ...settingRows(shownSettings(clientSettings, defaults(clientSettings), "client.")),
+    ...settingRows(listDisplayedSettings(clientSettings, defaults(clientSettings), "client.")),
     ...systems.flatMap(([name, settings]) => [
       "",
       `## System ${name}`,
@@ -37,17 +37,17 @@ export function settingsPage(scenarios: readonly Scenario[]): string {
   ].join("\n");
 }
 
-/** A case may change a setting: the default is taken from one that does not. */
+/** A case may override a setting, so the default is taken from a case that does not. */
 function settingsBySystem(
   scenarios: readonly Scenario[],
-): ReadonlyMap<string, readonly SettingShown[]> {
-  const found = new Map<string, Map<string, SettingShown>>();
+): ReadonlyMap<string, readonly DisplayedSetting[]> {
+  const found = new Map<string, Map<string, DisplayedSetting>>();
   for (const scenario of scenarios) {
     for (const { assembled } of prepare(scenario, { changes: {}, seed: scenario.seeds.first })) {
       const { name } = assembled.system;
-      const ofClients = shownClientSettings(assembled.system, assembled.clientSettings);
-      const settings = [...assembled.system.settings, ...ofClients.filter(isOwn)];
-      const known = found.get(name) ?? new Map<string, SettingShown>();
+      const ofClients = describeClientSettings(assembled.system, assembled.clientSettings);
+      const settings = [...assembled.system.settings, ...ofClients.filter(isSystemSpecific)];
+      const known = found.get(name) ?? new Map<string, DisplayedSetting>();
       for (const each of settings) {
         if (each.isDefault || !known.has(each.name)) known.set(each.name, each);
       }
@@ -57,8 +57,8 @@ function settingsBySystem(
   return new Map([...found].map(([name, settings]) => [name, [...settings.values()]]));
 }
 
-/** Not among those that clients of every system have. */
-const isOwn = ({ name }: SettingShown): boolean =>
+/** True unless the setting is one of the client settings that all systems share. */
+const isSystemSpecific = ({ name }: DisplayedSetting): boolean =>
   !Object.hasOwn(clientSettings, name.replace("client.", ""));
 
 function presetRow({ name, meaning, source, workload }: (typeof presets)[number]) {
@@ -67,7 +67,7 @@ function presetRow({ name, meaning, source, workload }: (typeof presets)[number]
   return [`\`${name}\``, meaning, rate, source];
 }
 
-const settingRows = (settings: readonly SettingShown[]): readonly string[] =>
+const settingRows = (settings: readonly DisplayedSetting[]): readonly string[] =>
   rows(
     ["setting", "default", "what it changes", "source"],
     settings.map(({ name, value, meaning, source }) => [`\`${name}\``, value, meaning, source]),

@@ -2,8 +2,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
-import { desk } from "./commands.test-helper.ts";
-import { typeAll } from "./examples.test-helper.ts";
+import { createTestCli } from "./commands.test-helper.ts";
+import { runExamples } from "./examples.test-helper.ts";
 
 const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 
@@ -17,7 +17,7 @@ for (const [page, fileCount, reports] of [
     const files = [...text.matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms)];
     t.is(files.length, fileCount);
     for (const [, name = "", code = ""] of files) writeFileSync(join(directory, name), code);
-    t.true((await typeAll(t, desk(t).with({ directory, scenarios }), text, 0)) > 0);
+    t.true((await runExamples(t, createTestCli(t).with({ directory, scenarios }), text, 0)) > 0);
     for (const [, name = ""] of files.filter(([, file]) => file?.includes(".test."))) {
       const { status, printed } = run(name);
       t.is(status, 0, printed);

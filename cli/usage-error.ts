@@ -2,8 +2,9 @@ import { InputError } from "../scenarios/inputs/parsing.ts";
 import { printable } from "./terminal/printable.ts";
 
 /**
- * Something the user gave is wrong. The message is one sentence: what was given, what was expected,
- * and the nearest valid name. It is shown as it is, without a stack, and the exit code is 254.
+ * An error in the user's input. The message is one sentence that states the input, what was
+ * expected, and the nearest valid name. It is printed without a stack trace, and the exit code is
+ * 254.
  */
 export class UsageError extends Error {
   constructor(message: string) {
@@ -21,32 +22,32 @@ export function withUsageErrors<Result>(parse: () => Result): Result {
   }
 }
 
-/** The cause in a few words, for sentences about files: "there is no such file or folder". */
-export function systemReason(error: unknown): string {
+/** Describes a file system error in a few words, such as "no such file or directory". */
+export function describeSystemError(error: unknown): string {
   const code = error instanceof Error && "code" in error ? String(error.code) : "";
-  return reasons[code] ?? (error instanceof Error ? error.message : String(error));
+  return systemErrorMessages[code] ?? (error instanceof Error ? error.message : String(error));
 }
 
-/** Whether the machine refused something, such as to write on a full disk. */
+/** True if the error came from the operating system, such as a write to a full disk. */
 export const isSystemError = (error: unknown): error is NodeJS.ErrnoException =>
   error instanceof Error && "syscall" in error && "code" in error;
 
-const reasons: Readonly<Record<string, string>> = {
-  ENOENT: "there is no such file or folder",
-  ENOTDIR: "a part of the path is a file, not a folder",
-  EISDIR: "it is a folder",
-  EACCES: "permission is denied",
-  EPERM: "permission is denied",
+const systemErrorMessages: Readonly<Record<string, string>> = {
+  ENOENT: "no such file or directory",
+  ENOTDIR: "a component of the path is not a directory",
+  EISDIR: "it is a directory",
+  EACCES: "permission denied",
+  EPERM: "permission denied",
   EROFS: "the file system is read-only",
   ENOSPC: "the disk is full",
-  EDQUOT: "your share of the disk is full",
-  EFBIG: "the file would be larger than allowed",
-  EIO: "the disk reports an error",
+  EDQUOT: "the disk quota is exceeded",
+  EFBIG: "the file is too large",
+  EIO: "disk I/O error",
   EMFILE: "too many files are open",
   ENFILE: "too many files are open",
-  EBUSY: "it is in use",
-  ENOTEMPTY: "the folder is not empty",
-  ENAMETOOLONG: "the name is too long",
-  ELOOP: "too many links lead to one another",
-  EEXIST: "something of that name exists already",
+  EBUSY: "the file or directory is in use",
+  ENOTEMPTY: "the directory is not empty",
+  ENAMETOOLONG: "the file name is too long",
+  ELOOP: "too many levels of symbolic links",
+  EEXIST: "the file or directory already exists",
 };

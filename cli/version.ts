@@ -4,45 +4,49 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Version {
-  /** From package.json: "0.1.0". */
+  /** The version in package.json, such as "0.1.0". */
   readonly number: string;
-  /** "1a2b3c4d5e6f", with ", modified" when the work tree is; undefined in an installed package. */
+  /**
+   * The commit, such as "1a2b3c4d5e6f", followed by ", modified" if the work tree has changes.
+   * Undefined in an installed package.
+   */
   readonly commit: string | undefined;
 }
 
-let known: Version | undefined;
+let cachedVersion: Version | undefined;
 
-/** Which quorate this is. Asked of the disk, and of git, once. */
+/** Returns Quorate's version. It is read from package.json and Git once and then cached. */
 export function readVersion(): Version {
-  known ??= findVersion();
-  return known;
+  cachedVersion ??= findVersion();
+  return cachedVersion;
 }
 
 function findVersion(): Version {
-  const root = packageRoot(dirname(fileURLToPath(import.meta.url)));
+  const root = findPackageRoot(dirname(fileURLToPath(import.meta.url)));
   const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
     version: string;
   };
-  return { number: version, commit: commitOf(root) };
+  return { number: version, commit: readCommit(root) };
 }
 
-/** "quorate 0.1.0 (commit 1a2b3c4d5e6f, modified)" */
+/** Formats a version, such as "quorate 0.1.0 (commit 1a2b3c4d5e6f, modified)". */
 export const formatVersion = ({ number, commit }: Version): string =>
   `quorate ${number}${commit === undefined ? "" : ` (commit ${commit})`}`;
 
-function packageRoot(folder: string): string {
-  return existsSync(join(folder, "package.json")) ? folder : packageRoot(dirname(folder));
+function findPackageRoot(folder: string): string {
+  return existsSync(join(folder, "package.json")) ? folder : findPackageRoot(dirname(folder));
 }
 
-function commitOf(root: string): string | undefined {
-  // Looked for here alone: an installed package may lie within somebody else's repository.
+function readCommit(root: string): string | undefined {
+  // Parent directories are not searched, because an installed package may be inside the user's own
+  // repository.
   if (!existsSync(join(root, ".git"))) return undefined;
   try {
     const commit = git(root, "rev-parse", "--short=12", "HEAD");
     const modified = git(root, "status", "--porcelain", "--untracked-files=no") !== "";
     return modified ? `${commit}, modified` : commit;
   } catch {
-    return undefined; // No git on this machine, or no commit yet.
+    return undefined; // Git is not installed, or the repository has no commits.
   }
 }
 

@@ -1,12 +1,12 @@
-/** A bill in words and rows, for the terminal and for pages. */
+/** Formats a bill as rows and sentences, for the terminal and for reports. */
 
 import { binaryGigabyte, commitments } from "../sim/parts/prices.ts";
-import type { Bills, CaseBill, Committed, MonthlyLine } from "./bills.ts";
+import type { Bills, CaseBill, CommitmentCost, MonthlyLine } from "./bills.ts";
 import { bytesText, countOf, countText, dollarText, plainText } from "./number-text.ts";
 
-export const billHeads = ["", "this run", "a month", "on demand", "provisioned"] as const;
+export const billHeads = ["", "this run", "per month", "on demand", "provisioned"] as const;
 
-/** As many cells as there are heads. */
+/** Each row has one cell per entry of `billHeads`. */
 export const billRows = ({
   lines,
   unused,
@@ -15,23 +15,23 @@ export const billRows = ({
   committed,
 }: CaseBill): readonly (readonly string[])[] => [
   ...lines.map((line) => [
-    nameOf(line),
-    ...amounts(line),
+    formatLineName(line),
+    ...formatAmounts(line),
     dollarText(line.onDemand),
     dollarText(line.provisioned),
   ]),
-  ["bought and not used", "", "", "–", dollarText(unused)],
-  ["a month in all", "", "", dollarText(month.onDemand), dollarText(month.provisioned)],
+  ["unused capacity", "", "", "–", dollarText(unused)],
+  ["total per month", "", "", dollarText(month.onDemand), dollarText(month.provisioned)],
   ...committed.map(committedRow),
-  ["this run in all", "", "", dollarText(run.onDemand), dollarText(run.provisioned)],
+  ["total for this run", "", "", dollarText(run.onDemand), dollarText(run.provisioned)],
 ];
 
-function nameOf({ what, of }: MonthlyLine): string {
+function formatLineName({ what, of }: MonthlyLine): string {
   if (of === undefined) return what;
-  return what === "reads" ? `reads of ${of}` : `copies in ${of}`;
+  return what === "reads" ? `reads from ${of}` : `writes to ${of}`;
 }
 
-const committedRow = ({ what, onDemand, provisioned }: Committed): readonly string[] => [
+const committedRow = ({ what, onDemand, provisioned }: CommitmentCost): readonly string[] => [
   `with ${what}`,
   "",
   "",
@@ -39,61 +39,61 @@ const committedRow = ({ what, onDemand, provisioned }: Committed): readonly stri
   provisioned === undefined ? "–" : dollarText(provisioned),
 ];
 
-/** Of the run and of the month; storage is held, not used up. */
-const amounts = ({ unit, run, month }: MonthlyLine): readonly string[] =>
+/** Formats the amounts for the run and the month. Storage is a level, so it has only one amount. */
+const formatAmounts = ({ unit, run, month }: MonthlyLine): readonly string[] =>
   unit === "GB"
     ? [bytesText(run * binaryGigabyte), ""]
-    : [`${plainText(run)} ${unit}`, manyText(month)];
+    : [`${plainText(run)} ${unit}`, formatLargeCount(month)];
 
-const manyText = (count: number): string =>
+const formatLargeCount = (count: number): string =>
   count >= 1_000_000 ? `${plainText(count / 1_000_000)} million` : plainText(count);
 
-export function aboutCapacity(bill: CaseBill): readonly string[] {
+export function describeBillCapacity(bill: CaseBill): readonly string[] {
   const { capacity, use, throttled, attempts, untold } = bill;
-  const units = `${plainText(capacity.write)} write and ${plainText(capacity.read)} read units a second`;
+  const units = `${plainText(capacity.write)} WCU and ${plainText(capacity.read)} RCU`;
   return [
-    `Provisioned: ${units}, ${origin[capacity.basis]}.`,
-    `Provisioned is cheaper as long as more than ${percent(use.breakEven)} of it is used, by price: here ${percent(use.now)}.`,
+    `Provisioned: ${units}, ${capacityBasisText[capacity.basis]}.`,
+    `Provisioned mode is cheaper above ${percent(use.breakEven)} utilization (weighted by price). This run's utilization is ${percent(use.now)}.`,
     ...(throttled === 0
       ? []
       : [
-          `${countText(throttled)} of ${countOf(attempts, "attempt")} were throttled, which costs nothing: the whole load would cost more.`,
+          `${countText(throttled)} of ${countOf(attempts, "attempt")} were throttled and not billed. Serving the whole workload would cost more.`,
         ]),
-    ...untold.map((what) => `Not known: ${what}.`),
+    ...untold.map((what) => `Unknown: ${what}.`),
   ];
 }
 
-const origin = {
-  bought: "as bought",
-  needed: "what the busiest minute needs at 70 % use",
-  both: "as bought or, on demand, as the busiest minute needs at 70 % use",
+const capacityBasisText = {
+  bought: "as configured",
+  needed: "enough for the busiest minute at 70 % utilization",
+  both: "as configured or, for on-demand tables, enough for the busiest minute at 70 % utilization",
 } as const;
 
-export function aboutPrices(bills: Bills): readonly string[] {
+export function describeBillPrices(bills: Bills): readonly string[] {
   const { region, pricesFrom, pricesTo, free, notIncluded, cases } = bills;
-  const seen = pricesFrom === pricesTo ? pricesTo : `${pricesFrom} to ${pricesTo}`;
+  const priceDates = pricesFrom === pricesTo ? pricesTo : `${pricesFrom} to ${pricesTo}`;
   const has = (what: string): boolean =>
     cases.some(({ lines }) => lines.some((line) => line.what === what));
-  const taken = [
+  const freeTier = [
     ...(free["storage-gigabyte-month"] ? [`${free["storage-gigabyte-month"]} GB of storage`] : []),
     ...(free["streams-read"] ? [`${countText(free["streams-read"])} stream reads`] : []),
   ];
   return [
-    `A month has 730 hours like this run${has("storage") ? ", with the storage that it left" : ""}.`,
-    `Prices of ${region}, ${seen}.`,
+    `Monthly costs extrapolate this run to 730 hours${has("storage") ? ", with the storage size at the end of the run" : ""}.`,
+    `Prices are for ${region}, as of ${priceDates}.`,
     ...(cases.some(({ committed }) => committed.length > 0)
-      ? [`Who commits pays so much less at best, as AWS names it (${datesOf(commitments)}).`]
+      ? [`Commitment discounts are the maximum that AWS advertises (${formatDates(commitments)}).`]
       : []),
-    ...(taken.length === 0
+    ...(freeTier.length === 0
       ? []
-      : [`Free for an account each month, and taken off: ${taken.join(", ")}.`]),
-    ...(has("stream reads") ? ["A Lambda function reads streams for nothing."] : []),
-    `Not in it: ${notIncluded.join(", ")}.`,
+      : [`The account's monthly free tier is deducted: ${freeTier.join(", ")}.`]),
+    ...(has("stream reads") ? ["Stream reads by a Lambda function are free."] : []),
+    `Not included: ${notIncluded.join(", ")}.`,
   ];
 }
 
-/** "2025-12 and 2026-11" */
-const datesOf = (all: readonly { readonly asOf: string }[]): string =>
+/** Lists the distinct dates, such as "2025-12 and 2026-11". */
+const formatDates = (all: readonly { readonly asOf: string }[]): string =>
   [...new Set(all.map(({ asOf }) => asOf))].join(" and ");
 
 const percent = (share: number): string => `${plainText(share * 100)} %`;

@@ -1,4 +1,4 @@
-/** The bill of every case of a run, as plain data: what `--json` has of it. */
+/** The bills for all cases of a run, as plain data. `--json` prints this structure. */
 
 import type { Chargeable, PriceList } from "../sim/parts/prices.ts";
 
@@ -9,14 +9,14 @@ export interface RegionalPrices {
 
 export interface Bills {
   readonly region: string;
-  /** When the prices were seen, the first and the last of them. */
+  /** The earliest and latest dates on which the prices were recorded. */
   readonly pricesFrom: string;
   readonly pricesTo: string;
-  /** Units of each month that cost an account nothing, taken off already; of what was used. */
+  /** The monthly free tier for each price that was used. It is already deducted. */
   readonly free: { readonly [Name in Chargeable]?: number };
-  /** Absent from all bills, for it is not simulated. */
+  /** Charges that no bill includes, because they are not simulated. */
   readonly notIncluded: readonly string[];
-  /** Without those in which nothing was used. */
+  /** Cases with no usage are omitted. */
   readonly cases: readonly CaseBill[];
 }
 
@@ -26,77 +26,80 @@ export interface CaseBill extends MonthlyBill, Pick<Usage, "throttled" | "attemp
 
 export interface MonthlyBill {
   readonly lines: readonly MonthlyLine[];
-  /** Provisioned capacity that nobody used, $ a month. */
+  /** The monthly cost of unused provisioned capacity, in dollars. */
   readonly unused: number;
   /** $ */
-  readonly month: BothWays;
-  /** The run's share of the month, $. */
-  readonly run: BothWays;
-  /** The month for who commits to it, $; only what is cheaper than without. */
-  readonly committed: readonly Committed[];
-  readonly capacity: BoughtCapacity;
-  /** Of provisioned capacity, by price: the share that is used, and that at which both ways cost the same. */
+  readonly month: CostByMode;
+  /** The run's share of the monthly total, in dollars. */
+  readonly run: CostByMode;
+  /** The monthly total in dollars under each commitment that lowers the cost. */
+  readonly committed: readonly CommitmentCost[];
+  readonly capacity: BilledCapacity;
+  /**
+   * The utilization of provisioned capacity, weighted by price: the actual value, and the value at
+   * which both modes cost the same.
+   */
   readonly use: { readonly now: number; readonly breakEven: number };
 }
 
-export interface Committed {
+export interface CommitmentCost {
   readonly what: string;
-  /** Absent: it is not for tables on demand, or saves nothing. */
+  /** Absent if the commitment does not apply to on-demand tables or saves nothing. */
   readonly onDemand?: number;
   readonly provisioned?: number;
 }
 
-export interface BothWays {
+export interface CostByMode {
   readonly onDemand: number;
   readonly provisioned: number;
 }
 
-/** Costs are of a month, $. */
-export interface MonthlyLine extends BothWays {
-  readonly what: Purpose | "storage" | "stream reads";
-  /** The index that it is about; absent: a table, or several indexes. */
+/** Costs are in dollars per month. */
+export interface MonthlyLine extends CostByMode {
+  readonly what: UsageCategory | "storage" | "stream reads";
+  /** The index that the line refers to. Absent for a table or for several indexes. */
   readonly of?: string;
   readonly unit: "write units" | "read units" | "GB" | "calls";
-  /** Units of the run; storage is what it left. */
+  /** The units consumed in the run. For storage, the size at the end of the run. */
   readonly run: number;
   readonly month: number;
-  /** Names of the prices in it. */
+  /** The names of the prices that the line uses. */
   readonly pricedBy: readonly Chargeable[];
 }
 
 /** What one run has used of what is paid for, as plain data: `dynamodb/billing/monthly-bill.ts` says what it costs. */
 export interface Usage {
-  /** µs in which it was used: those of the load. */
+  /** The duration of the workload, in µs. */
   readonly length: number;
-  /** In the order of a bill; only what was used. */
+  /** In billing order. Categories without usage are omitted. */
   readonly units: readonly UsedUnits[];
-  /** At the end of the run, as storage is billed: in all Regions, with entries of indexes. */
+  /** Billable storage at the end of the run, across all Regions and including index entries. */
   readonly storedBytes: number;
-  /** Times that a stream was asked for records. */
+  /** The number of read requests to streams. */
   readonly streamReads: number;
-  readonly capacity: BoughtCapacity;
-  /** Units a second in the busiest minute, of each table and index that anything was asked of. */
+  readonly capacity: BilledCapacity;
+  /** Units per second in the busiest minute, for each table and index that received requests. */
   readonly busiest: readonly {
     readonly of: string;
     readonly read: number;
     readonly write: number;
   }[];
-  /** Attempts that were throttled, of all: they cost nothing. */
+  /** The number of throttled attempts, out of `attempts`. Throttled attempts are free. */
   readonly throttled: number;
   readonly attempts: number;
-  /** What is paid for and cannot be told from this run, in words. */
+  /** Descriptions of the charges that cannot be estimated from this run. */
   readonly untold: readonly string[];
 }
 
 export interface UsedUnits {
-  readonly what: Purpose;
-  /** The index that it is about; absent: a table, or several indexes. */
+  readonly what: UsageCategory;
+  /** The index that consumed the units. Omitted for a table or for several indexes. */
   readonly of?: string;
   readonly kind: "read" | "write";
   readonly units: number;
 }
 
-export type Purpose =
+export type UsageCategory =
   | "writes"
   | "reads"
   | "transactions, writes"
@@ -104,13 +107,13 @@ export type Purpose =
   | "copies in indexes"
   | "other Regions";
 
-/** Units a second, of all tables and indexes in all Regions. */
-export interface BoughtCapacity {
+/** Units per second, summed over all tables and indexes in all Regions. */
+export interface BilledCapacity {
   readonly read: number;
   readonly write: number;
   /**
-   * "bought": tables are provisioned. "needed": they are on demand, and this is what their busiest
-   * minutes would need. "both": some are, some are not.
+   * "bought": the tables are provisioned. "needed": they are on-demand, and this is the capacity
+   * that their busiest minutes would need. "both": the tables use a mix of both modes.
    */
   readonly basis: "bought" | "needed" | "both";
 }

@@ -1,4 +1,7 @@
-/** Which functions a file's imports lead to, name by name, read from the source itself. */
+/**
+ * Builds a call graph from the source code, to find which functions a file can reach through its
+ * imports.
+ */
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path/posix";
@@ -7,17 +10,17 @@ import { parseSync } from "@swc/core";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 
-/** "sim/parts/quorum.ts majority" */
-export type Place = string;
+/** A file and a declaration, such as "sim/parts/quorum.ts majority". */
+export type DeclarationId = string;
 
 interface Source {
-  /** What is imported to be used, not as a type: by its name here. */
-  readonly imports: ReadonlyMap<string, Place>;
-  /** For each declaration of the file the names that it uses. */
+  /** The value imports (not type imports), keyed by local name. */
+  readonly imports: ReadonlyMap<string, DeclarationId>;
+  /** The names that each declaration in the file uses. */
   readonly declared: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
-/** Of what the parser gives, as much as is asked here. */
+/** The subset of the parser's AST that is needed here. */
 interface Node {
   readonly type: string;
   readonly value?: string;
@@ -36,22 +39,24 @@ interface Node {
 
 const sources = new Map<string, Source>();
 
-/** @param file from the root of the house */
-export function sourceOf(file: string): Source {
+/** @param file a path relative to the repository root */
+export function parseSource(file: string): Source {
   const known = sources.get(file);
   if (known !== undefined) return known;
-  const imports = new Map<string, Place>();
+  const imports = new Map<string, DeclarationId>();
   const declared = new Map<string, ReadonlySet<string>>();
   const module = parseSync(readFileSync(root + file, "utf8"), { syntax: "typescript" });
   for (const item of module.body as unknown as readonly Node[]) {
     if (item.type === "ImportDeclaration") noteImport(file, item, imports);
     const inner = item.declaration ?? item;
-    if (inner.type === "FunctionDeclaration") declared.set(nameOf(inner.identifier), used(inner));
+    if (inner.type === "FunctionDeclaration")
+      declared.set(nameOf(inner.identifier), findReferencedNames(inner));
     if (inner.type !== "VariableDeclaration") continue;
     for (const each of inner.declarations ?? []) {
-      // A role is a machine's whole life: whoever names one asks who moved, not what is right.
+      // Roles are not followed. A check refers to a role only to see which one took a step, not to
+      // reuse its logic.
       const isRole = JSON.stringify(each.id).includes('"value":"Role"');
-      declared.set(nameOf(each.id), isRole ? new Set() : used(each.init));
+      declared.set(nameOf(each.id), isRole ? new Set() : findReferencedNames(each.init));
     }
   }
   const source = { imports, declared };
@@ -59,7 +64,7 @@ export function sourceOf(file: string): Source {
   return source;
 }
 
-function noteImport(file: string, item: Node, imports: Map<string, Place>): void {
+function noteImport(file: string, item: Node, imports: Map<string, DeclarationId>): void {
   const from = nameOf(item.source);
   if (item.typeOnly === true || !from.startsWith(".")) return;
   for (const each of item.specifiers ?? []) {
@@ -72,12 +77,15 @@ function noteImport(file: string, item: Node, imports: Map<string, Place>): void
 
 const nameOf = (identifier: Node | null | undefined): string => identifier?.value ?? "";
 
-/** Where names stand for types or parts of values, and where code gives names of its own. */
+/**
+ * AST keys under which an identifier is a type, a property name or a new binding instead of a
+ * reference.
+ */
 const labels = /^(property|key|typeAnnotation|returnType|type(Params|Parameters|Args|Arguments))$/;
 const given = /^(id|pat|params)$/;
 
-/** Names that stand for values, but for those that the code gives itself. */
-function used(code: unknown): ReadonlySet<string> {
+/** Returns the value names that the code references, excluding those that it declares itself. */
+function findReferencedNames(code: unknown): ReadonlySet<string> {
   const names = new Set<string>();
   const own = new Set<string>();
   const visit = (part: unknown, into: Set<string>): void => {
@@ -95,20 +103,23 @@ function used(code: unknown): ReadonlySet<string> {
   return new Set([...names].filter((name) => !own.has(name)));
 }
 
-/** The way from a place to the first that is looked for, place by place; undefined: there is none. */
-export function wayTo(
-  from: Place,
-  isLookedFor: (place: Place) => boolean,
-  seen = new Set<Place>(),
-): readonly Place[] | undefined {
+/**
+ * Returns the call path from a declaration to the first matching one, or undefined if there is
+ * none.
+ */
+export function findCallPath(
+  from: DeclarationId,
+  isLookedFor: (place: DeclarationId) => boolean,
+  seen = new Set<DeclarationId>(),
+): readonly DeclarationId[] | undefined {
   if (isLookedFor(from)) return [from];
   if (seen.has(from)) return undefined;
   seen.add(from);
   const [file = "", name = ""] = from.split(" ");
-  const { imports, declared } = sourceOf(file);
+  const { imports, declared } = parseSource(file);
   for (const each of declared.get(name) ?? []) {
     const next = imports.get(each) ?? (declared.has(each) ? `${file} ${each}` : undefined);
-    const way = next && wayTo(next, isLookedFor, seen);
+    const way = next && findCallPath(next, isLookedFor, seen);
     if (way) return [from, ...way];
   }
   return undefined;

@@ -1,15 +1,16 @@
 /**
- * A check that asks the protocol what is right cannot see that the protocol is wrong. So no file of this
- * folder uses a function by which a system decides what the check judges, nor one that leads to it.
+ * A check that reuses the protocol's logic cannot detect a bug in that logic. No file in this
+ * folder may therefore call, directly or indirectly, a function with which a system decides what
+ * the check verifies.
  */
 
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { type Place, sourceOf, wayTo } from "./call-graph.test-helper.ts";
+import { type DeclarationId, findCallPath, parseSource } from "./call-graph.test-helper.ts";
 
-/** What decides, and what says the same here in words of its own. */
-const deciding: Readonly<Record<Place, string>> = {
+/** The protocol's decision functions, each with the checker's independent equivalent. */
+const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
   "sim/parts/quorum.ts majority": "rules/majority.ts",
   "sim/parts/quorum.ts positionReachedBy": "rules/majority.ts",
   "sim/parts/condition.ts satisfies": "rules/condition.ts",
@@ -17,47 +18,56 @@ const deciding: Readonly<Record<Place, string>> = {
   "sim/parts/capacity-units.ts writeUnits": "rules/capacity-units.ts",
   "sim/parts/capacity-units.ts indexWriteUnits": "dynamodb/rules/write-charge.ts",
   "sim/parts/key-range.ts contains": "dynamodb/rules/key-range.ts",
-  "sim/systems/cassandra/levels.ts needsOf": "cassandra/rules/enough-copies.ts",
-  "sim/systems/cassandra/rows.ts merged": "cassandra/rules/later-write.ts",
-  "sim/systems/mongodb/concerns.ts implicitWriteConcern": "mongodb/rules/enough-members.ts",
-  "sim/systems/mongodb/writing.ts advance": "mongodb/rules/enough-members.ts",
-  "sim/systems/relational/commits.ts confirmedBy": "relational/rules/enough-servers.ts",
-  "sim/systems/dynamodb/index-propagation/entries.ts shownBy": "dynamodb/indexes/expected-entry.ts",
-  "sim/systems/dynamodb/admission/demand.ts demandOf": "dynamodb/rules/request-price.ts",
-  "sim/systems/dynamodb/admission/demand.ts costOf": "dynamodb/rules/request-price.ts",
+  "sim/systems/cassandra/levels.ts computeRequiredResponses": "cassandra/rules/enough-copies.ts",
+  "sim/systems/cassandra/rows.ts mergeRows": "cassandra/rules/later-write.ts",
+  "sim/systems/mongodb/concerns.ts getImplicitWriteConcern": "mongodb/rules/enough-members.ts",
+  "sim/systems/mongodb/oplog-writer.ts advanceCommitPoint": "mongodb/rules/enough-members.ts",
+  "sim/systems/relational/commits.ts createConfirmationLookup":
+    "relational/rules/enough-servers.ts",
+  "sim/systems/dynamodb/index-propagation/entries.ts projectIndexEntry":
+    "dynamodb/indexes/expected-entry.ts",
+  "sim/systems/dynamodb/admission/demand.ts computeDemand": "dynamodb/rules/request-price.ts",
+  "sim/systems/dynamodb/admission/demand.ts computeActualUnits": "dynamodb/rules/request-price.ts",
   "sim/systems/dynamodb/admission/allocation.ts tableRate": "dynamodb/rules/capacity.ts",
   "sim/systems/dynamodb/global-tables/versions.ts isNewer": "dynamodb/rules/last-writer.ts",
 };
 
-/** Until when a leader takes itself for one is what `lease-exclusion` holds against the others. */
-const judged: readonly Place[] = ["sim/systems/dynamodb/storage-node/delegated-leases.ts leaseFor"];
+/**
+ * This function is allowed: `lease-exclusion` must read each leader's own view of its lease to
+ * compare it with the others.
+ */
+const allowedFunctions: readonly DeclarationId[] = [
+  "sim/systems/dynamodb/storage-node/delegated-leases.ts getNodeLease",
+];
 
-const isDeciding = (place: Place): boolean => place in deciding;
+const isDeciding = (place: DeclarationId): boolean => place in decisionFunctions;
 
 const files = readdirSync(fileURLToPath(new URL(".", import.meta.url)), { recursive: true })
   .map((name) => `properties/${name}`)
   .filter((name) => name.endsWith(".ts") && !/\.(test|test-helper)\.ts$/.test(name));
 
-test("no check asks the protocol for its verdict [long]", (t) => {
+test("no check depends on the protocol's decision functions [long]", (t) => {
   const found = files.flatMap((file) =>
-    [...sourceOf(file).imports.values()]
-      .filter((place) => place.startsWith("sim/") && !judged.includes(place))
+    [...parseSource(file).imports.values()]
+      .filter((place) => place.startsWith("sim/") && !allowedFunctions.includes(place))
       .flatMap((place) => {
-        const way = wayTo(place, isDeciding);
-        return way ? [`${[file, ...way].join(" → ")}; instead: ${deciding[way.at(-1)!]}`] : [];
+        const way = findCallPath(place, isDeciding);
+        return way
+          ? [`${[file, ...way].join(" → ")}; instead: ${decisionFunctions[way.at(-1)!]}`]
+          : [];
       }),
   );
   t.deepEqual(found, []);
 });
 
-test("what decides is there, and found behind the functions that call it", (t) => {
-  for (const place of Object.keys(deciding)) {
+test("the listed decision functions exist and are found through their callers", (t) => {
+  for (const place of Object.keys(decisionFunctions)) {
     const [file = "", name = ""] = place.split(" ");
-    t.true(sourceOf(file).declared.has(name), place);
+    t.true(parseSource(file).declared.has(name), place);
   }
-  const charging = "sim/systems/dynamodb/replication-group/write-units.ts chargeOf";
-  t.deepEqual(wayTo(charging, (place) => place.endsWith(" writeUnits"))?.slice(1, 2), [
-    "sim/systems/dynamodb/replication-group/write-units.ts unitsOf",
+  const charging = "sim/systems/dynamodb/replication-group/write-units.ts computeWriteCharge";
+  t.deepEqual(findCallPath(charging, (place) => place.endsWith(" writeUnits"))?.slice(1, 2), [
+    "sim/systems/dynamodb/replication-group/write-units.ts computeTableWriteUnits",
   ]);
-  t.truthy(wayTo(judged[0]!, isDeciding));
+  t.truthy(findCallPath(allowedFunctions[0]!, isDeciding));
 });

@@ -1,4 +1,4 @@
-/** What several systems came to under the same requests and faults, as plain data: what reports draw. */
+/** The results of several systems under the same requests and faults, as plain data for reports. */
 
 import type { Measures, Verdict } from "./property.ts";
 import type { FaultBand } from "./result.ts";
@@ -11,65 +11,85 @@ export interface Comparison {
   readonly seed: number;
   readonly requests: ComparedRequests;
   readonly faults: readonly FaultBand[];
-  /** The load ends here, µs. */
+  /** The time at which the workload ends, in microseconds. */
   readonly loadEnds: number;
-  /** Requests count as answered if they are within this, retries included; ms. */
+  /**
+   * A request counts as served if it completes within this many milliseconds, including retries.
+   */
   readonly deadline: number;
-  /** Length of a window of each system's course, µs. */
+  /** The length of one window of each system's time series, in microseconds. */
   readonly window: number;
   readonly systems: readonly ComparedSystem[];
 }
 
-/** What every system was asked: who asks for what and when. */
+/** The requests that every system received, including their clients and times. */
 export interface ComparedRequests {
   readonly count: number;
-  /** The same for all systems. Absent: clients wait for answers, and so ask a faster system sooner. */
+  /**
+   * The hash is the same for all systems. It is absent for a closed-loop workload, whose clients
+   * send requests sooner to a faster system.
+   */
   readonly hash?: string;
 }
 
 export interface ComparedSystem {
-  /** "dynamodb", or "cassandra:ONE" where a consistency level was chosen. */
+  /** "dynamodb", or "cassandra:ONE" if a consistency level was selected. */
   readonly name: string;
   readonly figures: Measures;
-  readonly linearizable: Judged;
-  /** Kinds of requests that it does not know, and refused. Their figures are those of the others. */
+  readonly linearizable: LinearizabilityResult;
+  /**
+   * The request types that the system does not support and rejected. Its metrics cover only the
+   * other requests.
+   */
   readonly unsupported: readonly string[];
-  /** What the scenario expects of its clients' histories, asked of this one. Linearizability stands above. */
-  readonly checks: readonly Check[];
-  /** Machines that only another database has, so that their faults passed it by. Absent: none. */
+  /**
+   * The scenario's checks of the client history, applied to this system. Linearizability is
+   * reported separately.
+   */
+  readonly checks: readonly ComparedCheck[];
+  /**
+   * Machines that exist only in another system, so their faults did not affect this one. Absent if
+   * there are none.
+   */
   readonly lacks?: readonly string[];
-  /** Promises of its own that it broke, in sentences: a bug, or a case that the scenario expects. */
+  /**
+   * Descriptions of the system's own guarantees that it violated, because of a bug or as the
+   * scenario expects.
+   */
   readonly broken: readonly string[];
-  /** What became of requests over time. */
-  readonly course: readonly CourseRow[];
+  /** The outcomes of requests over time. */
+  readonly course: readonly OutcomeSeries[];
 }
 
-export interface Check {
-  /** "money-moves-once" */
+export interface ComparedCheck {
+  /** A check name such as "money-moves-once". */
   readonly name: string;
   readonly statement: string;
   readonly verdict: Verdict;
   readonly reason: string;
 }
 
-export interface CourseRow {
-  /** "minority side", or "writes" where the network was not cut. */
+export interface OutcomeSeries {
+  /** A label such as "minority side", or "writes" if there was no network partition. */
   readonly name: string;
-  readonly windows: readonly CourseWindow[];
+  readonly windows: readonly OutcomeWindow[];
 }
 
-/** Requests by when they were asked; those that are neither fresh nor stale were not served. */
-export interface CourseWindow {
+/** Request counts by send time. Requests that are neither fresh nor stale were not served. */
+export interface OutcomeWindow {
   readonly asked: number;
   readonly fresh: number;
   /** Reads that missed an acknowledged write. */
   readonly stale: number;
 }
 
-export interface Judged {
+export interface LinearizabilityResult {
   readonly verdict: Verdict;
   readonly reason: string;
-  /** The two that contradict each other: first what was acknowledged, then what shows otherwise. */
+  /**
+   * The two operations that contradict each other: the acknowledged one, then the one that
+   * conflicts with it.
+   */
   readonly operations: readonly ComparedOperation[];
 }
 
@@ -78,14 +98,14 @@ export interface ComparedOperation {
   readonly client: string;
   readonly kind: string;
   readonly key: string;
-  /** What a write left, or a read returned; null: nothing. */
+  /** The value written or read, or null if there was none. */
   readonly value: string | number | null;
-  /** µs */
+  /** Times in microseconds. */
   readonly from: number;
   readonly until: number;
 }
 
-/** The same on many seeds. */
+/** A comparison over many seeds. */
 export interface ComparisonOverSeeds
   extends Pick<Comparison, "tool" | "version" | "scenario" | "question" | "deadline"> {
   readonly seeds: { readonly first: number; readonly last: number; readonly count: number };
@@ -94,24 +114,24 @@ export interface ComparisonOverSeeds
 
 export interface SystemOverSeeds {
   readonly name: string;
-  /** On how many seeds it came out how. */
+  /** The number of seeds with each verdict. */
   readonly linearizable: Readonly<Record<Verdict, number>>;
   readonly figures: Readonly<Record<string, Interval>>;
-  /** What it has more than the first system, seed by seed. Absent: it is the first. */
+  /** The difference from the first system, paired by seed. Absent for the first system. */
   readonly differences?: Readonly<Record<string, Interval>>;
 }
 
 export interface Interval {
   readonly mean: number;
-  /** Of the 95 % confidence interval. Absent: of a single seed there is none. */
+  /** The bounds of the 95% confidence interval. Absent for a single seed. */
   readonly low?: number;
   readonly high?: number;
   readonly unit: string;
-  /** On how many seeds there was this figure. */
+  /** The number of seeds on which this metric was measured. */
   readonly seeds: number;
 }
 
-/** The same requests with a zone cut off, and with nothing wrong. */
+/** The results of the same requests with one zone isolated and with no faults. */
 export interface TradeOffs
   extends Pick<Comparison, "tool" | "version" | "scenario" | "seed" | "requests" | "deadline"> {
   readonly cut: FaultBand;
@@ -122,6 +142,6 @@ export interface TradeOff {
   readonly name: string;
   readonly inCut: ComparedSystem;
   readonly otherwise: ComparedSystem;
-  /** Its published class, and who says so. Absent: none. */
+  /** The system's published PACELC classification and its source, if there is one. */
   readonly classified?: string;
 }

@@ -1,4 +1,4 @@
-/** How many of a list in the order of time were before an instant; by halving. */
+/** Counts the entries of a time-ordered list that are before `instant`, using binary search. */
 export function countBefore(list: readonly { readonly at: number }[], instant: number): number {
   let low = 0;
   let high = list.length;

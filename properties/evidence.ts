@@ -1,4 +1,4 @@
-/** What a verdict rests on, summed over cases and runs, and in words. */
+/** Sums the evidence for a verdict over cases and runs, and formats it as text. */
 
 import { countOf, countText } from "./number-text.ts";
 import type { CaseResult, RunEvidence } from "./result.ts";
@@ -15,7 +15,7 @@ export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
   readonly runsWithFaults: number;
   /** For each check, the number of runs in which it reached a verdict. */
   readonly checks: readonly { readonly name: string; readonly runs: number }[];
-  /** For each check, the number of runs that left it out, and the most frequent reason. */
+  /** For each check, the number of runs that skipped it, and the most frequent reason. */
   readonly skipped: readonly {
     readonly name: string;
     readonly runs: number;
@@ -112,7 +112,7 @@ export type EvidenceLines = readonly (readonly [label: string, text: string])[];
 export const describeRunEvidence = (evidence: RunEvidence): EvidenceLines => [
   ["faults", `${countText(evidence.faults)} injected`],
   ...describeWrites(evidence),
-  ...describeSkipped("left out", evidence.skipped),
+  ...describeSkipped("skipped", evidence.skipped),
 ];
 
 export function describeSearchEvidence(evidence: SearchEvidence): EvidenceLines {
@@ -129,7 +129,7 @@ export function describeSearchEvidence(evidence: SearchEvidence): EvidenceLines 
     ...describeWrites(evidence),
     ["checked", abbreviate(listed) || "nothing"],
     ...describeSkipped(
-      "left out",
+      "skipped",
       skipped
         .filter(({ name }) => ran.has(name))
         .map((each) => ({ ...each, name: `${each.name} (${countOf(each.runs, "run")})` })),
@@ -162,7 +162,10 @@ const describeSkipped = (label: string, skipped: RunEvidence["skipped"]): Eviden
     return [index === 0 ? label : "", `${abbreviate(names)}: ${reason}`];
   });
 
-/** A sweep of all scenarios has hundreds of checks. Its JSON output lists them all. */
+/**
+ * Limits the listed names, because a sweep of all scenarios has hundreds of checks. The JSON output
+ * lists them all.
+ */
 const maxNames = 60;
 
 const abbreviate = (names: readonly string[]): string =>

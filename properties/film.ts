@@ -1,11 +1,12 @@
 /**
- * A run in a few named steps, as plain data: what a film of it draws. Times are virtual, in µs.
+ * A run summarized in a few named steps, as plain data for its animation. Times are simulated, in
+ * microseconds.
  */
 
-import type { DrawnMessage, StatusInterval } from "./drawn.ts";
+import type { DrawnMessage, StatusInterval } from "./diagram-data.ts";
 
 export interface Film {
-  /** What it was chosen for. */
+  /** The kind of event that the animation shows. */
   readonly about:
     | "violation"
     | "expected violation"
@@ -13,21 +14,21 @@ export interface Film {
     | "old value"
     | "refusal"
     | "requests";
-  /** "How storage-c took over from storage-a". */
+  /** A title such as "How storage-c took over from storage-a". */
   readonly title: string;
   readonly steps: readonly FilmStep[];
-  /** Those who take part, in the order of placement. */
+  /** The participating roles, in placement order. */
   readonly roles: readonly FilmRole[];
-  /** The item whose copies are shown. Absent: no step is about one. */
+  /** The item whose replica values are shown. Absent if no step concerns an item. */
   readonly item?: string;
-  /** What roles were, from when to when. */
+  /** The status of each role over time. */
   readonly statuses: readonly StatusInterval[];
-  /** From when on a role's copy of the item reads so, in the order of time. */
-  readonly copies: readonly CopyRead[];
-  /** From when on who leads may serve until an instant, in the order of time. */
-  readonly leases: readonly LeaseHeld[];
-  /** Who could not reach whom. */
-  readonly cuts: readonly CutSeen[];
+  /** The changes to each role's value of the item, in time order. */
+  readonly copies: readonly ReplicaValueChange[];
+  /** The changes to each leader's lease expiration, in time order. */
+  readonly leases: readonly LeaseChange[];
+  /** The network partitions. */
+  readonly cuts: readonly PartitionInterval[];
 }
 
 export interface FilmRole {
@@ -38,34 +39,37 @@ export interface FilmRole {
 }
 
 export interface FilmStep {
-  /** In a word or two: "asking". */
+  /** A name of one or two words, such as "asking". */
   readonly name: string;
-  /** What happens in it, in a sentence or two. */
+  /** A description of the step in one or two sentences. */
   readonly text: string;
   readonly from: number;
   readonly until: number;
   readonly messages: readonly DrawnMessage[];
-  /** First attempts and retries that it is about. */
+  /** The first attempts and retries that the step shows. */
   readonly requests: readonly number[];
-  /** It shows what is wrong. */
+  /** Set if the step shows the violation. */
   readonly isWrong?: true;
 }
 
-export interface CopyRead {
+export interface ReplicaValueChange {
   readonly at: number;
   readonly role: string;
   readonly text: string;
 }
 
-export interface LeaseHeld {
+export interface LeaseChange {
   readonly at: number;
   readonly role: string;
   readonly until: number;
 }
 
-export interface CutSeen {
+export interface PartitionInterval {
   readonly from: number;
   readonly until: number;
-  /** Roles that still reach one another; those in no group reach everybody. */
+  /**
+   * The groups of roles that can still reach each other. A role that is in no group can reach all
+   * roles.
+   */
   readonly groups: readonly (readonly string[])[];
 }

@@ -56,7 +56,7 @@ export interface RunConditions {
 /** A system's settings by name, as `--set` spells their values. */
 export type SettingValues = Readonly<Record<string, string>>;
 
-/** A check that a run left out. */
+/** A check that a run skipped. */
 export interface SkippedCheck {
   readonly name: string;
   readonly reason: string;

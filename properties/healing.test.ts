@@ -17,24 +17,27 @@ import type { FinalProperty } from "./property.ts";
 
 interface Trial {
   readonly bugs?: readonly Bug[];
-  /** The machine is paused, and comes back with all it knew; otherwise it crashes. */
+  /** If true, the machine is paused and resumes with its state intact. Otherwise it crashes. */
   readonly paused?: boolean;
-  /** Bytes of each partition beside its items. */
+  /** The bytes in each partition in addition to its items. */
   readonly ballast?: number;
   /** Replicas are compared every 4 s. */
   readonly scrubbed?: boolean;
-  /** It is told beforehand, as for an update, and is away for 2 s only. */
+  /** The node is notified in advance, as for a software update, and is down for only 2 s. */
   readonly updated?: boolean;
 }
 
-/** An update: the node is drained at 3 s, and restarts at 4 s. */
+/** In a software update, the node is drained at 3 s and restarts at 4 s. */
 const update = {
   faults: [crash({ machine: "storage-a-1", from: seconds(4), until: seconds(6) })],
   updates: [{ node: "storage-a-1", at: seconds(3) }],
 };
 
-/** A storage node is away from 3 s to 12 s; its groups' log replicas weigh 50 MB. */
-function tried(trial: Trial) {
+/**
+ * Runs a trial in which a storage node is down from 3 s to 12 s. The log replicas of its groups
+ * hold 50 MB.
+ */
+function runTrial(trial: Trial) {
   const { bugs: mistakes = [], paused = false, ballast = 0, scrubbed = false, updated } = trial;
   const marks = new Map<string, number>();
   const marked: FinalProperty = {
@@ -90,8 +93,8 @@ function tried(trial: Trial) {
   return { marks, broken: properties.filter(({ verdict }) => verdict === "broken") };
 }
 
-test("a group whose member is lost heals, and the lost one is given up when it comes back [long]", (t) => {
-  const { marks, broken } = tried({ scrubbed: true });
+test("a group that loses a member heals, and the lost member is discarded when it returns [long]", (t) => {
+  const { marks, broken } = runTrial({ scrubbed: true });
   t.deepEqual(broken, []);
   for (const mark of ["log-replica-joined", "replica-healed", "replica-given-up"]) {
     t.true((marks.get(mark) ?? 0) > 0, mark);
@@ -100,23 +103,23 @@ test("a group whose member is lost heals, and the lost one is given up when it c
   t.true((marks.get("scrub-agrees") ?? 0) > 0);
 });
 
-test("a storage replica takes as long as its size says: one of 8 GB is not there after some seconds", (t) => {
-  const { marks, broken } = tried({ ballast: 8_000_000_000 });
+test("rebuild time depends on size, so an 8 GB storage replica is not ready after a few seconds", (t) => {
+  const { marks, broken } = runTrial({ ballast: 8_000_000_000 });
   t.deepEqual(broken, []);
   t.true((marks.get("log-replica-joined") ?? 0) > 0);
   t.is(marks.get("replica-healed"), undefined);
 });
 
-test("a node that is updated hands over what it leads, and keeps its replicas", (t) => {
-  const { marks, broken } = tried({ updated: true });
+test("a node that is updated hands over leadership and keeps its replicas", (t) => {
+  const { marks, broken } = runTrial({ updated: true });
   t.deepEqual(broken, []);
   t.true((marks.get("handed-over") ?? 0) > 0);
   t.is(marks.get("join-begun"), undefined);
   t.is(marks.get("leader-suspected"), undefined);
 });
 
-test("a scrub finds the replica that differs, and has it rebuilt by a copy", (t) => {
-  const { marks } = tried({ bugs: ["follower-applies-wrong-value"], scrubbed: true });
+test("a scrub finds the divergent replica and rebuilds it from a snapshot", (t) => {
+  const { marks } = runTrial({ bugs: ["follower-applies-wrong-value"], scrubbed: true });
   t.true((marks.get("scrub-mismatch") ?? 0) > 0);
   t.true((marks.get("replica-rebuilt") ?? 0) > 0);
   t.true((marks.get("copy-received") ?? 0) >= (marks.get("replica-rebuilt") ?? 0));
@@ -133,7 +136,7 @@ const trials: readonly (readonly [Bug, Trial])[] = [
 
 for (const [bug, trial] of trials) {
   test(`${bug} is caught by ${bugs[bug].caughtBy}`, (t) => {
-    const { broken } = tried({ ...trial, bugs: [bug] });
+    const { broken } = runTrial({ ...trial, bugs: [bug] });
     const names = broken.map(({ name }) => name);
     t.true(names.includes(bugs[bug].caughtBy), `broken: ${names.join(", ") || "nothing"}`);
   });

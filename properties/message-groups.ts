@@ -1,6 +1,9 @@
 import type { MessageGroup } from "./result.ts";
 
-/** What messages are for, from the kinds of each group with spaces between them. */
+/**
+ * Returns a lookup from message kind to group, given each group's kinds as a space-separated
+ * string.
+ */
 export function messageGroups(
   kinds: Partial<Readonly<Record<MessageGroup, string>>>,
 ): (kind: string) => MessageGroup | undefined {

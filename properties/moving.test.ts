@@ -15,7 +15,7 @@ import { routesConverge } from "./dynamodb/finals/routes-converge.ts";
 import { acknowledgedWritesSurvive } from "./histories/acknowledged-writes-survive.ts";
 import { linearizable } from "./histories/linearizable.ts";
 
-/** All that is asked for is on the first node of each zone; the second one has an idle table. */
+/** All requested data is on the first node of each zone. The second node has only an idle table. */
 const packed = (faults: readonly FaultSpec[]): Scenario =>
   scenario({
     name: "a-node-is-too-busy",
@@ -27,7 +27,8 @@ const packed = (faults: readonly FaultSpec[]): Scenario =>
       ...region,
     },
     workload: openLoop({
-      // Eventual reads go to all replicas: every node has a third of each of its partitions.
+      // Eventual reads go to all replicas, so each node serves a third of the reads of each of its
+      // partitions.
       arrivals: poisson({ perSecond: 300 }),
       writes: 0.2,
       reads: { strong: 0.1 },
@@ -72,11 +73,11 @@ function wrongWith(faults: readonly FaultSpec[], seed: number): string[] {
     .map(({ name, reason }) => `${name}: ${reason}`);
 }
 
-test("a replica of a node that is too busy is built elsewhere, and then let go [long]", (t) => {
+test("a replica on an overloaded node is rebuilt elsewhere and then removed [long]", (t) => {
   t.deepEqual(wrongWith([], 1), []);
 });
 
-test("a control plane that crashes in the middle of a move begins it anew", (t) => {
+test("a control plane that crashes during a move restarts the move", (t) => {
   const lost = crash({ machine: "control", from: seconds(4), until: seconds(5) });
   t.deepEqual(wrongWith([lost], 2), []);
 });

@@ -14,7 +14,7 @@ import {
 
 const spaced = (text: string): string => text.replace(/[\u00a0]/g, " ");
 
-test("whole numbers have their thousands grouped", (t) => {
+test("integers have thousands separators", (t) => {
   t.deepEqual([0, 999, 1_000, 1_284_551].map(countText).map(spaced), [
     "0",
     "999",
@@ -30,7 +30,7 @@ test("a count agrees with its noun", (t) => {
   t.is(countOf(2, "one is", "two are"), "2 two are");
 });
 
-test("lengths take the unit that suits them, with three digits where they are not whole", (t) => {
+test("durations use a suitable unit, with three significant digits unless they are integers", (t) => {
   const lengths = [0, 840, 1_000, 3_204, 12_600, 250_400, 2_602_318, 70_000_000, 750_000_000];
   t.deepEqual(lengths.map(lengthText).map(spaced), [
     "0 µs",
@@ -45,14 +45,14 @@ test("lengths take the unit that suits them, with three digits where they are no
   ]);
 });
 
-test("an instant in a link is exact, in milliseconds where that is enough", (t) => {
+test("a time in a link is exact, and uses millisecond precision if that is enough", (t) => {
   t.is(linkText(12_480_000), "12.480");
   t.is(linkText(12_480_312), "12.480312");
   t.is(linkText(0), "0.000");
   t.is(spaced(instantText(12_480_312)), "12.480 s");
 });
 
-test("what is not everything does not read as 100 %, and what is not nothing not as 0 %", (t) => {
+test("a fraction below 1 is never shown as 100 %, and one above 0 never as 0 %", (t) => {
   const shares = [1, 0.999_999, 0.997_31, 0.857_4, 0.29, 0.059_34, 0.000_01, 0];
   t.deepEqual(shares.map(shareText).map(spaced), [
     "100 %",
@@ -66,7 +66,7 @@ test("what is not everything does not read as 100 %, and what is not nothing not
   ]);
 });
 
-test("a measure is told in the unit it names", (t) => {
+test("a metric is formatted with its unit", (t) => {
   const text = (value: number, unit: string): string => spaced(measureText({ value, unit }));
   t.is(text(2_602.318, "ms"), "2.60 s");
   t.is(text(2_602_318, "µs"), "2.60 s");
@@ -79,7 +79,7 @@ test("a measure is told in the unit it names", (t) => {
   t.is(text(Number.NaN, "ms"), "none");
 });
 
-test("money is in dollars, with cents, or with three digits where it is less than one", (t) => {
+test("money is shown in dollars and cents, or with three significant digits below one dollar", (t) => {
   const dollars = [0, 0.000_000_625, 0.000_248_75, 0.125, 0.25, 0.999, 1_204.5];
   t.deepEqual(dollars.map(dollarText), [
     "$0",
@@ -93,13 +93,13 @@ test("money is in dollars, with cents, or with three digits where it is less tha
   t.is(measureText({ value: 248.75, unit: "µ$" }), "$0.000249");
 });
 
-test("a unit that stands in the name is not said twice", (t) => {
+test("a unit that is part of the name is not repeated", (t) => {
   t.is(spaced(valueText("cancelledShare", { value: 0.165, unit: "share" })), "16.5 %");
   t.is(valueText("ninesPerMonth", { value: 6.24, unit: "nines" }), "6.24");
   t.is(spaced(valueText("hopsEach", { value: 2.6, unit: "messages" })), "2.60 messages");
 });
 
-test("names of measures read as words", (t) => {
+test("metric names are formatted as words", (t) => {
   t.is(nameText("writeLatencyP50"), "write latency p50");
   t.is(nameText("longest-outage"), "longest outage");
   t.is(nameText("eu.readLatencyP50"), "eu: read latency p50");

@@ -1,6 +1,6 @@
 /**
- * What observers may see, and the kinds of property that judge a run. Observers see everything and
- * change nothing; they look at disks and histories, not at what a replica believes.
+ * Defines the kinds of property that check a run. Observers can read all state but change none.
+ * They inspect disks and histories instead of trusting what a replica believes.
  */
 
 import type { History } from "../sim/client/history.ts";
@@ -12,62 +12,80 @@ export type { Move, RoleView, Step, World } from "../sim/kernel/observer.ts";
 
 export type Verdict = "holds" | "broken" | "unknown";
 
-/** A watcher of one run; it may keep what it has seen. */
+/** Checks an invariant during one run. It may keep state between steps. */
 export interface Watcher {
-  /** What is wrong, in a sentence with the numbers in it; undefined when all is well. */
+  /**
+   * Checks one step. Returns a sentence that describes the violation with its values, or undefined
+   * if there is none.
+   */
   after(step: Step): string | undefined;
-  /** Who looks at this role's steps in its place, from the first one on; absent: it does. */
+  /**
+   * Returns a watcher that handles all steps of this step's role, starting with this one. By
+   * default, this watcher handles them.
+   */
   of?(first: Step): Watcher;
-  /** A last look when the run is over. */
+  /** A final check at the end of the run. */
   atEnd?(): string | undefined;
-  /** How many times it had something to look at: 0 makes the verdict unknown. */
+  /** The number of checks performed. If it is 0, the verdict is unknown. */
   readonly checked: number;
   /** Why it could not check part of the run. This makes the verdict unknown, unless it found a violation. */
   readonly stoppedBecause?: string | undefined;
 }
 
-/** Must hold after every step, in every run. */
+/** A property that must hold after every step of every run. */
 export interface Invariant {
   readonly kind: "invariant";
-  /** The file's name. */
+  /** The same as the name of the invariant's file. */
   readonly name: string;
-  /** The sentence that a report prints. */
+  /** The sentence that reports print. */
   readonly statement: string;
   readonly source: string;
-  /** Whose steps it is shown; absent: everybody's. */
+  /** The roles whose steps the watcher receives. Defaults to all. */
   readonly watches?: readonly AnyRole[];
-  /** Of those, whose: asked once, at a role's first step. Absent: all. */
+  /**
+   * Further selects role instances. It is called once, at each instance's first step. Defaults to
+   * all.
+   */
   concerns?(first: Step): boolean;
   /**
-   * It has something to look at only in some runs, such as those in which somebody is refused: where
-   * it has not, and the scenario does not ask for it by name, it is left out.
+   * Set if only some runs give the invariant anything to check, such as runs with throttling. It is
+   * omitted from other runs unless the scenario names it.
    */
   readonly onOccasion?: true;
-  /** A watcher for one run: that no two replicas ever led by one ballot cannot be seen at one instant. */
+  /**
+   * Creates a watcher for one run. Watchers keep state, because a rule such as "one leader per
+   * ballot" cannot be checked at a single instant.
+   */
   watch(world: World): Watcher;
 }
 
-/** What a judge found. */
+/** The result of a check. */
 export interface Finding {
   readonly verdict: Verdict;
-  /** How many operations, replicas or instants were looked at. */
+  /** The number of operations, replicas or instants that were checked. */
   readonly checked: number;
-  /** One sentence with the numbers in it; why unknown, or what is wrong, or what was seen. */
+  /**
+   * One sentence, with values, that states what was observed, what is wrong, or why the verdict is
+   * unknown.
+   */
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
-  /** When it first went wrong. */
+  /** The time of the first violation. */
   readonly at?: SimTime;
-  /** The operations that show it, by request number. */
+  /** The request numbers of the operations that show the violation. */
   readonly operations?: readonly number[];
-  /** Legal order of the operations as far as it goes, by request number: what the report draws. */
+  /**
+   * The longest valid order of the operations that was found, by request number. The report draws
+   * it.
+   */
   readonly order?: readonly number[];
 }
 
-/** Judged once, on what clients saw. */
+/** A property that is checked once, on the history that clients observed. */
 export interface HistoryProperty {
   readonly kind: "history";
-  /** It looks at the final reads: those of every key after everything has healed. */
+  /** Set if the check needs the final audit, which reads every key after all faults have healed. */
   readonly needsAudit?: true;
   /** It bounds a time or a count, so it applies only under the scenario's own faults and workload. */
   readonly isNumeric?: true;
@@ -77,7 +95,10 @@ export interface HistoryProperty {
   judge(history: History): Finding;
 }
 
-/** Judged once, on the world after everything has healed and come to rest. */
+/**
+ * A property that is checked once, on the final state after all faults have healed and the system
+ * has settled.
+ */
 export interface FinalProperty {
   readonly kind: "final";
   /** @deprecated Has no effect: every check that is not numeric applies to any workload. */
@@ -90,33 +111,39 @@ export interface FinalProperty {
   judge(world: World, marks: ReadonlyMap<string, number>): Finding;
 }
 
-/** Must have been reached at least `times`: the guard against a run in which nothing happened. */
+/**
+ * Requires a coverage mark to be reached at least `times` times. It guards against runs that pass
+ * because nothing happened.
+ */
 export interface Sometimes {
   readonly kind: "sometimes";
   readonly name: string;
   readonly statement: string;
   readonly source: string;
-  /** The mark that a role leaves. */
+  /** The coverage mark that a role emits. */
   readonly mark: string;
   readonly times: number;
 }
 
 export interface Measure {
   readonly value: number;
-  /** "µs", "ms", "count", "share", "1/s", "units" ... */
+  /** A unit such as "µs", "ms", "count", "share", "1/s" or "units". */
   readonly unit: string;
 }
 
-/** A case's numbers by name; see `metrics/measures.ts`. */
+/** A case's metrics by name; see `metrics/measures.ts`. */
 export type Measures = Readonly<Record<string, Measure>>;
 
-/** Judged on the numbers of a case, and on those of the scenario's earlier cases, by their names. */
+/**
+ * A property that is checked on the metrics of a case and of the scenario's earlier cases, keyed by
+ * case name.
+ */
 export interface Figure {
   readonly kind: "figure";
   readonly name: string;
   readonly statement: string;
   readonly source: string;
-  judge(own: Measures, others: ReadonlyMap<string, Measures>): Finding;
+  judge(caseMetrics: Measures, earlierCases: ReadonlyMap<string, Measures>): Finding;
 }
 
 export type Property = Invariant | HistoryProperty | FinalProperty | Figure | Sometimes;

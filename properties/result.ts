@@ -1,26 +1,33 @@
 /**
- * What a run leaves behind, as plain data: what `results.json` holds and what reports draw.
- * Times are virtual, in µs, unless the name says otherwise. Nothing here depends on the wall clock.
+ * The results of a run as plain data, which `results.json` stores and reports draw. Times are
+ * simulated, in microseconds, unless a name says otherwise. Nothing here depends on the wall clock.
  */
 
 import type { Operation } from "../sim/client/history.ts";
 import type { Bills, Usage } from "./bills.ts";
-import type { StatusInterval, Window } from "./drawn.ts";
+import type { StatusInterval, Window } from "./diagram-data.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
-import type { LeastRun } from "./least-run.ts";
+import type { MinimalRun } from "./minimal-run.ts";
 import type { Measure, Verdict } from "./property.ts";
 
 export type {
   DrawnMark,
   DrawnMessage,
-  Look,
   MessageGroup,
   StatusInterval,
+  StatusStyle,
   Window,
-} from "./drawn.ts";
-export type { CopyRead, CutSeen, Film, FilmRole, FilmStep, LeaseHeld } from "./film.ts";
-export type { LeastRun, NearestPass, Parting } from "./least-run.ts";
+} from "./diagram-data.ts";
+export type {
+  Film,
+  FilmRole,
+  FilmStep,
+  LeaseChange,
+  PartitionInterval,
+  ReplicaValueChange,
+} from "./film.ts";
+export type { DivergentEvent, MinimalRun, NearestPass } from "./minimal-run.ts";
 export type { Measure } from "./property.ts";
 
 export interface PropertyResult {
@@ -29,21 +36,21 @@ export interface PropertyResult {
   readonly statement: string;
   readonly source: string;
   readonly verdict: Verdict;
-  /** What the scenario says should come out; for control runs "broken". */
+  /** The verdict that the scenario expects. It is "broken" for control runs. */
   readonly expected: "holds" | "broken";
-  /** Why the scenario expects it, where it says so: "the replica the write has not reached". */
+  /** The scenario's reason for expecting that verdict, if it gives one. */
   readonly because: string | undefined;
   readonly checked: number;
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
-  /** When it first went wrong, µs. */
+  /** The time of the first violation, in microseconds. */
   readonly at: number | undefined;
   readonly operations: readonly number[];
   readonly order: readonly number[];
 }
 
-/** A fault as it happened. */
+/** A fault and the interval in which it was active. */
 export interface FaultBand {
   readonly name: string;
   readonly about: string;
@@ -58,28 +65,32 @@ export interface SettingUsed {
   readonly isDefault: boolean;
   readonly meaning: string;
   readonly source: string;
-  /** Why it changes nothing in this run. Absent: it does what it says. */
+  /** The reason why the setting has no effect in this run. Absent if it takes effect. */
   readonly unused?: string;
 }
 
 /**
- * How soon reads of one type show what was acknowledged. Of a global table, `region` reads look for
- * the writes of other Regions.
+ * How soon reads of one type return acknowledged writes. For a global table, `region` reads measure
+ * the visibility of writes from other Regions.
  */
 export interface StalenessCurve {
   readonly reads: "strong" | "eventual" | "index" | "region";
-  /** Items read, of which a write had been acknowledged before. */
+  /** The number of reads of items that had an earlier acknowledged write. */
   readonly items: number;
   /**
-   * By the time from the acknowledgement of the item's newest write until the read began: from so many
-   * µs on until the next entry, so many items were read, and so many of them showed that write.
+   * A histogram by the time from the acknowledgment of an item's latest write to the start of the
+   * read. Each bucket has its lower bound in microseconds, the number of items read, and how many
+   * of them reflected that write.
    */
   readonly visibility: readonly (readonly [after: number, items: number, current: number])[];
-  /** By the number of acknowledged versions that were missing: 0, 1, 2 ...; the 21st is 20 and more. */
+  /**
+   * A histogram by the number of acknowledged versions that a read missed: 0, 1, 2 and so on. The
+   * last bucket is 20 or more.
+   */
   readonly behind: readonly number[];
 }
 
-/** What a verdict rests on, besides the checks and faults that the result lists. */
+/** The evidence for a verdict, in addition to the checks and faults that the result lists. */
 export interface RunEvidence {
   /** Faults that took effect during the workload. */
   readonly faults: number;
@@ -93,14 +104,17 @@ export interface RunEvidence {
 }
 
 export interface CaseResult {
-  /** "dynamodb", or "dynamodb, asking off". */
+  /**
+   * The system name, followed by the case name if there is one: "dynamodb" or "dynamodb, asking
+   * off".
+   */
   readonly name: string;
   readonly system: string;
   readonly verdict: Verdict;
   readonly sentence: string;
   readonly fingerprint: string;
   readonly events: number;
-  /** µs */
+  /** The simulated duration in microseconds. */
   readonly virtualTime: number;
   /** Unexpected failures come first, starting with the one nearest to the cause. */
   readonly properties: readonly PropertyResult[];
@@ -110,66 +124,81 @@ export interface CaseResult {
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];
   readonly settings: readonly SettingUsed[];
-  /** Absent: nobody read replicas, indexes or tables of several Regions. */
+  /** Absent if there were no reads from replicas, indexes or global tables. */
   readonly staleness?: readonly StalenessCurve[];
-  /** What the real system would not have accepted, in sentences. Absent: nothing. */
+  /**
+   * Sentences that describe input that the real system would have rejected. Absent if there was
+   * none.
+   */
   readonly warnings?: readonly string[];
 }
 
-/** How global indexes followed their tables. */
+/** How GSIs kept up with their tables over time. */
 export interface IndexTimeline {
-  /** Entries that wait between a partition and an index: from each instant, µs, on so many. */
+  /**
+   * The queue between each partition and index. Each step gives a time in microseconds and the
+   * queue length from then on.
+   */
   readonly queues: readonly {
-    /** "orders to orders/by-customer". */
+    /** A name such as "orders to orders/by-customer". */
     readonly name: string;
-    /** So many are too many: writes are refused. */
+    /** The queue length at which writes are throttled. */
     readonly full: number;
     readonly steps: readonly (readonly [instant: number, entries: number])[];
   }[];
-  /** µs, ascending, an even sample: from commit to the index, and to the last replica. */
+  /**
+   * Evenly sampled lags in microseconds, in ascending order: from commit to the index, and from
+   * commit to the last replica.
+   */
   readonly indexLags: readonly number[];
   readonly replicaLags: readonly number[];
 }
 
-/** What a report needs on top of the result, and a sweep does not keep. */
+/** The data that a report needs in addition to the result. A sweep does not keep it. */
 export interface CaseRecording {
   readonly result: CaseResult;
   readonly operations: readonly Operation[];
   readonly postures: readonly StatusInterval[];
   readonly windows: readonly Window[];
-  /** What happened where it matters most, in a few steps. Absent: nothing that makes a film. */
+  /** An animation of the run's key steps. Absent if there is nothing to animate. */
   readonly film?: Film;
-  /** The load ends here, µs; then everything heals, settles and is read once more. */
+  /**
+   * The time at which the workload ends, in microseconds. Faults then heal, the system settles, and
+   * the final reads run.
+   */
   readonly loadEnds: number;
-  /** What changed for good, such as a split. Absent: nothing. */
+  /** Permanent changes, such as a partition split. Absent if there were none. */
   readonly turningPoints?: readonly TurningPoint[];
-  /** Absent: no table has a global index. */
+  /** Absent if no table has a GSI. */
   readonly indexes?: IndexTimeline;
-  /** Who reads tables' streams of changes, and how far. Absent: nobody does. */
+  /** The progress of each stream consumer. Absent if there are none. */
   readonly consumers?: readonly ConsumerProgress[];
-  /** What admission control had to give. Absent: the system has none. */
+  /** The token bucket levels of admission control. Absent if the system has none. */
   readonly tokens?: TokenTimeline;
-  /** What the system would have said of its own figures. Absent: nothing. */
+  /** System-specific metric headings, if any. */
   readonly headings?: Headings;
-  /** What is billed by use. Absent: nobody asked, or nothing is. */
+  /** The billable usage. Absent if no bill was requested or nothing is billable. */
   readonly usage?: Usage;
 }
 
-/** An event that charts mark: its instant, µs, and a word for it. */
+/** An event that charts mark, with its time in microseconds and a short label. */
 export interface TurningPoint {
   readonly at: number;
   readonly text: string;
 }
 
-/** How reports speak of figures that only one system has. */
+/** How reports present the metrics that are specific to one system. */
 export interface Headings {
-  /** Those that head a report unless the scenario asks for others. */
+  /** The metrics shown at the top of a report, unless the scenario selects others. */
   readonly usual: readonly string[];
-  /** In words, where a figure's name says little to who has not read the code. */
+  /** Readable labels for metrics whose names are unclear without reading the code. */
   readonly names: Readonly<Record<string, string>>;
 }
 
-/** "changed settings": "leaderLease=4s". */
+/**
+ * One difference from the unmodified scenario, such as the name "changed settings" with the text
+ * "leaderLease=4s".
+ */
 export interface RunChange {
   readonly name: string;
   readonly text: string;
@@ -185,66 +214,74 @@ export interface RunResult {
   readonly configHash: string;
   readonly fingerprint: string;
   readonly verdict: Verdict;
-  /** One plain sentence: the answer to the question, or what went wrong. */
+  /** One plain sentence that answers the scenario's question or states what went wrong. */
   readonly sentence: string;
-  /** Why it is so, in a second sentence. Absent: the scenario does not say. */
+  /** A second sentence that explains the result, if the scenario provides one. */
   readonly cause?: string;
   readonly events: number;
   readonly virtualTime: number;
   readonly replay: string;
-  /** How it differs from the scenario as that stands; absent: in nothing but the seed. */
+  /** How the run differs from the unmodified scenario. Absent if only the seed differs. */
   readonly changes?: readonly RunChange[];
-  /** Names of the measures that the scenario is about; absent: it names none. */
+  /** The names of the scenario's key metrics. Absent if it names none. */
   readonly figures?: readonly string[];
   readonly cases: readonly CaseResult[];
-  /** Absent: nobody asked for one. */
+  /** Absent if no bill was requested. */
   readonly bill?: Bills;
 }
 
 export interface RunRecording {
   readonly result: RunResult;
   readonly cases: readonly CaseRecording[];
-  /** What it takes to break the check that broke. Absent: none did, or nobody looked. */
-  readonly leastRun?: LeastRun;
+  /**
+   * The minimal run that fails the same check. Absent if no check failed or the run was not shrunk.
+   */
+  readonly leastRun?: MinimalRun;
 }
 
-/** How far a consumer has read a table's stream of changes: plain data, for reports. Times in µs. */
+/**
+ * The progress of a consumer through a table's stream, as plain data for reports. Times are in
+ * microseconds.
+ */
 export interface ConsumerProgress {
   readonly role: string;
   readonly machine: string;
-  /** From each instant on, in the order of time. */
-  readonly steps: readonly ReadSoFar[];
-  /** While its machine was down; `until` is undefined where it stays so. */
+  /** The consumer's position from each point in time onward, in time order. */
+  readonly steps: readonly ConsumerPosition[];
+  /** The intervals in which its machine was down. `until` is undefined if it never restarted. */
   readonly down: readonly { readonly from: number; readonly until: number | undefined }[];
 }
 
-export interface ReadSoFar {
+export interface ConsumerPosition {
   readonly at: number;
-  /** Records, since the beginning. */
+  /** The total number of records read. */
   readonly read: number;
-  /** Since when the oldest unread record has been there; undefined: none is unread. */
+  /** The arrival time of the oldest unread record, or undefined if all records have been read. */
   readonly waitingSince: number | undefined;
 }
 
-/** What admission control had to give over a run: plain data, for reports. Times in µs. */
+/**
+ * The token bucket levels of admission control over a run, as plain data for reports. Times are in
+ * µs.
+ */
 export interface TokenTimeline {
-  /** Tables first, then partitions: those that had least left. */
+  /** Tables first, then the partitions that had the fewest tokens left. */
   readonly buckets: readonly BucketLevels[];
-  /** Further partitions that were asked. */
+  /** The number of other partitions that received requests but are not listed. */
   readonly hidden: number;
 }
 
 export interface BucketLevels {
-  /** "orders", or a partition of it. */
+  /** The name of a table, such as "orders", or of one of its partitions. */
   readonly name: string;
   readonly of: "table" | "partition";
   readonly side: "read" | "write";
-  /** Units that flow in each second: what it can serve for ever. */
+  /** The refill rate in units per second, which is the sustainable throughput. */
   readonly perSecond: number;
-  /** Units that it holds at most, saved for bursts. */
+  /** The bucket's burst capacity, in units. */
   readonly full: number;
-  /** Units at hand: of a partition, where its replicas have least. */
+  /** The available units over time. For a partition, this is the minimum across its replicas. */
   readonly levels: readonly (readonly [instant: number, units: number])[];
-  /** The partition key that was asked for most, and its share of all that was asked here. */
+  /** The most requested partition key, and its share of the requests to this bucket. */
   readonly busiest?: { readonly key: string; readonly share: number };
 }

@@ -1,6 +1,6 @@
 /**
- * What runner, checks and reports may ask about one system. A system tells observers what it knows;
- * nobody else imports its code. What a system does not have is absent.
+ * The interface through which the runner, checks and reports inspect a system. No other module
+ * imports a system's code. A system omits the members that do not apply to it.
  */
 
 import { type Driver, plainDriver } from "../sim/client/driver.ts";
@@ -26,205 +26,249 @@ import type {
 } from "./result.ts";
 import { defaultTiming, type Timing } from "./timing.ts";
 
-/** A protocol with the checks that it has to pass: what a scenario's case names as its system. */
+/** A protocol together with the checks that it must pass. Each case of a scenario specifies one. */
 export interface SystemUnderTest extends System {
   readonly checks: SystemChecks;
-  /** What its clients know of it; absent: `plainDriver`. */
+  /** How clients talk to the system. Defaults to `plainDriver`. */
   readonly driver?: Driver;
 }
 
 export interface SystemChecks {
   /**
-   * What a timeline shows of a role at this moment; undefined: it has no row. Absent: there are no rows.
-   * Members of replication groups have rows only while there are few.
+   * The role's current status on the timeline, or undefined if the role has no row. If omitted, the
+   * timeline has no rows. Members of replication groups get rows only when there are few of them.
    */
   status?(role: AnyRole, state: unknown): RoleStatus | undefined;
-  /** What a message is for, so that pictures draw like ones alike. Requests and their answers need not be named. */
+  /**
+   * Classifies a message kind, so that diagrams draw related messages alike. Requests and responses
+   * need no classification.
+   */
   messageGroup?(kind: string): MessageGroup | undefined;
-  /** Marks that are worth a close-up when faults have begun, the most telling first. Absent: none is. */
+  /**
+   * Coverage marks that deserve a close-up view once faults have begun, most informative first.
+   * Defaults to none.
+   */
   readonly highlights?: readonly Highlight[];
-  /** Checked after every step of every run, beside those that hold for any system. */
+  /**
+   * Checked after every step of every run, in addition to the invariants that apply to all systems.
+   */
   readonly invariants: readonly Invariant[];
   /** Checked at the end of every run. */
   readonly guarantees?: readonly Guarantee[];
   /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */
   timing?(settings: SettingValues): Partial<Timing>;
-  /** New ones for each run: figures and curves that only this system has. */
+  /** Creates the recorders of system-specific metrics and curves for one run. */
   recorders?(loadEnds: SimTime): readonly Recorder[];
-  /** New ones for each run that is drawn: what reports show of this system alone. */
-  drawn?(loadEnds: SimTime): readonly DrawnRecorder[];
-  /** A new one for each run whose bill is asked for. Absent: nobody is billed by use. */
+  /** Creates the recorders of system-specific report data for one visualized run. */
+  drawn?(loadEnds: SimTime): readonly VisualRecorder[];
+  /**
+   * Creates the usage meter for one run whose cost is requested. Omitted if the system is not
+   * billed by usage.
+   */
   meter?(loadEnds: SimTime): Meter;
   /**
-   * Starts to read, for one run, where the system has put each write in its one order of an item's
-   * writes. Absent: there is no such order, and checks that need one say so.
+   * Creates a reader, for one run, of each write's position in the commit order of its item.
+   * Omitted if the system has no such order; checks that need one then report that.
    */
   readCommits?(): CommitReader;
-  /** The versions in its responses need not be positions in one log, so they cannot refute linearizability. */
+  /**
+   * True if the versions in responses need not be positions in a single log, so they cannot refute
+   * linearizability.
+   */
   readonly hasLocalVersions?: boolean;
-  /** Bytes of an item that a `Change` has left, by its value alone. Absent: such changes are not asked for. */
+  /**
+   * Computes the size in bytes of an item that a `Change` produced, from its value alone. Omitted
+   * if the workload has no such changes.
+   */
   sizeOf?(item: Value): number;
   /**
-   * Until when a role that leads serves, on its machine's clock, unless its lease is renewed;
-   * undefined: it serves nobody. Absent: whoever leads serves.
+   * The local time at which a leader stops serving unless its lease is renewed, or undefined if it
+   * is not serving. If omitted, every leader is assumed to be serving.
    */
   servesUntil?(leader: RoleView<unknown, unknown>, world: World): LocalTime | undefined;
   /**
-   * By item: what each machine that keeps it has, as texts that are equal where the copies are. Absent:
-   * nobody can tell.
+   * Maps each item to one string per replica. Two strings are equal when the copies are equal.
+   * Omitted if the system cannot report its copies.
    */
   copies?(world: World): ReadonlyMap<string, readonly string[]>;
   /**
-   * What a role shows of an item, in a word or two: a value, or that it has none. Undefined: it keeps no
-   * copy of it. Absent: nobody can tell.
+   * A one- or two-word description of a role's copy of an item: its value, or that it has none.
+   * Returns undefined if the role does not store the item. Omitted if the system cannot report its
+   * copies.
    */
   copyAt?(world: World, role: Address, item: ItemKey): string | undefined;
   /**
-   * The request by which this message takes a write of the item on, to where it is kept besides: to an
-   * index, to another Region. Undefined: it does not. Absent: nothing does.
+   * If the message propagates a write of the item to an index or another Region, returns the ID of
+   * the write request. Omitted if the system does not propagate writes.
    */
   carriedBy?(message: AnyMessage, item: ItemKey): number | undefined;
-  /** How reports speak of what only this system has. Absent: they speak of requests alone. */
+  /** How reports describe system-specific events. If omitted, reports describe only requests. */
   readonly headline?: Headline;
-  /** The role whose instances form replication groups, for coverage. Absent: none does. */
+  /**
+   * The role whose instances form replication groups, for coverage. Omitted if there are no groups.
+   */
   readonly member?: GroupMember;
-  /** The group that the model checker can search. Absent: it can search none. */
+  /**
+   * The group of roles that the model checker can explore. Omitted if the system does not support
+   * model checking.
+   */
   readonly smallGroup?: SmallGroup;
 }
 
 export interface RoleStatus {
-  /** In a word or two: "leader", "coordinator", "joining". */
+  /** One or two words, such as "leader", "coordinator" or "joining". */
   readonly text: string;
   readonly state: "serving" | "standby" | "electing" | "recovering";
-  /** Tells it from others of the same state. */
+  /** Distinguishes this status from others with the same `state`. */
   readonly pattern?: "striped" | "underlined" | "dashed";
-  /** What a legend says of it. Absent: the text. */
+  /** The legend entry. Defaults to `text`. */
   readonly meaning?: string;
-  /** What it does meanwhile, to follow its name: "asks the others whether they hear the leader". */
+  /**
+   * The role's current activity, printed after its name: "asks the others whether they can reach
+   * the leader".
+   */
   readonly does?: string;
-  /** Absent: nobody is elected. */
+  /** Omitted if the system has no elections. */
   readonly epoch?: Epoch;
 }
 
-/** What numbers leaders: it rises with each election. */
+/** The number of a leadership period. It increases with each election. */
 export interface Epoch {
-  /** "ballot", "term". */
+  /** The protocol's name for an epoch, such as "ballot" or "term". */
   readonly name: string;
   readonly number: number;
-  /** The number as people write it: "3.b". */
+  /** The number formatted for display, such as "3.b". */
   readonly text: string;
 }
 
 export interface Highlight {
   readonly mark: string;
-  /** What the role that left it does: "stands for leadership". */
+  /** What the role that emitted the mark is doing: "starts an election". */
   readonly words: string;
 }
 
 export interface Headline extends Headings {
-  /** In a word, what the marks mean that charts are to show. */
+  /** A short label for each coverage mark that charts should show. */
   readonly marks?: Readonly<Record<string, string>>;
-  /** Parts of the sentence on a run that went well: "1 election won". */
+  /** Returns clauses for the summary of a successful run, such as "1 election won". */
   sentence(measures: Measures): readonly string[];
 }
 
-/** The writes that this step committed, each told once; mostly none. */
+/**
+ * Returns the writes that a step committed. Each write is reported once, and most steps commit
+ * none.
+ */
 export type CommitReader = (step: Step) => readonly CommittedWrite[];
 
 export interface CommittedWrite {
-  /** The request that asked for it. */
+  /** The ID of the write request. */
   readonly request: number;
-  /** From 1, in the order in which the system carries out the writes of an item. */
+  /** The 1-based position in the order in which the system applies the item's writes. */
   readonly position: number;
-  /** Of a write transaction: which of its items, and the token that all its attempts share. */
+  /**
+   * For a write transaction: the item written, and the idempotency token that all attempts share.
+   */
   readonly part?: { readonly item: string; readonly token: string };
-  /** The value that it leaves; undefined: no item, or nobody tells. */
+  /**
+   * The resulting value. Undefined if the item does not exist or the system does not report values.
+   */
   readonly value?: Value | undefined;
-  /** What it has cost, whether or not its client is ever told. Absent: nobody counts. */
-  charge?(): Consumed;
+  /**
+   * The capacity consumed, whether or not the client receives a response. Omitted if the system
+   * does not meter capacity.
+   */
+  charge?(): ConsumedUnits;
 }
 
-/** Capacity units, as an answer has them. */
-export type Consumed = Pick<
+/** Consumed capacity units, as reported in a response. */
+export type ConsumedUnits = Pick<
   Done,
   "indexUnits" | "localIndexUnits" | "otherRegionUnits" | "replayed"
 > & { readonly units?: number | undefined };
 
-/** Watches one run and tells figures when it is over. */
+/** Observes one run and reports metrics when it ends. */
 export interface Recorder {
   readonly observer?: Observer;
-  measures(run: RunSeen): Measures;
+  measures(run: ObservedRun): Measures;
   /**
-   * It looks at no state: it is asked when these are forgotten, as figures of a long history need the
-   * memory.
+   * True if the recorder reads only the history. It is then called after role states have been
+   * released, because metrics of a long history need that memory.
    */
   readonly isOfHistory?: true;
   curves?(): readonly StalenessCurve[];
-  /** How secondary indexes followed their tables. */
+  /** How far secondary indexes lagged behind their tables. */
   indexes?(): IndexTimeline | undefined;
 }
 
-/** A run that is over, as a recorder may look at it. */
-export interface RunSeen {
+/** The parts of a finished run that a recorder may inspect. */
+export interface ObservedRun {
   readonly history: History;
   readonly marks: ReadonlyMap<string, number>;
   readonly world: World;
 }
 
-/** Watches one run for a part of its recording. */
-export interface DrawnRecorder {
+/** Observes one run and contributes part of its recording. */
+export interface VisualRecorder {
   readonly observer: Observer;
-  /** Empty where there was nothing of the kind. */
+  /** Returns an empty object if there was nothing to record. */
   drawn(): Pick<CaseRecording, "tokens" | "consumers">;
 }
 
-/** Takes down what one run uses, beside what its history has. */
+/** Records the billable usage of one run that its history does not contain. */
 export interface Meter {
   readonly observer: Observer;
   usage(run: MeteredRun): Usage;
 }
 
-export interface MeteredRun extends Pick<RunSeen, "history" | "world"> {
-  /** µs from the start; the load lasted so long. */
+export interface MeteredRun extends Pick<ObservedRun, "history" | "world"> {
+  /** The duration of the workload, in µs from the start of the run. */
   readonly length: number;
-  /** What tables held when the run began. */
+  /** The contents of the tables at the start of the run. */
   readonly stored: readonly Stored[];
 }
 
 export interface GroupMember {
   readonly role: AnyRole;
-  /** Which group this instance belongs to; "" where there is only one. */
+  /** The group that this instance belongs to, or "" if there is only one group. */
   group(state: unknown): string;
-  /** What it is in its group: "leader", "follower". */
+  /** The instance's status in its group, such as "leader" or "follower". */
   status(state: unknown): string;
 }
 
-/** A few roles of one kind that work without the rest of the system: small enough for every order of events. */
+/**
+ * A few roles of one kind that work without the rest of the system. The group is small enough to
+ * explore every order of events.
+ */
 export interface SmallGroup {
-  /** Whether this role instance, of a small deployment, belongs to it. */
+  /** Whether this role instance of a small deployment belongs to the group. */
   hasMember(placement: Placement): boolean;
-  /** How many members it has; absent: one a machine, of as many as are asked for. */
+  /** The number of members. Defaults to one per machine, for the requested number of machines. */
   readonly size?: number;
-  /** Two clients with so many operations in all, and what must hold after each step of so many members. */
+  /**
+   * Creates two clients that issue `operations` operations in total, and the invariants to check
+   * after each step.
+   */
   environment(operations: number, members: number): Environment<object>;
 }
 
-/** A system that was written without checks of its own has those that hold for any. */
-export const checksOf = (system: System): SystemChecks =>
+/** A system that defines no checks of its own gets only the checks that apply to all systems. */
+export const getSystemChecks = (system: System): SystemChecks =>
   (system as Partial<SystemUnderTest>).checks ?? { invariants: [] };
 
-export const driverOf = (system: System): Driver =>
+export const getSystemDriver = (system: System): Driver =>
   (system as Partial<SystemUnderTest>).driver ?? plainDriver;
 
-export const settingValues = ({ settings }: System): SettingValues =>
+export const getSettingValues = ({ settings }: System): SettingValues =>
   Object.fromEntries(settings.map(({ name, value }) => [name, value]));
 
-export const systemTiming = (system: System): Timing => ({
+export const getSystemTiming = (system: System): Timing => ({
   ...defaultTiming,
-  ...checksOf(system).timing?.(settingValues(system)),
+  ...getSystemChecks(system).timing?.(getSettingValues(system)),
 });
 
-/** Ties a protocol to its checks and its clients' driver; it keeps them when its settings are changed. */
+/**
+ * Attaches checks and a client driver to a protocol. Both are preserved when its settings change.
+ */
 export const underTest = (
   system: System,
   checks: SystemChecks,

@@ -1,19 +1,22 @@
 import type { TurningPoint } from "./result.ts";
 
-/** All members of a group leave a mark at nearly the same time, µs: that is one event. */
-const together = 100_000;
+/**
+ * All members of a group emit a mark at nearly the same time, so marks closer than this (in µs)
+ * count as one event.
+ */
+const mergeWindow = 100_000;
 
-/** When something happened that charts show, by the marks that tell it. */
-export function turningPoints(
+/** Converts coverage marks into the labeled events that charts show. */
+export function findTurningPoints(
   marks: readonly { readonly name: string; readonly at: number }[],
-  words: Readonly<Record<string, string>> = {},
+  labels: Readonly<Record<string, string>> = {},
 ): readonly TurningPoint[] {
   const last = new Map<string, number>();
   return marks.flatMap(({ name, at }) => {
-    const text = words[name];
+    const text = labels[name];
     if (text === undefined) return [];
     const before = last.get(name) ?? Number.NEGATIVE_INFINITY;
     last.set(name, at);
-    return at - before < together ? [] : [{ at, text }];
+    return at - before < mergeWindow ? [] : [{ at, text }];
   });
 }

@@ -10,7 +10,7 @@ import type { System } from "../sim/kernel/system.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { renderReport } from "./page.ts";
 
-/** A machine crashes and comes back. */
+/** A scenario in which a machine crashes and restarts. */
 const crashOf = (machine: string, system: System): Scenario =>
   scenario({
     name: "a-crash",
@@ -25,7 +25,7 @@ const crashOf = (machine: string, system: System): Scenario =>
     cases: [{ system, expect: [holds(acknowledgedWritesSurvive)] }],
   });
 
-/** What a reader sees and hears: without script, style, and the results as JSON. */
+/** The text that a reader sees or hears, excluding scripts, styles and the JSON results. */
 function textOf(one: Scenario): string {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   return renderReport(runScenario(one, options).recording)
@@ -37,13 +37,13 @@ for (const [machine, system] of [
   ["store", singleCopy()],
   ["storage-a-1", dynamo()],
 ] as const)
-  test(`a page on ${system.name} speaks of nothing that it does not have`, (t) => {
+  test(`the report for ${system.name} mentions no concepts that the system lacks`, (t) => {
     const text = textOf(crashOf(machine, system));
     t.regex(text, /\bserving\b/);
     t.regex(text, /writes acknowledged, none lost/);
     const foreign =
       /.{0,60}\b(elect|leader|led\b|ballot|lease|replicas?\b|(capacity|read|write) unit).{0,60}/gi;
-    // Dynamo does have replicas, and its checks name them.
+    // Dynamo has replicas, and its checks mention them.
     const rest = system.name === "dynamo" ? text.replaceAll(/\breplicas?\b/g, "") : text;
     t.deepEqual(rest.match(foreign), null);
   });

@@ -1,62 +1,66 @@
-/** A run cut into windows of equal length, for what is drawn over time. */
+/** Divides a run into equal time bins for time-series charts. */
 
 import type { Operation } from "../sim/client/history.ts";
-import { type Quantiles, quantilesOf } from "./quantile.ts";
-import { latencyOf } from "./summary.ts";
+import { computeQuantiles, type Quantiles } from "./quantile.ts";
+import { getOperationLatency } from "./summary.ts";
 
-/** From `from` up to, but not including, `until`; µs. */
+/** A time interval in µs, from `from` up to but excluding `until`. */
 export interface Span {
   readonly from: number;
   readonly until: number;
 }
 
-/** What became of the attempts of this window. */
+/** The outcomes of the attempts in one time bin. */
 export interface Bin extends Span {
   readonly attempted: number;
   readonly ok: number;
   readonly unknown: number;
   readonly failed: number;
-  /** Of those answered ok, µs. */
+  /** The latency of successful attempts, in µs. */
   readonly latency: Quantiles | undefined;
 }
 
 const widths = [1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000];
 
-/** The shortest round window, µs, that cuts `span` into at most `most`. */
-export function binWidth({ from, until }: Span, most: number): number {
+/**
+ * Returns the smallest round bin width, in µs, that divides the span into at most `maxBins` bins.
+ */
+export function chooseBinWidth({ from, until }: Span, maxBins: number): number {
   const length = Math.max(until - from, 1);
   for (let scale = 1; ; scale *= 1_000) {
-    const width = widths.find((candidate) => candidate * scale * most >= length);
+    const width = widths.find((candidate) => candidate * scale * maxBins >= length);
     if (width !== undefined) return width * scale;
   }
 }
 
-/** An attempt, or a request with all its attempts. */
-export type Asked = Pick<Operation, "invoked" | "completed" | "outcome">;
-
-/** When an attempt was over for its client; when it was asked, if it never was. */
-export const endedAt = ({ invoked, completed = invoked }: Asked): number => completed;
+/** A single attempt, or a request including all its attempts. */
+export type TimedOutcome = Pick<Operation, "invoked" | "completed" | "outcome">;
 
 /**
- * Windows start at multiples of `width`, so that a close-up lines up with the whole. An attempt belongs
- * to the one in which it was asked, or where `instantOf` says.
+ * Returns the time at which an attempt ended for its client, or its start time if it never ended.
  */
-export function binsOf<One extends Asked>(
-  operations: readonly One[],
+export const getEndTime = ({ invoked, completed = invoked }: TimedOutcome): number => completed;
+
+/**
+ * Groups operations into bins. Bins start at multiples of `width`, so that a close-up lines up with
+ * the whole run. `getTime` selects an operation's bin and defaults to its start time.
+ */
+export function groupIntoBins<Item extends TimedOutcome>(
+  operations: readonly Item[],
   span: Span,
   width: number,
-  instantOf: (operation: One) => number = ({ invoked }) => invoked,
+  getTime: (operation: Item) => number = ({ invoked }) => invoked,
 ): readonly Bin[] {
   const first = Math.floor(span.from / width);
   const count = Math.max(Math.ceil(span.until / width) - first, 1);
-  const members = Array.from({ length: count }, (): One[] => []);
+  const members = Array.from({ length: count }, (): Item[] => []);
   for (const operation of operations) {
-    members[Math.floor(instantOf(operation) / width) - first]?.push(operation);
+    members[Math.floor(getTime(operation) / width) - first]?.push(operation);
   }
-  return members.map((inside, index) => binOf(inside, (first + index) * width, width));
+  return members.map((inside, index) => summarizeBin(inside, (first + index) * width, width));
 }
 
-function binOf(operations: readonly Asked[], from: number, width: number): Bin {
+function summarizeBin(operations: readonly TimedOutcome[], from: number, width: number): Bin {
   const ok = operations.filter(({ outcome }) => outcome === "ok");
   const unknown = operations.filter(({ outcome }) => outcome === "info").length;
   return {
@@ -66,6 +70,8 @@ function binOf(operations: readonly Asked[], from: number, width: number): Bin {
     ok: ok.length,
     unknown,
     failed: operations.length - ok.length - unknown,
-    latency: quantilesOf(ok.map(latencyOf).filter((latency) => latency !== undefined)),
+    latency: computeQuantiles(
+      ok.map(getOperationLatency).filter((latency) => latency !== undefined),
+    ),
   };
 }

@@ -1,4 +1,4 @@
-/** Opens pages in Chromium, as people do: from disk. */
+/** Opens pages from disk in Chromium, as a user would. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,13 +22,13 @@ export async function openBrowser(t: ExecutionContext): Promise<Browser> {
 
 export interface Opened {
   readonly page: Page;
-  /** What the page wrote to the console as a mistake, or threw. */
+  /** The page's console errors and uncaught exceptions. */
   readonly errors: readonly string[];
-  /** What it asked for beside itself. */
+  /** The resources that the page requested, other than itself. */
   readonly requests: readonly string[];
 }
 
-/** Opens a page's text from a file of its own. */
+/** Writes the HTML to a temporary file and opens it. */
 export async function openPage(
   t: ExecutionContext,
   browser: Browser,
@@ -57,8 +57,8 @@ export async function openPage(
   return { page, errors, requests };
 }
 
-/** What keeps somebody from reading the page: axe's findings that are serious or worse. */
-export async function barriers(page: Page): Promise<readonly string[]> {
+/** Returns the accessibility violations that axe rates as serious or worse. */
+export async function findAccessibilityViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const found = (await page.evaluate("axe.run({ resultTypes: ['violations'] })")) as {
     readonly violations: readonly {

@@ -1,24 +1,24 @@
-/** Everything about one case that several panels need, worked out once. */
+/** Data about one case that several report panels need, computed once. */
 
 import type { CaseRecording } from "../properties/result.ts";
 import type { Operation } from "../sim/client/history.ts";
-import { type Call, callsOf } from "../sim/client/waits.ts";
-import { type Bin, binsOf, binWidth, endedAt, type Span } from "./bins.ts";
-import { ballotsOf } from "./drawing/status-strip.ts";
-import { type Highlight, highlightOf, type Violation, violationsOf } from "./highlight.ts";
-import { type OperationsWindow, operationsWindow } from "./operations-window.ts";
+import { type CallerRequest, groupAttemptsByRequest } from "../sim/client/request-latency.ts";
+import { type Bin, chooseBinWidth, getEndTime, groupIntoBins, type Span } from "./bins.ts";
+import { listBallots } from "./drawing/status-strip.ts";
+import { chooseHighlight, type Highlight, listViolations, type Violation } from "./highlight.ts";
+import { type OperationsWindow, selectOperationsWindow } from "./operations-window.ts";
 import {
-  classOf,
-  loadOf,
+  classifyRequest,
+  filterWorkloadOperations,
   type RequestClass,
   requestClasses,
   type Summary,
-  summarise,
+  summarizeOperations,
 } from "./summary.ts";
 
-/** One way to look at a case: all of it, or close up. Charts over time are drawn for each. */
-export interface View {
-  /** Also the class of its figures: which of them are shown is a matter of style. */
+/** A view of either the whole case or a close-up. Time-series charts are drawn once per view. */
+export interface TimeView {
+  /** Also the CSS class of the view's figures, which the style sheet uses to show or hide them. */
   readonly name: "whole" | "close";
   readonly span: Span;
   readonly binWidth: number;
@@ -26,91 +26,113 @@ export interface View {
   readonly byClass: readonly {
     readonly name: RequestClass;
     readonly operations: readonly Operation[];
-    /** By when attempts were asked. */
+    /** Attempts binned by start time. */
     readonly bins: readonly Bin[];
-    /** By when they were answered or given up: what clients got, when. */
+    /** Attempts binned by the time at which the client got a response or gave up. */
     readonly ended: readonly Bin[];
-    /** Requests with all their attempts, and by when they were first asked. */
-    readonly calls: readonly Call[];
+    /**
+     * `calls` are requests including their retries. `waits` bins them by the start of the first
+     * attempt.
+     */
+    readonly calls: readonly CallerRequest[];
     readonly waits: readonly Bin[];
   }[];
 }
 
 export interface CaseView {
-  /** From 1. */
+  /** The case number, starting at 1. */
   readonly number: number;
   readonly recording: CaseRecording;
-  /** Names of measures that come before all others. */
+  /** The names of the headline metrics, which are shown first. */
   readonly figures: readonly string[];
   readonly summary: Summary;
   readonly violations: readonly Violation[];
   readonly ballots: readonly number[];
   readonly highlight: Highlight | undefined;
-  /** The operations that are drawn one by one. */
+  /** The operations that are drawn individually. */
   readonly window: OperationsWindow | undefined;
-  readonly views: readonly View[];
-  /** How much of what can be thinned is drawn: 1, or less where many cases share a page. */
+  readonly views: readonly TimeView[];
+  /** The fraction of sampled detail that is drawn: 1, or less when many cases share a page. */
   readonly detail: number;
 }
 
-/** So many cases are drawn in full; more of them share what those take. */
-const inFull = 2;
-/** With less detail than this there are no close-ups beside the whole: the script looks closer, too. */
-const leastForCloseUps = 0.45;
+/** Up to this many cases are drawn in full detail. Additional cases share the same size budget. */
+const fullDetailCases = 2;
+/**
+ * Below this level of detail, close-ups are omitted. The reader can still zoom in interactively.
+ */
+const minDetailForCloseUps = 0.45;
 
-export function caseView(
+export function createCaseView(
   recording: CaseRecording,
   number: number,
   figures: readonly string[] = [],
   cases = 1,
 ): CaseView {
-  const detail = Math.min(1, inFull / cases);
+  const detail = Math.min(1, fullDetailCases / cases);
   const { result, operations, postures: statuses, loadEnds } = recording;
-  const load = loadOf(operations);
-  const summary = summarise(operations, Math.min(loadEnds, result.virtualTime));
-  const highlight = highlightOf(recording, summary.outage);
-  const whole = viewOf("whole", { from: 0, until: Math.max(result.virtualTime, 1) }, load);
+  const workload = filterWorkloadOperations(operations);
+  const summary = summarizeOperations(operations, Math.min(loadEnds, result.virtualTime));
+  const highlight = chooseHighlight(recording, summary.outage);
+  const whole = createTimeView(
+    "whole",
+    { from: 0, until: Math.max(result.virtualTime, 1) },
+    workload,
+  );
   return {
     number,
     recording,
     figures,
     summary,
-    violations: violationsOf(result.properties),
-    ballots: ballotsOf(statuses),
+    violations: listViolations(result.properties),
+    ballots: listBallots(statuses),
     highlight,
-    window: operationsWindow(recording, highlight, detail),
+    window: selectOperationsWindow(recording, highlight, detail),
     views:
-      highlight === undefined || detail < leastForCloseUps
+      highlight === undefined || detail < minDetailForCloseUps
         ? [whole]
-        : [whole, viewOf("close", highlight, load)],
+        : [whole, createTimeView("close", highlight, workload)],
     detail,
   };
 }
 
-/** So many windows at most, and fewer when they would be near empty: lines through noise mislead. */
-const bins = { most: 150, least: 20, attempts: 30 };
+/**
+ * Limits on the number of bins. Fewer bins are used when they would be nearly empty, because lines
+ * through noise are misleading.
+ */
+const binLimits = { most: 150, least: 20, attempts: 30 };
 
-function viewOf(name: View["name"], span: Span, load: readonly Operation[]): View {
-  const inside = load.filter(({ invoked }) => invoked >= span.from && invoked < span.until).length;
-  const filled = Math.floor(inside / bins.attempts);
-  const width = binWidth(span, Math.min(bins.most, Math.max(bins.least, filled)));
+function createTimeView(
+  name: TimeView["name"],
+  span: Span,
+  workload: readonly Operation[],
+): TimeView {
+  const inside = workload.filter(
+    ({ invoked }) => invoked >= span.from && invoked < span.until,
+  ).length;
+  const filled = Math.floor(inside / binLimits.attempts);
+  const width = chooseBinWidth(span, Math.min(binLimits.most, Math.max(binLimits.least, filled)));
   const classes = new Map(requestClasses.map((each): [RequestClass, Operation[]] => [each, []]));
-  for (const operation of load) classes.get(classOf(operation))?.push(operation);
+  for (const operation of workload) classes.get(classifyRequest(operation))?.push(operation);
   return {
     name,
     span,
     binWidth: width,
-    all: binsOf(load, span, width),
+    all: groupIntoBins(workload, span, width),
     byClass: [...classes]
       .filter(([, operations]) => operations.length > 0)
-      .map(([className, operations]) => ({ className, operations, calls: callsOf(operations) }))
+      .map(([className, operations]) => ({
+        className,
+        operations,
+        calls: groupAttemptsByRequest(operations),
+      }))
       .map(({ className, operations, calls }) => ({
         name: className,
         operations,
         calls,
-        waits: binsOf(calls, span, width),
-        bins: binsOf(operations, span, width),
-        ended: binsOf(operations, span, width, endedAt),
+        waits: groupIntoBins(calls, span, width),
+        bins: groupIntoBins(operations, span, width),
+        ended: groupIntoBins(operations, span, width, getEndTime),
       })),
   };
 }

@@ -1,15 +1,18 @@
 /**
- * Text to markup. Keys, values, process names and errors come from workloads and may hold markup,
- * so nothing reaches the page except through these functions.
+ * Escapes text for HTML and SVG. Keys, values, process names and errors come from workloads and may
+ * contain markup, so all text must reach the page through these functions.
  */
 
-/** Text that is markup already: made by `markup`, or vouched for by `trusted`. */
+/** Text that is safe to insert as markup, created by `markup` or `trusted`. */
 export interface Markup {
   readonly markup: string;
 }
 
-/** What may stand in a template. `undefined` and `false` leave nothing; lists are joined. */
-export type Part = Markup | string | number | undefined | false | readonly Part[];
+/**
+ * A value that can be interpolated into a template. `undefined` and `false` render as nothing, and
+ * arrays are concatenated.
+ */
+export type MarkupPart = Markup | string | number | undefined | false | readonly MarkupPart[];
 
 const entities: Readonly<Record<string, string>> = {
   "&": "&amp;",
@@ -19,7 +22,10 @@ const entities: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-/** Safe both between tags and inside a quoted attribute. Control characters become visible. */
+/**
+ * Escapes text for use between tags or inside a quoted attribute. Control characters become a
+ * visible replacement character.
+ */
 export function escapeMarkup(text: string): string {
   return (
     text
@@ -29,7 +35,10 @@ export function escapeMarkup(text: string): string {
   );
 }
 
-/** JSON that cannot end the script element it stands in, and is the same value when parsed. */
+/**
+ * Serializes a value as JSON that cannot close its enclosing script element and parses back to the
+ * same value.
+ */
 export function escapeScript(value: unknown): string {
   return JSON.stringify(value)
     .replace(/</g, "\\u003c")
@@ -39,15 +48,15 @@ export function escapeScript(value: unknown): string {
     .replace(/\u2029/g, "\\u2029");
 }
 
-/** Markup written by us, such as the style sheet. Never for anything that came from a run. */
+/** Marks our own markup, such as the style sheet, as safe. Never use it for data from a run. */
 export const trusted = (text: string): Markup => ({ markup: text });
 
 /**
- * A template whose strings are escaped and whose numbers are coordinates: rounded to 0.1, so that
- * pictures are small and the last digits of a division cannot tell two machines apart. Numbers
- * meant for readers are formatted first (`number-text.ts`).
+ * A template tag that escapes strings and treats numbers as coordinates. Coordinates are rounded to
+ * 0.1, which keeps charts small and hides floating-point differences between machines. Format
+ * numbers meant for readers first (`number-text.ts`).
  */
-export function markup(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
+export function markup(strings: TemplateStringsArray, ...parts: readonly MarkupPart[]): Markup {
   let text = strings[0] ?? "";
   for (let index = 0; index < parts.length; index++) {
     text += render(parts[index]) + (strings[index + 1] ?? "");
@@ -55,15 +64,15 @@ export function markup(strings: TemplateStringsArray, ...parts: readonly Part[])
   return { markup: text };
 }
 
-/** Parts one after the other, or with something between them. */
-export function join(parts: readonly Part[], between = ""): Markup {
-  return { markup: parts.map(render).join(between) };
+/** Concatenates parts, with an optional separator. */
+export function join(parts: readonly MarkupPart[], separator = ""): Markup {
+  return { markup: parts.map(render).join(separator) };
 }
 
-/** A coordinate, to 0.1. */
+/** Rounds a coordinate to 0.1. */
 export const round = (coordinate: number): number => Math.round(coordinate * 10) / 10 + 0;
 
-function render(part: Part): string {
+function render(part: MarkupPart): string {
   if (part === undefined || part === false) return "";
   if (typeof part === "string") return escapeMarkup(part);
   if (typeof part === "number") return String(round(part));

@@ -1,4 +1,4 @@
-/** Compares a chart with its stored picture; UPDATE_GOLDEN=1 stores it anew, for a person to look at. */
+/** Compares a chart with its golden file. UPDATE_GOLDEN=1 rewrites the file for visual review. */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import type { ExecutionContext } from "ava";
@@ -11,13 +11,13 @@ const folder = new URL("./golden/", import.meta.url);
 
 const fonts = ":root{--sans:system-ui,sans-serif;--mono:monospace}svg{background:var(--paper)}";
 
-/** Coordinates are rounded to 0.1 by the template, so equal pictures are equal texts. */
+/** The template rounds coordinates to 0.1, so identical charts have identical text. */
 export function matchesGolden(t: ExecutionContext, name: string, picture: Markup): void {
   const sheet = '<?xml-stylesheet href="chart.css"?>\n';
   matchesFile(t, `${name}.svg`, `${sheet}${svgFile(picture.markup)}`);
 }
 
-/** The style sheet that the stored pictures refer to. */
+/** Compares the style sheet that the golden files refer to. */
 export function matchesGoldenStyle(t: ExecutionContext): void {
   matchesFile(t, "chart.css", `${theme}\n${fonts}${chartStyle}`);
 }
@@ -32,7 +32,7 @@ function matchesFile(t: ExecutionContext, name: string, found: string): void {
   t.is(found, readFileSync(file, "utf8"), hint);
 }
 
-/** A chart as a file of its own, which a browser shows as the report does. */
+/** Wraps a chart as a standalone SVG file that a browser renders as it appears in the report. */
 function svgFile(svg: string): string {
   const [opening = ""] = /^<svg[^>]*>/.exec(svg) ?? [];
   const root = opening.replace("<svg", '<svg xmlns="http://www.w3.org/2000/svg"');

@@ -1,19 +1,19 @@
 import test from "ava";
-import { highlightOf, violationsOf } from "./highlight.ts";
-import { property } from "./sample/case.ts";
+import { chooseHighlight, listViolations } from "./highlight.ts";
+import { createSampleCheck } from "./sample/case.ts";
 import { sampleNothing, sampleOutage } from "./sample-recording.ts";
 
 const outage = sampleOutage(5).cases[0]!;
 const nothing = sampleNothing().cases[0]!;
 const gap = { from: 10_000_000, until: 12_600_000 };
 
-test("violations come in the order of time; what holds is none", (t) => {
+test("violations are sorted by time and exclude checks that hold", (t) => {
   const broken = { verdict: "broken", at: 5 } as const;
-  const found = violationsOf([
-    property("b", "invariant", "", broken),
-    property("held", "invariant", ""),
-    property("a", "invariant", "", { ...broken, expected: "broken" }),
-    property("first", "invariant", "", { ...broken, at: 3 }),
+  const found = listViolations([
+    createSampleCheck("b", "invariant", "", broken),
+    createSampleCheck("held", "invariant", ""),
+    createSampleCheck("a", "invariant", "", { ...broken, expected: "broken" }),
+    createSampleCheck("first", "invariant", "", { ...broken, at: 3 }),
   ]);
   t.deepEqual(
     found.map(({ name, meant }) => [name, meant]),
@@ -25,54 +25,58 @@ test("violations come in the order of time; what holds is none", (t) => {
   );
 });
 
-test("a violation is looked at before an outage", (t) => {
-  const properties = [property("p", "history", "", { verdict: "broken", at: 40_000_000 })];
-  const highlight = highlightOf({ ...outage, result: { ...outage.result, properties } }, gap);
+test("a violation is highlighted in preference to an outage", (t) => {
+  const properties = [createSampleCheck("p", "history", "", { verdict: "broken", at: 40_000_000 })];
+  const highlight = chooseHighlight({ ...outage, result: { ...outage.result, properties } }, gap);
   t.like(highlight, { from: 38_000_000, until: 41_000_000 });
 });
 
-test("a violation that nobody expected is looked at before an earlier one that was meant", (t) => {
+test("an unexpected violation is highlighted in preference to an earlier expected one", (t) => {
   const meant = { verdict: "broken", expected: "broken", at: 10_000_000 } as const;
   const operations = outage.operations
     .filter(({ invoked, phase }) => phase === "load" && invoked > 35_000_000)
     .slice(0, 1);
   const properties = [
-    property("outage", "history", "", meant),
-    property("p", "history", "", {
+    createSampleCheck("outage", "history", "", meant),
+    createSampleCheck("p", "history", "", {
       verdict: "broken",
       at: 40_000_000,
       operations: operations.map(({ request }) => request),
     }),
   ];
-  const highlight = highlightOf({ ...outage, result: { ...outage.result, properties } }, gap);
+  const highlight = chooseHighlight({ ...outage, result: { ...outage.result, properties } }, gap);
   t.is(highlight?.why, "around the violation: p");
-  // With the operation that shows it, five seconds earlier.
+  // The highlight includes the operation that proves the violation, five seconds earlier.
   t.like(highlight, { from: 33_000_000, until: 41_000_000 });
 });
 
-test("an outage that fails a check is looked at whole", (t) => {
+test("an outage that fails a check is highlighted in full", (t) => {
   const properties = [
-    property("outage", "history", "", { verdict: "broken", at: gap.from, expected: "broken" }),
+    createSampleCheck("outage", "history", "", {
+      verdict: "broken",
+      at: gap.from,
+      expected: "broken",
+    }),
   ];
-  const highlight = highlightOf({ ...outage, result: { ...outage.result, properties } }, gap);
+  const highlight = chooseHighlight({ ...outage, result: { ...outage.result, properties } }, gap);
   t.like(highlight, { from: 8_000_000, until: 13_600_000 });
 });
 
-test("an outage is looked at with what came before and after", (t) => {
-  const highlight = highlightOf(outage, gap);
+test("an outage is highlighted with a margin before and after", (t) => {
+  const highlight = chooseHighlight(outage, gap);
   t.true(highlight !== undefined && highlight.from < gap.from && highlight.until > gap.until);
 });
 
-test("without an outage the first fault is looked at, and without one the recorded window", (t) => {
-  t.like(highlightOf(outage, undefined), { from: 9_000_000, until: 13_000_000 });
+test("without an outage the first fault is highlighted, and without a fault the recorded window", (t) => {
+  t.like(chooseHighlight(outage, undefined), { from: 9_000_000, until: 13_000_000 });
   const calm = { ...outage, result: { ...outage.result, faults: [] } };
-  t.is(highlightOf(calm, undefined)?.why, outage.windows[0]?.why);
+  t.is(chooseHighlight(calm, undefined)?.why, outage.windows[0]?.why);
 });
 
 test("a run in which nothing happened has no highlight", (t) => {
-  t.is(highlightOf(nothing, undefined), undefined);
+  t.is(chooseHighlight(nothing, undefined), undefined);
 });
 
-test("a close-up of most of the run is none", (t) => {
-  t.is(highlightOf(outage, { from: 5_000_000, until: 55_000_000 }), undefined);
+test("a close-up that would cover most of the run is omitted", (t) => {
+  t.is(chooseHighlight(outage, { from: 5_000_000, until: 55_000_000 }), undefined);
 });

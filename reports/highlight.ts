@@ -1,24 +1,24 @@
-/** Which part of a run deserves a second, closer look. */
+/** Chooses the part of a run to show as a close-up. */
 
 import type { CaseRecording, PropertyResult } from "../properties/result.ts";
 import type { Span } from "./bins.ts";
-import type { Gap } from "./summary.ts";
+import type { WriteOutage } from "./summary.ts";
 
-/** An interval to be drawn larger, and why it was chosen. */
+/** An interval to enlarge, and the reason it was chosen. */
 export interface Highlight extends Span {
   readonly why: string;
 }
 
-/** Where a property was first found broken, earliest first. */
+/** The first time at which a check was violated. */
 export interface Violation {
   readonly at: number;
   readonly name: string;
   readonly reason: string;
-  /** The scenario says that it must break. */
+  /** True if the scenario expects this violation. */
   readonly meant: boolean;
 }
 
-export function violationsOf(properties: readonly PropertyResult[]): readonly Violation[] {
+export function listViolations(properties: readonly PropertyResult[]): readonly Violation[] {
   return properties
     .flatMap(({ verdict, at, name, reason, expected }) =>
       verdict === "broken" && at !== undefined
@@ -29,64 +29,76 @@ export function violationsOf(properties: readonly PropertyResult[]): readonly Vi
 }
 
 /**
- * A violation, if there is one, and rather one that nobody expected; else the longest time without an acknowledged write; else the first fault; else a
- * recorded window. Undefined when nothing happened, or when the
- * close-up would be most of the run anyway.
+ * Chooses, in order of preference: an unexpected violation, an expected violation, the longest
+ * write outage, the first fault, or a recorded window. Returns undefined if nothing happened or if
+ * the close-up would cover most of the run.
  */
-export function highlightOf(recording: CaseRecording, gap: Gap | undefined): Highlight | undefined {
+export function chooseHighlight(
+  recording: CaseRecording,
+  writeOutage: WriteOutage | undefined,
+): Highlight | undefined {
   const { result } = recording;
-  const violations = violationsOf(result.properties);
+  const violations = listViolations(result.properties);
   const violation = violations.find(({ meant }) => !meant) ?? violations[0];
   if (violation !== undefined) {
     const { at, name } = violation;
     const why = `around ${violation.meant ? "the expected violation" : "the violation"}: ${name}`;
-    const whole = extentOf(violation, recording, gap);
+    const whole = findViolationSpan(violation, recording, writeOutage);
     return (
-      closeUp(result.virtualTime, { ...padded(whole), why }) ??
-      closeUp(result.virtualTime, { ...padded({ from: at, until: at }), why })
+      roundCloseUp(result.virtualTime, { ...padSpan(whole), why }) ??
+      roundCloseUp(result.virtualTime, { ...padSpan({ from: at, until: at }), why })
     );
   }
-  const chosen = aroundGap(gap) ?? aroundFault(recording) ?? aroundWindow(recording);
-  return chosen && closeUp(result.virtualTime, chosen);
+  const chosen =
+    highlightOutage(writeOutage) ??
+    highlightFirstFault(recording) ??
+    highlightRecordedWindow(recording);
+  return chosen && roundCloseUp(result.virtualTime, chosen);
 }
 
-/** On round times; undefined where it would be most of the run. */
-function closeUp(virtualTime: number, { from, until, why }: Highlight): Highlight | undefined {
+/** Rounds the interval outward. Returns undefined if it would cover most of the run. */
+function roundCloseUp(virtualTime: number, { from, until, why }: Highlight): Highlight | undefined {
   const start = Math.max(0, floorTo(from, 100_000));
   const end = Math.min(virtualTime, -floorTo(-until, 100_000));
   return (end - start) * 2 > virtualTime ? undefined : { from: start, until: end, why };
 }
 
-/** All that a violation is about: the operations that show it, or the outage that it found. */
-function extentOf(
+/**
+ * Returns the interval that a violation covers, including the operations that prove it and the
+ * outage that it detected.
+ */
+function findViolationSpan(
   { at, name }: Violation,
   { result, operations }: CaseRecording,
-  gap: Gap | undefined,
+  writeOutage: WriteOutage | undefined,
 ): Span {
-  const shown = new Set(
+  const witnessRequests = new Set(
     result.properties.find((row) => row.name === name && row.at === at)?.operations,
   );
   const instants = operations
-    .filter(({ request }) => shown.has(request))
+    .filter(({ request }) => witnessRequests.has(request))
     .flatMap(({ invoked, completed = invoked }) => [invoked, completed]);
-  const outage = gap !== undefined && gap.from <= at && at < gap.until ? [gap.from, gap.until] : [];
+  const outage =
+    writeOutage !== undefined && writeOutage.from <= at && at < writeOutage.until
+      ? [writeOutage.from, writeOutage.until]
+      : [];
   const all = [at, ...instants, ...outage];
   return { from: Math.min(...all), until: Math.max(...all) };
 }
 
-const padded = ({ from, until }: Span): Span => ({
+const padSpan = ({ from, until }: Span): Span => ({
   from: from - 2_000_000,
   until: until + 1_000_000,
 });
 
-function aroundGap(gap: Gap | undefined): Highlight | undefined {
-  if (gap === undefined) return undefined;
-  const length = gap.until - gap.from;
-  const why = "around the longest time without an acknowledged write";
-  return { from: gap.from - length * 0.3, until: gap.until + length * 0.4, why };
+function highlightOutage(writeOutage: WriteOutage | undefined): Highlight | undefined {
+  if (writeOutage === undefined) return undefined;
+  const length = writeOutage.until - writeOutage.from;
+  const why = "around the longest write outage";
+  return { from: writeOutage.from - length * 0.3, until: writeOutage.until + length * 0.4, why };
 }
 
-function aroundWindow({ windows }: CaseRecording): Highlight | undefined {
+function highlightRecordedWindow({ windows }: CaseRecording): Highlight | undefined {
   const first = windows[0];
   if (first === undefined) return undefined;
   const middle = (first.from + first.until) / 2;
@@ -94,10 +106,10 @@ function aroundWindow({ windows }: CaseRecording): Highlight | undefined {
   return { from: middle - half, until: middle + half, why: first.why };
 }
 
-function aroundFault({ result }: CaseRecording): Highlight | undefined {
+function highlightFirstFault({ result }: CaseRecording): Highlight | undefined {
   const first = result.faults[0];
   if (first === undefined) return undefined;
-  const why = `around the beginning of ${first.name} ${first.about}`;
+  const why = `around the start of ${first.name} ${first.about}`;
   return { from: first.from - 1_000_000, until: first.from + 3_000_000, why };
 }
 

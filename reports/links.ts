@@ -1,18 +1,21 @@
-/** How places on the page are called: `#t=12.480`, `#op=381`, `#ev=91234`; later cases say theirs. */
+/**
+ * Fragment identifiers within a report, such as `#t=12.480`, `#op=381` and `#ev=91234`. Links into
+ * later cases include the case number.
+ */
 
 import { linkText } from "../properties/number-text.ts";
 
-/** Cases count from 1; the first needs no name, so that links stay short. */
-const within = (caseNumber: number): string => (caseNumber === 1 ? "" : `case=${caseNumber}&`);
+/** Cases are numbered from 1. The first case has no prefix, which keeps its links short. */
+const casePrefix = (caseNumber: number): string => (caseNumber === 1 ? "" : `case=${caseNumber}&`);
 
-/** The id of an instant, µs. */
+/** The ID of a point in time, given in µs. */
 export const timeId = (caseNumber: number, micros: number): string =>
-  `${within(caseNumber)}t=${linkText(micros)}`;
+  `${casePrefix(caseNumber)}t=${linkText(micros)}`;
 
-/** The id of an operation, by its request number. */
+/** The ID of an operation, given its request number. */
 export const operationId = (caseNumber: number, request: number): string =>
-  `${within(caseNumber)}op=${request}`;
+  `${casePrefix(caseNumber)}op=${request}`;
 
-/** The id of a handled event. */
+/** The ID of a handled event. */
 export const eventId = (caseNumber: number, event: number): string =>
-  `${within(caseNumber)}ev=${event}`;
+  `${casePrefix(caseNumber)}ev=${event}`;

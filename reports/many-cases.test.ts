@@ -12,7 +12,7 @@ const pageOf = (cases: number): string => {
   });
 };
 
-test("eight busy cases share a page of less than two megabytes, and nothing leads to what is not drawn [long]", (t) => {
+test("eight busy cases fit in a page under two megabytes, with no links to omitted elements [long]", (t) => {
   const page = pageOf(8);
   t.true(page.length < 2_000_000, `${page.length}`);
   t.is(page.match(/id="case-\d+-latency-whole"/g)?.length, 8);

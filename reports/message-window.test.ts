@@ -1,7 +1,7 @@
 import test from "ava";
 import type { DrawnMessage, Window } from "../properties/result.ts";
-import { heightOf, messageWindow, rowsOf } from "./message-window.ts";
-import { outageWindow } from "./sample/outage-window.ts";
+import { interpolateRowY, layOutRows, selectMessageWindow } from "./message-window.ts";
+import { createOutageWindow } from "./sample/outage-window.ts";
 
 const message = (sentAt: number, rest: Partial<DrawnMessage> = {}): DrawnMessage => ({
   sentAt,
@@ -27,18 +27,18 @@ const window = (messages: readonly DrawnMessage[], rest: Partial<Window> = {}): 
   ...rest,
 });
 
-test("a small window is drawn whole", (t) => {
-  const recorded = outageWindow(1);
-  const drawn = messageWindow(recorded, new Set());
+test("a small window is drawn in full", (t) => {
+  const recorded = createOutageWindow(1);
+  const drawn = selectMessageWindow(recorded, new Set());
   t.is(drawn.messages.length, recorded.messages.length);
   t.is(drawn.hidden.messages, 0);
 });
 
-test("of many messages those nearest to the middle are kept, rare classes whole", (t) => {
+test("sampling keeps the messages nearest to the middle and all messages of rare classes", (t) => {
   const appends = Array.from({ length: 400 }, (_, index) => message(index * 2_500));
   const membership = { kind: "vote", group: "membership" } as const;
   const votes = [message(1_000, membership), message(999_000, membership)];
-  const drawn = messageWindow(window([...votes, ...appends]), new Set());
+  const drawn = selectMessageWindow(window([...votes, ...appends]), new Set());
   t.is(drawn.messages.length, 70);
   t.is(drawn.hidden.messages, 402 - 70);
   const kept = drawn.messages.filter(({ kind }) => kind === "append").map(({ sentAt }) => sentAt);
@@ -46,11 +46,11 @@ test("of many messages those nearest to the middle are kept, rare classes whole"
   t.true(Math.min(...kept) > 400_000 && Math.max(...kept) < 600_000);
 });
 
-test("more roles than there are columns for: the busiest, in the window's order", (t) => {
+test("with more roles than columns, the busiest roles are kept in the window's order", (t) => {
   const roles = ["z", "y", "x", "w", "v", "u", "t", "s", "a", "b", "c"];
   const messages = roles.slice(2).map((from, index) => message(index, { from, to: "b" }));
   const crowd = window([...messages, message(9, { from: "z", to: "y" })], { roles });
-  const drawn = messageWindow(crowd, new Set());
+  const drawn = selectMessageWindow(crowd, new Set());
   t.is(drawn.roles.length, 7);
   t.deepEqual(
     drawn.roles,
@@ -61,25 +61,25 @@ test("more roles than there are columns for: the busiest, in the window's order"
   t.true(drawn.hidden.messages > 0);
 });
 
-test("who only sends heartbeats makes room for those who have something to say", (t) => {
+test("a role that only sends heartbeats is dropped in favor of other roles", (t) => {
   const roles = [..."abcdefgh"];
   const beats = roles
     .slice(1)
     .flatMap((from) => [1, 2, 3].map((at) => message(at, { from, to: "b", group: "background" })));
   const asked = message(4, { from: "a", to: "b", kind: "put" });
-  t.true(messageWindow(window([...beats, asked], { roles }), new Set()).roles.includes("a"));
+  t.true(selectMessageWindow(window([...beats, asked], { roles }), new Set()).roles.includes("a"));
 });
 
-test("a replica is drawn even when it says little", (t) => {
+test("a replica is drawn even when it sends few messages", (t) => {
   const roles = ["quiet", ..."abcdefgh"];
   const messages = [..."abcdefgh"].map((from, index) => message(index, { from, to: "a" }));
-  t.false(messageWindow(window(messages, { roles }), new Set()).roles.includes("quiet"));
-  t.is(messageWindow(window(messages, { roles }), new Set(["quiet"])).roles[0], "quiet");
+  t.false(selectMessageWindow(window(messages, { roles }), new Set()).roles.includes("quiet"));
+  t.is(selectMessageWindow(window(messages, { roles }), new Set(["quiet"])).roles[0], "quiet");
 });
 
-test("rows come in the order of time, and a long pause is shortened and named", (t) => {
-  const rows = rowsOf({
-    ...messageWindow(window([message(0), message(500), message(900_000)]), new Set()),
+test("rows are in time order, and a long pause is compressed and labeled", (t) => {
+  const rows = layOutRows({
+    ...selectMessageWindow(window([message(0), message(500), message(900_000)]), new Set()),
   });
   t.deepEqual(
     rows.map(({ at }) => at),
@@ -93,13 +93,13 @@ test("rows come in the order of time, and a long pause is shortened and named", 
   t.true(rows[3]!.y - rows[2]!.y < 60);
 });
 
-test("an instant between two rows lies between them, one outside at the edge", (t) => {
+test("a time between two rows is interpolated, and a time outside them is clamped", (t) => {
   const rows = [
     { at: 100, y: 0, skipped: 0 },
     { at: 200, y: 40, skipped: 0 },
   ];
-  t.is(heightOf(150, rows), 20);
-  t.is(heightOf(0, rows), 0);
-  t.is(heightOf(900, rows), 40);
-  t.is(heightOf(900, []), 0);
+  t.is(interpolateRowY(150, rows), 20);
+  t.is(interpolateRowY(0, rows), 0);
+  t.is(interpolateRowY(900, rows), 40);
+  t.is(interpolateRowY(900, []), 0);
 });

@@ -1,50 +1,56 @@
-/** What of a recorded window is drawn: which roles, which messages, and on which rows. */
+/**
+ * Selects the roles and messages of a recorded window to draw in the sequence diagram, and lays out
+ * its rows.
+ */
 
 import type { DrawnMark, DrawnMessage, Window } from "../properties/result.ts";
-import { nearest, thinFairly } from "./thin.ts";
+import { sampleByGroup, selectNearest } from "./downsampling.ts";
 
 export interface MessageWindow {
   readonly roles: readonly string[];
   readonly messages: readonly DrawnMessage[];
   readonly marks: readonly DrawnMark[];
-  /** Recorded, but not among those above. */
+  /** The number of recorded elements that are not drawn. */
   readonly hidden: { readonly messages: number; readonly marks: number; readonly roles: number };
 }
 
-/** How many of each a picture has. */
-export interface Room {
+/** The maximum number of each kind of element in a diagram. */
+export interface DiagramLimits {
   readonly roles: number;
   readonly messages: number;
   readonly marks: number;
 }
 
-export const usualSize: Room = { roles: 7, messages: 70, marks: 50 };
+export const defaultDiagramLimits: DiagramLimits = { roles: 7, messages: 70, marks: 50 };
 
 /**
- * Replicas, and of the other roles those with most to say beside heartbeats, in the window's order. Of
- * each class of messages the same number, and those nearest to the middle of the window: then votes are
- * not lost among heartbeats, and of the many writes a few are seen from request to answer.
+ * Selects the replicas, then the other roles with the most non-heartbeat messages, in the window's
+ * order. Each message class gets an equal quota, filled with the messages nearest to the middle of
+ * the window. This keeps heartbeats from crowding out votes, and shows a few writes from request to
+ * response.
  */
-export function messageWindow(
+export function selectMessageWindow(
   window: Window,
   replicas: ReadonlySet<string>,
-  room = usualSize,
+  limits = defaultDiagramLimits,
 ): MessageWindow {
-  const roles = drawnRoles(window, replicas, room.roles);
-  const known = new Set(roles);
+  const roles = selectRoles(window, replicas, limits.roles);
+  const selectedRoles = new Set(roles);
   const middle = (window.from + window.until) / 2;
-  const among = window.messages.filter(({ from, to }) => known.has(from) && known.has(to));
-  const messages = thinFairly(among, {
-    room: room.messages,
+  const candidates = window.messages.filter(
+    ({ from, to }) => selectedRoles.has(from) && selectedRoles.has(to),
+  );
+  const messages = sampleByGroup(candidates, {
+    room: limits.messages,
     groupOf: ({ group, isChosen }) => (isChosen ? "chosen" : (group ?? "")),
-    pick: (group, kept) => nearest(group, kept, ({ sentAt }) => Math.abs(sentAt - middle)),
+    pick: (group, kept) => selectNearest(group, kept, ({ sentAt }) => Math.abs(sentAt - middle)),
   });
-  const marks = thinFairly(
-    window.marks.filter(({ role }) => known.has(role)),
+  const marks = sampleByGroup(
+    window.marks.filter(({ role }) => selectedRoles.has(role)),
     {
-      room: room.marks,
+      room: limits.marks,
       groupOf: ({ kind }) => kind,
-      pick: (group, kept) => nearest(group, kept, ({ at }) => Math.abs(at - middle)),
+      pick: (group, kept) => selectNearest(group, kept, ({ at }) => Math.abs(at - middle)),
     },
   );
   return {
@@ -59,12 +65,12 @@ export function messageWindow(
   };
 }
 
-function drawnRoles(
+function selectRoles(
   { roles, messages }: Window,
   replicas: ReadonlySet<string>,
-  most: number,
+  maxRoles: number,
 ): readonly string[] {
-  if (roles.length <= most) return roles;
+  if (roles.length <= maxRoles) return roles;
   const counts = new Map(roles.map((role) => [role, 0]));
   for (const { from, to, group } of messages) {
     if (group === "background") continue;
@@ -77,28 +83,28 @@ function drawnRoles(
       (counts.get(other) ?? 0) - (counts.get(one) ?? 0) ||
       (one < other ? -1 : 1),
   );
-  const kept = new Set(ranked.slice(0, most));
+  const kept = new Set(ranked.slice(0, maxRoles));
   return roles.filter((role) => kept.has(role));
 }
 
-/** An instant that has a row of its own in the drawing. */
-export interface Row {
+/** A point in time that has its own row in the diagram. */
+export interface DiagramRow {
   readonly at: number;
-  /** Distance from the first row. */
+  /** The distance from the first row. */
   readonly y: number;
-  /** Time left out above it, µs, where that is long; 0 otherwise. */
+  /** The length of the pause above this row, in µs, if the pause is compressed. Otherwise 0. */
   readonly skipped: number;
 }
 
-/** A pause longer than this is drawn shortened, and says so. */
+/** A pause longer than this many µs is compressed and labeled. */
 const longPause = 15_000;
 
 /**
- * Time downwards, by order of events: every instant at which something happened gets a row, rows are
- * further apart after a pause, but not in proportion. A proportional axis would put the answers of
- * one millisecond on top of one another and leave a page of paper for the wait before.
+ * Lays out time downward, with one row for every event time. Rows are further apart after a pause,
+ * but not proportionally. A proportional axis would overlap responses within the same millisecond
+ * and leave a long blank space for the wait before them.
  */
-export function rowsOf({ messages, marks }: MessageWindow): readonly Row[] {
+export function layOutRows({ messages, marks }: MessageWindow): readonly DiagramRow[] {
   const instants = new Set<number>();
   for (const { sentAt, arrivedAt } of messages) instants.add(sentAt).add(arrivedAt);
   for (const { at } of marks) instants.add(at);
@@ -108,19 +114,19 @@ export function rowsOf({ messages, marks }: MessageWindow): readonly Row[] {
     .sort((one, other) => one - other)
     .map((at) => {
       const pause = before === undefined ? 0 : at - before;
-      if (before !== undefined) y += distance(pause);
+      if (before !== undefined) y += computeRowSpacing(pause);
       before = at;
       return { at, y, skipped: pause > longPause ? pause : 0 };
     });
 }
 
-function distance(pause: number): number {
+function computeRowSpacing(pause: number): number {
   if (pause > longPause) return 46;
   return 9 + Math.min(pause / 150, 17);
 }
 
-/** The height of any instant, between the rows around it. */
-export function heightOf(at: number, rows: readonly Row[]): number {
+/** Interpolates the vertical position of a time between the surrounding rows. */
+export function interpolateRowY(at: number, rows: readonly DiagramRow[]): number {
   const next = rows.findIndex((row) => row.at >= at);
   if (next === -1) return rows.at(-1)?.y ?? 0;
   const [before, after] = [rows[next - 1], rows[next]];

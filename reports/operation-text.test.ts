@@ -1,24 +1,25 @@
 import test from "ava";
-import { askedText, operationText, outcomeText } from "./operation-text.ts";
-import { few } from "./sample/few.ts";
+import { formatOperation, formatOutcome, formatRequest } from "./operation-text.ts";
+import { createShortHistory } from "./sample/short-history.ts";
 
-const only = (entry: Parameters<typeof few>[0][number]) => few([entry])[0]!;
+const only = (entry: Parameters<typeof createShortHistory>[0][number]) =>
+  createShortHistory([entry])[0]!;
 
-test("what was asked reads like the request, a read with what it found", (t) => {
-  t.is(askedText(only({ kind: "put", argument: "v2" })), "put k1=v2");
-  t.is(askedText(only({ kind: "update", argument: 3 })), "update k1 +3");
-  t.is(askedText(only({ kind: "delete" })), "delete k1");
-  t.is(askedText(only({ kind: "get", result: "v2" })), "get k1 → v2");
-  t.is(askedText(only({ kind: "get" })), "get k1 → nothing");
-  t.is(askedText(only({ kind: "get", outcome: "info" })), "get k1");
+test("an operation is formatted as its request, and a read includes its result", (t) => {
+  t.is(formatRequest(only({ kind: "put", argument: "v2" })), "put k1=v2");
+  t.is(formatRequest(only({ kind: "update", argument: 3 })), "update k1 +3");
+  t.is(formatRequest(only({ kind: "delete" })), "delete k1");
+  t.is(formatRequest(only({ kind: "get", result: "v2" })), "get k1 → v2");
+  t.is(formatRequest(only({ kind: "get" })), "get k1 → nothing");
+  t.is(formatRequest(only({ kind: "get", outcome: "info" })), "get k1");
 });
 
-test("a key that is read from right to left keeps its place before its value", (t) => {
+test("a right-to-left key stays before its value", (t) => {
   const put = { ...only({ kind: "put", argument: 7 }), key: "שלום-4" };
-  t.is(askedText(put), "put \u2068שלום-4\u2069=7");
+  t.is(formatRequest(put), "put \u2068שלום-4\u2069=7");
 });
 
-test("queries say which interval they asked for, and how many items they found", (t) => {
+test("a query shows its range and the number of items returned", (t) => {
   const range = {
     wanted: { kind: "at-least", value: 7 },
     backwards: true,
@@ -28,36 +29,39 @@ test("queries say which interval they asked for, and how many items they found",
   } as const;
   const page = { items: [{ key: "k1", sort: 9, value: 1, bytes: 9 }], last: "9" };
   const query = { ...only({ kind: "query" }), range, page };
-  t.is(askedText(query), "query k1, at least 7, backwards, at most 10 → 1 item, more behind");
+  t.is(formatRequest(query), "query k1, at least 7, backwards, at most 10 → 1 item, more behind");
   const scan = { ...range, wanted: undefined, backwards: false, limit: undefined };
-  t.is(askedText({ ...only({ kind: "scan" }), key: "t/", range: scan }), "scan t/");
+  t.is(formatRequest({ ...only({ kind: "scan" }), key: "t/", range: scan }), "scan t/");
 });
 
-test("a throttled request says what was exceeded", (t) => {
+test("a throttled request shows which limit was exceeded", (t) => {
   const throttle = {
     exception: "ThrottlingException",
     reason: "TableWriteKeyRangeThroughputExceeded",
     resource: "orders/p2",
   } as const;
   t.is(
-    outcomeText({ ...only({ outcome: "fail", error: "throttled" }), throttle }),
+    formatOutcome({ ...only({ outcome: "fail", error: "throttled" }), throttle }),
     "failed: throttled (TableWriteKeyRangeThroughputExceeded, orders/p2)",
   );
 });
 
-test("conditions are part of what was asked", (t) => {
+test("a request includes its condition", (t) => {
   const put = only({ kind: "put", argument: "v2" });
-  t.is(askedText({ ...put, condition: { kind: "absent" } }), "put k1=v2 if it is absent");
-  t.is(askedText({ ...put, condition: { kind: "equals", value: "v1" } }), "put k1=v2 if equals v1");
+  t.is(formatRequest({ ...put, condition: { kind: "absent" } }), "put k1=v2 if it is absent");
+  t.is(
+    formatRequest({ ...put, condition: { kind: "equals", value: "v1" } }),
+    "put k1=v2 if equals v1",
+  );
 });
 
-test("nobody knows, nobody answered, and certainly not are three different things", (t) => {
-  t.is(outcomeText(only({ outcome: "info", error: "time-out" })), "unknown: time-out");
-  t.is(outcomeText(only({ outcome: "info", completed: undefined })), "never answered");
-  t.is(outcomeText(only({ outcome: "fail", error: "no-leader" })), "failed: no-leader");
+test("unknown, unanswered and failed outcomes are formatted differently", (t) => {
+  t.is(formatOutcome(only({ outcome: "info", error: "time-out" })), "unknown: time-out");
+  t.is(formatOutcome(only({ outcome: "info", completed: undefined })), "never answered");
+  t.is(formatOutcome(only({ outcome: "fail", error: "no-leader" })), "failed: no-leader");
 });
 
-test("a tooltip has all of it in one line", (t) => {
+test("a tooltip shows the whole operation on one line", (t) => {
   const read = only({
     kind: "get",
     consistency: "strong",
@@ -66,7 +70,7 @@ test("a tooltip has all of it in one line", (t) => {
     attempt: 1,
   });
   t.is(
-    operationText(read).replace(/\u00a0/g, " "),
+    formatOperation(read).replace(/\u00a0/g, " "),
     "op 0, client-b-0, try 2: strong get k1 → v1; asked at 2.000 s; ok after 1 ms",
   );
 });

@@ -1,14 +1,14 @@
 import test from "ava";
-import { operationsWindow } from "./operations-window.ts";
-import { few } from "./sample/few.ts";
+import { selectOperationsWindow } from "./operations-window.ts";
+import { createShortHistory } from "./sample/short-history.ts";
 import { sampleDrift, sampleOutage } from "./sample-recording.ts";
 
 const stale = sampleDrift("holds").cases[1]!;
 const outage = sampleOutage(200).cases[0]!;
 const highlight = { from: 9_000_000, until: 13_000_000, why: "because" };
 
-test("a violation is shown with the operations on its key, and the two that show it", (t) => {
-  const window = operationsWindow(stale, undefined);
+test("a violation is shown with the operations on its key and the two that prove it", (t) => {
+  const window = selectOperationsWindow(stale, undefined);
   t.deepEqual([...new Set(window?.operations.map(({ key }) => key))], ["k7"]);
   t.deepEqual(
     window?.ringed.map(({ kind, result }) => `${kind} ${result}`),
@@ -17,8 +17,8 @@ test("a violation is shown with the operations on its key, and the two that show
   t.is(window?.shows?.name, "linearizable");
 });
 
-test("points lie inside their operations and in the order given", (t) => {
-  const window = operationsWindow(stale, undefined)!;
+test("linearization points lie inside their operations and follow the given order", (t) => {
+  const window = selectOperationsWindow(stale, undefined)!;
   const operations = new Map(stale.operations.map((one) => [one.request as number, one]));
   let before = 0;
   for (const [request, point] of window.points) {
@@ -30,15 +30,15 @@ test("points lie inside their operations and in the order given", (t) => {
   t.is(window.points.size, 4);
 });
 
-test("an unmeant violation is shown before a meant one", (t) => {
+test("an unexpected violation is shown in preference to an expected one", (t) => {
   const [first, ...rest] = stale.result.properties;
   const meant = { ...first!, name: "meant", expected: "broken" as const };
   const result = { ...stale.result, properties: [meant, first!, ...rest] };
-  t.is(operationsWindow({ ...stale, result }, undefined)?.shows?.name, "linearizable");
+  t.is(selectOperationsWindow({ ...stale, result }, undefined)?.shows?.name, "linearizable");
 });
 
-test("without a violation some clients are drawn with all they asked", (t) => {
-  const window = operationsWindow(outage, highlight)!;
+test("without a violation, a few clients are drawn with all their operations", (t) => {
+  const window = selectOperationsWindow(outage, highlight)!;
   t.true(window.clients.drawn >= 1 && window.clients.drawn < window.clients.all);
   const drawn = new Set(window.operations.map(({ client }) => client));
   const theirs = outage.operations.filter(
@@ -48,8 +48,8 @@ test("without a violation some clients are drawn with all they asked", (t) => {
   t.deepEqual(window.operations, theirs);
 });
 
-test("drawn and hidden operations are together all of the interval", (t) => {
-  const window = operationsWindow(outage, highlight)!;
+test("drawn and hidden operations add up to all operations in the interval", (t) => {
+  const window = selectOperationsWindow(outage, highlight)!;
   const inside = outage.operations.filter(
     ({ invoked, completed }) =>
       invoked < highlight.until && (completed ?? invoked) >= highlight.from,
@@ -57,31 +57,37 @@ test("drawn and hidden operations are together all of the interval", (t) => {
   t.is(window.operations.length + window.hidden, inside.length);
 });
 
-test("one client with very many operations is thinned, its failures last", (t) => {
+test("a client with very many operations is sampled, and its failures are dropped last", (t) => {
   const ok = Array.from({ length: 2_000 }, (_, index) => ({ invoked: 9_000_000 + index * 10 }));
   const failed = ok.slice(0, 30).map((entry) => ({ ...entry, outcome: "fail" as const }));
-  const window = operationsWindow({ ...outage, operations: few([...ok, ...failed]) }, highlight)!;
+  const window = selectOperationsWindow(
+    { ...outage, operations: createShortHistory([...ok, ...failed]) },
+    highlight,
+  )!;
   t.is(window.operations.length, 400);
   t.is(window.operations.filter(({ outcome }) => outcome === "fail").length, 30);
   t.is(window.hidden, 2_030 - 400);
 });
 
-test("nothing asked and no highlight leave nothing to draw", (t) => {
-  t.is(operationsWindow(outage, undefined), undefined);
-  t.is(operationsWindow({ ...outage, operations: [] }, highlight), undefined);
+test("nothing is drawn without operations or a highlight", (t) => {
+  t.is(selectOperationsWindow(outage, undefined), undefined);
+  t.is(selectOperationsWindow({ ...outage, operations: [] }, highlight), undefined);
 });
 
-test("of very many operations that show a violation a dozen are ringed", (t) => {
+test("at most 12 of the operations that prove a violation are circled", (t) => {
   const requests = stale.operations.slice(0, 40).map(({ request }) => request as number);
   const [first, ...rest] = stale.result.properties;
   const properties = [{ ...first!, operations: requests }, ...rest];
-  const window = operationsWindow({ ...stale, result: { ...stale.result, properties } }, undefined);
+  const window = selectOperationsWindow(
+    { ...stale, result: { ...stale.result, properties } },
+    undefined,
+  );
   t.is(window?.ringed.length, 12);
 });
 
-test("around a violation what had no effect or says nothing is left out", (t) => {
+test("operations without effect or information are omitted around a violation", (t) => {
   const at = { key: "k7", invoked: 12_470_000, completed: 12_471_000 };
-  const more = few([
+  const more = createShortHistory([
     { ...at, outcome: "fail", error: "no-leader" },
     { ...at, kind: "get", consistency: "strong", outcome: "info", error: "time-out" },
     { ...at, outcome: "info", error: "time-out", argument: "v13" },
@@ -89,7 +95,7 @@ test("around a violation what had no effect or says nothing is left out", (t) =>
     ...operation,
     request: (90_000 + index) as typeof operation.request,
   }));
-  const window = operationsWindow(
+  const window = selectOperationsWindow(
     { ...stale, operations: [...stale.operations, ...more] },
     undefined,
   )!;

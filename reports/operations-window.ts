@@ -1,102 +1,122 @@
-/** Which operations are drawn one by one: those round a violation, or round the highlight chosen. */
+/**
+ * Selects the operations to draw individually: those around a violation, or those in the
+ * highlighted interval.
+ */
 
 import type { CaseRecording, PropertyResult } from "../properties/result.ts";
-import { type Operation, paysForWrites } from "../sim/client/history.ts";
+import { consumesWriteUnits, type Operation } from "../sim/client/history.ts";
 import type { Span } from "./bins.ts";
+import { type GroupSampling, sampleByGroup, sampleEvenly, selectNearest } from "./downsampling.ts";
 import type { Highlight } from "./highlight.ts";
-import { nearest, type Shares, thin, thinFairly } from "./thin.ts";
 
 export interface OperationsWindow {
   readonly span: Span;
   readonly why: string;
   readonly operations: readonly Operation[];
-  /** Operations that show a violation, in the order the property gives them; a dozen at most. */
+  /**
+   * The operations that prove a violation, in the order that the check reports them. At most 12.
+   */
   readonly ringed: readonly Operation[];
-  /** The property that they break. */
+  /** The check that those operations violate. */
   readonly shows: PropertyResult | undefined;
-  /** When the operations of a legal order may have taken effect, µs, by request, in that order. */
+  /** Possible linearization points in µs, keyed by request number, in linearization order. */
   readonly points: ReadonlyMap<number, number>;
-  /** In the span, but not among `operations`. */
+  /** The number of operations in the span that are not in `operations`. */
   readonly hidden: number;
-  /** Clients with operations in the span, and how many of them are drawn. */
+  /** The number of clients with operations in the span, and how many of them are drawn. */
   readonly clients: { readonly all: number; readonly drawn: number };
 }
 
-/** More than this is a texture, not a picture. */
-const most = 400;
+/** A chart with more operations than this is unreadable. */
+const maxOperations = 400;
 
-/** More witnesses than these convince nobody further. */
-const mostRinged = 12;
+/** Circling more operations than this adds no useful evidence. */
+const maxCircled = 12;
 
-/** Evenly, but so that what went wrong is the last to be left out. */
-const byOutcome: Omit<Shares<Operation>, "room"> = {
+/** Samples evenly within each outcome, so that rare failures are the last to be dropped. */
+const byOutcome: Omit<GroupSampling<Operation>, "room"> = {
   groupOf: ({ outcome }) => outcome,
-  pick: thin,
+  pick: sampleEvenly,
 };
 
-export function operationsWindow(
+export function selectOperationsWindow(
   recording: CaseRecording,
   highlight: Highlight | undefined,
   detail = 1,
 ): OperationsWindow | undefined {
-  const shows = propertyShown(recording.result.properties);
-  if (shows !== undefined) return violationWindow(recording, shows);
-  return highlight && openWindow(recording, highlight, Math.round(most * detail));
+  const violatedCheck = chooseViolatedCheck(recording.result.properties);
+  if (violatedCheck !== undefined) return selectViolationWindow(recording, violatedCheck);
+  return (
+    highlight && selectHighlightWindow(recording, highlight, Math.round(maxOperations * detail))
+  );
 }
 
-/** An unexpected violation before one that was meant to happen. */
-function propertyShown(properties: readonly PropertyResult[]): PropertyResult | undefined {
+/** Prefers an unexpected violation to an expected one. */
+function chooseViolatedCheck(properties: readonly PropertyResult[]): PropertyResult | undefined {
   const broken = properties.filter(
     ({ verdict, operations }) => verdict === "broken" && operations.length > 0,
   );
   return broken.find(({ expected }) => expected === "holds") ?? broken[0];
 }
 
-/** Only the keys concerned, and of those only what can matter: the rest neither causes nor shows it. */
-function violationWindow(
+/**
+ * Selects only the relevant operations on the affected keys. Other operations neither cause nor
+ * prove the violation.
+ */
+function selectViolationWindow(
   { operations, result }: CaseRecording,
-  shows: PropertyResult,
+  violatedCheck: PropertyResult,
 ): OperationsWindow | undefined {
-  const wanted = new Map(operations.map((operation) => [operation.request as number, operation]));
-  const ringed = shows.operations
-    .flatMap((request) => wanted.get(request) ?? [])
-    .slice(0, mostRinged);
-  if (ringed.length === 0) return undefined;
-  const span = spanAround(ringed, result.virtualTime);
-  const points = pointsOf(shows.order.flatMap((request) => wanted.get(request) ?? []));
-  const keys = new Set(ringed.map(({ key }) => key));
-  const isShown = new Set(ringed);
-  const inside = operations.filter(
-    (operation) => isIn(operation, span) || contains(span, points.get(operation.request)),
+  const byRequest = new Map(
+    operations.map((operation) => [operation.request as number, operation]),
   );
-  const telling = inside.filter(
-    (operation) => isShown.has(operation) || (keys.has(operation.key) && canMatter(operation)),
+  const circled = violatedCheck.operations
+    .flatMap((request) => byRequest.get(request) ?? [])
+    .slice(0, maxCircled);
+  if (circled.length === 0) return undefined;
+  const span = spanAround(circled, result.virtualTime);
+  const points = chooseLinearizationPoints(
+    violatedCheck.order.flatMap((request) => byRequest.get(request) ?? []),
+  );
+  const keys = new Set(circled.map(({ key }) => key));
+  const circledSet = new Set(circled);
+  const inside = operations.filter(
+    (operation) => overlapsSpan(operation, span) || contains(span, points.get(operation.request)),
+  );
+  const relevant = inside.filter(
+    (operation) => circledSet.has(operation) || (keys.has(operation.key) && isRelevant(operation)),
   );
   const middle = (span.from + span.until) / 2;
-  const kept = nearest(telling, mostTelling, (operation) =>
-    isShown.has(operation) ? 0 : Math.abs(operation.invoked - middle),
+  const kept = selectNearest(relevant, maxNearViolation, (operation) =>
+    circledSet.has(operation) ? 0 : Math.abs(operation.invoked - middle),
   );
   return {
     span,
-    why: `the operations on ${[...keys].join(", ")} around the violation of ${shows.name}`,
-    operations: kept.map(asCheckersSeeIt),
-    ringed,
-    shows,
+    why: `the operations on ${[...keys].join(", ")} around the violation of ${violatedCheck.name}`,
+    operations: kept.map(leaveOpenIfUnknown),
+    ringed: circled,
+    shows: violatedCheck,
     points,
     hidden: inside.length - kept.length,
-    clients: { all: clientsOf(inside).length, drawn: clientsOf(kept).length },
+    clients: { all: listClients(inside).length, drawn: listClients(kept).length },
   };
 }
 
-/** Beside those that show it; nearest first, and few enough to be read one by one. */
-const mostTelling = 90;
+/**
+ * The limit on operations around a violation, nearest first. It is small enough to read them one by
+ * one.
+ */
+const maxNearViolation = 90;
 
-/** A failed operation had no effect, and a read without an answer says nothing. */
-const canMatter = ({ outcome, kind }: Operation): boolean =>
-  outcome === "ok" || (outcome === "info" && paysForWrites({ kind }));
+/** A failed operation had no effect, and a read without a response carries no information. */
+const isRelevant = ({ outcome, kind }: Operation): boolean =>
+  outcome === "ok" || (outcome === "info" && consumesWriteUnits({ kind }));
 
-/** What its client gave up waiting for may still take effect: it is open to the end. */
-const asCheckersSeeIt = (operation: Operation): Operation =>
+/**
+ * An operation that its client gave up on may still take effect, so checkers treat it as open until
+ * the end.
+ */
+const leaveOpenIfUnknown = (operation: Operation): Operation =>
   operation.outcome === "info" ? { ...operation, completed: undefined } : operation;
 
 const contains = ({ from, until }: Span, instant: number | undefined): boolean =>
@@ -109,27 +129,27 @@ function spanAround(operations: readonly Operation[], end: number): Span {
   return { from: Math.max(0, from - margin), until: Math.min(until + margin, end) };
 }
 
-const clientsOf = (operations: readonly Operation[]): readonly number[] =>
+const listClients = (operations: readonly Operation[]): readonly number[] =>
   [...new Set(operations.map(({ client }) => client))].sort((one, other) => one - other);
 
 /**
- * All that some clients asked rather than a little of what everyone did: only then does a lane show
- * how long its client was left alone.
+ * Selects all operations of a few clients rather than a few operations of every client, because
+ * only a complete lane shows how long its client waited.
  */
-function openWindow(
+function selectHighlightWindow(
   { operations }: CaseRecording,
   highlight: Highlight,
-  room: number,
+  limit: number,
 ): OperationsWindow | undefined {
-  const inside = operations.filter((operation) => isIn(operation, highlight));
+  const inside = operations.filter((operation) => overlapsSpan(operation, highlight));
   if (inside.length === 0) return undefined;
-  const clients = clientsOf(inside);
+  const clients = listClients(inside);
   let chosen = new Set(clients);
   const isChosen = ({ client }: Operation): boolean => chosen.has(client);
-  while (chosen.size > 1 && inside.filter(isChosen).length > room) {
-    chosen = new Set(thin(clients, chosen.size - 1));
+  while (chosen.size > 1 && inside.filter(isChosen).length > limit) {
+    chosen = new Set(sampleEvenly(clients, chosen.size - 1));
   }
-  const kept = thinFairly(inside.filter(isChosen), { ...byOutcome, room });
+  const kept = sampleByGroup(inside.filter(isChosen), { ...byOutcome, room: limit });
   return {
     span: highlight,
     why: highlight.why,
@@ -142,16 +162,20 @@ function openWindow(
   };
 }
 
-/** Open operations reach as far as anyone looks, but are not drawn for ever after. */
-function isIn({ invoked, completed }: Operation, span: Span): boolean {
+/**
+ * An operation that never completed counts only at its start time, so that it does not appear in
+ * every later span.
+ */
+function overlapsSpan({ invoked, completed }: Operation, span: Span): boolean {
   return invoked < span.until && (completed ?? invoked) >= span.from;
 }
 
 /**
- * Instants in the given order, each inside its operation: halfway between the earliest and the
- * latest that the order allows, so that neighbours keep apart where they can.
+ * Chooses a linearization point inside each operation, in the given order. Each point is halfway
+ * between the earliest and latest times that the order allows, which keeps adjacent points apart
+ * where possible.
  */
-function pointsOf(order: readonly Operation[]): ReadonlyMap<number, number> {
+function chooseLinearizationPoints(order: readonly Operation[]): ReadonlyMap<number, number> {
   const earliest: number[] = [];
   for (const { invoked } of order) earliest.push(Math.max(earliest.at(-1) ?? 0, invoked));
   const latest: number[] = [];

@@ -1,22 +1,22 @@
-/** Pages of real runs in a real browser: what people see first, and whether everybody can. */
+/** Tests the layout and accessibility of reports from real runs in a real browser. */
 
 import test from "ava";
 import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
 import minorityCut from "../scenarios/catalog/partitions/network-partition.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
-import { leastRun } from "../scenarios/engine/shrinking/least-run.ts";
-import { barriers, openBrowser, openPage } from "./browser.test-helper.ts";
+import { findMinimalRun } from "../scenarios/engine/shrinking/minimal-run.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "./browser.test-helper.ts";
 import { renderReport } from "./page.ts";
 import { sampleOutage } from "./sample-recording.ts";
 
 function pageOf(scenario: Scenario, changes: Readonly<Record<string, string>> = {}): string {
   const { recording } = runScenario(scenario, { seed: 7, changes, mode: "fast", record: true });
-  const why = leastRun(scenario, recording.result, { changes, budget: 200_000 });
+  const why = findMinimalRun(scenario, recording.result, { changes, budget: 200_000 });
   return renderReport({ ...recording, ...(why && { leastRun: why }) });
 }
 
-/** Errors of DynamoDB have names that are wider than a phone. */
+/** DynamoDB error names can be wider than a phone screen. */
 function pageWithLongWords(): string {
   const { result, cases } = sampleOutage(12);
   const sentence = "2,586 refused (24,270 TableReadKeyRangeThroughputExceededTableWriteKeyRange).";
@@ -39,7 +39,7 @@ const looks = {
 } as const;
 
 test.serial(
-  "an interval dragged in one chart fills all, and words find operations [needs chromium]",
+  "dragging in one chart zooms all charts, and text search finds operations [needs chromium]",
   async (t) => {
     const browser = await openBrowser(t);
     const { page, errors } = await openPage(t, browser, renderReport(sampleOutage(12)));
@@ -76,13 +76,13 @@ test.serial(
 
 for (const [what, render] of pages) {
   test.serial(
-    `the page of ${what} can be read by everybody, and asks nobody [needs chromium]`,
+    `the page of ${what} is accessible and makes no network requests [needs chromium]`,
     async (t) => {
       const browser = await openBrowser(t);
       const text = render();
       for (const [name, look] of Object.entries(looks)) {
         const { page, errors, requests } = await openPage(t, browser, text, look);
-        t.deepEqual(await barriers(page), [], name);
+        t.deepEqual(await findAccessibilityViolations(page), [], name);
         t.deepEqual({ errors, requests }, { errors: [], requests: [] }, name);
         const sideways = await page.evaluate(
           "document.documentElement.scrollWidth - document.documentElement.clientWidth",

@@ -2,23 +2,23 @@ import test from "ava";
 import type { CaseRecording, RunRecording } from "../properties/result.ts";
 import { escapeMarkup } from "./escape.ts";
 import { renderReport } from "./page.ts";
-import { few } from "./sample/few.ts";
+import { createShortHistory } from "./sample/short-history.ts";
 import { sampleDrift, sampleNothing, sampleOutage } from "./sample-recording.ts";
 
 const outage = renderReport(sampleOutage(500));
 const drift = renderReport(sampleDrift("broken"));
 
-test("the same recording gives the same bytes [long]", (t) => {
+test("the same recording produces the same bytes [long]", (t) => {
   t.is(renderReport(sampleOutage(500)), outage);
 });
 
-test("a minute of 30,000 operations makes a page of less than a megabyte", (t) => {
+test("a one-minute run with 30,000 operations produces a page under one megabyte", (t) => {
   t.true(sampleOutage(500).cases[0]!.operations.length >= 30_000);
   const bytes = new TextEncoder().encode(outage).length;
   t.true(bytes < 1_000_000, `it has ${bytes} bytes`);
 });
 
-test("what the real system would not have accepted is said in its case, as text", (t) => {
+test("a configuration that the real system would reject is noted in its case, as escaped text", (t) => {
   const recording = sampleDrift("broken");
   const cases = recording.cases.map((one) => ({
     ...one,
@@ -28,7 +28,7 @@ test("what the real system would not have accepted is said in its case, as text"
   t.regex(page, /Warning:<\/b> index &lt;i&gt;x&lt;\/i&gt; would be refused/);
 });
 
-test("the page asks nobody for anything", (t) => {
+test("the page makes no network requests", (t) => {
   for (const page of [outage, drift]) {
     t.notRegex(page, /https?:\/\//);
     t.notRegex(page, /<(link|img|iframe|object|embed)|@import|url\((?!#)| src=/);
@@ -36,12 +36,12 @@ test("the page asks nobody for anything", (t) => {
   }
 });
 
-test("no coordinate and no word is a mistake of arithmetic", (t) => {
+test("no coordinate or text contains the result of invalid arithmetic", (t) => {
   const visible = outage.replace(/<script[\s\S]*?<\/script>/g, "");
   t.notRegex(visible, /NaN|Infinity|undefined|\[object/);
 });
 
-test("the banner has verdict, question, answer and the command that repeats the run", (t) => {
+test("the banner shows the verdict, question, answer and replay command", (t) => {
   const { result } = sampleOutage(500);
   const banner = outage.slice(outage.indexOf("<header>"), outage.indexOf("</header>"));
   t.regex(banner, /✔<\/span>Holds/);
@@ -52,7 +52,7 @@ test("the banner has verdict, question, answer and the command that repeats the 
   for (const fact of [result.fingerprint, result.configHash]) t.true(run.includes(fact), fact);
 });
 
-test("the panels come in their order, verdict first", (t) => {
+test("the panels appear in order, with the verdict first", (t) => {
   const order = ["<header>", "timeline", "checks", "numbers", "latency", "operations", "messages"];
   const places = [...order, "configuration"].map((name) =>
     outage.indexOf(name === "<header>" ? name : `<section id="case-1-${name}"`),
@@ -64,7 +64,7 @@ test("the panels come in their order, verdict first", (t) => {
   );
 });
 
-test("the answer stands first, and its cause after it", (t) => {
+test("the answer appears before its explanation", (t) => {
   const recording = sampleOutage(500);
   const sentence = "Writes are refused for 1.51 s.";
   const cause = "The old lease has to run out.";
@@ -75,7 +75,7 @@ test("the answer stands first, and its cause after it", (t) => {
   );
 });
 
-test("defaults stand once for all cases, folded; what a case has changed stands with it", (t) => {
+test("defaults appear once in a collapsed section, and each case shows its own overrides", (t) => {
   const recording = sampleDrift("broken");
   const setting = { unit: "ms", meaning: "how long", source: "ours" };
   const usual = { ...setting, name: "leaseLength", value: "2000", isDefault: true };
@@ -92,7 +92,7 @@ test("defaults stand once for all cases, folded; what a case has changed stands 
   t.regex(defaults, /^[\s\S]*?<details><summary>[^<]+: 1 setting<\/summary>[\s\S]*?leaseLength/);
 });
 
-test("of several cases a bar for each shows how the scenario's figures differ", (t) => {
+test("with several cases, a bar chart compares the scenario's metrics", (t) => {
   const recording = sampleDrift("broken");
   const page = renderReport({
     ...recording,
@@ -110,7 +110,7 @@ test("of several cases a bar for each shows how the scenario's figures differ", 
   t.is(picture.match(/<rect class="ok fill"/g)?.length, 1);
 });
 
-test("every property of every case has its row", (t) => {
+test("every check of every case has a row", (t) => {
   const { cases } = sampleDrift("broken").result;
   for (const [page, wanted] of [
     [outage, sampleOutage(500).result.cases.flatMap(({ properties }) => properties)],
@@ -120,13 +120,13 @@ test("every property of every case has its row", (t) => {
   }
 });
 
-test("several cases are compared before each is told", (t) => {
+test("the comparison of cases appears before the individual cases", (t) => {
   t.true(drift.indexOf('id="cases"') < drift.indexOf('id="case-1"'));
   t.true(drift.indexOf('id="case-1"') < drift.indexOf('id="case-2"'));
   t.false(outage.includes('id="cases"'));
 });
 
-test("a control run reads as meant to break, a violation as a violation", (t) => {
+test("a control run is shown as an expected failure, and a violation as a violation", (t) => {
   t.regex(drift, /2 checks were expected to fail, and did/);
   t.regex(drift, /Jump to the expected violation/);
   const broken = renderReport(sampleDrift("holds"));
@@ -140,14 +140,14 @@ test("a control run reads as meant to break, a violation as a violation", (t) =>
   t.notRegex(drift, /quorate shrink/);
 });
 
-test("a run in which nothing happened is unknown, and says why", (t) => {
+test("a run in which nothing happened is unknown, and the page explains why", (t) => {
   const page = renderReport(sampleNothing());
   t.regex(page, /\?<\/span>Unknown/);
   t.regex(page, /the history is empty/);
   t.regex(page, /No client asked anything/);
 });
 
-test("ids are unique, and every link within the page has its target", (t) => {
+test("IDs are unique, and every link within the page has a target", (t) => {
   for (const page of [outage, drift]) {
     const ids = [...page.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id);
     t.is(new Set(ids).size, ids.length);
@@ -157,7 +157,7 @@ test("ids are unique, and every link within the page has its target", (t) => {
   }
 });
 
-test("every chart has a name, a description and its numbers in a table", (t) => {
+test("every chart has a title, a description and a data table", (t) => {
   const charts = [...outage.matchAll(/<svg id="([^"]*)"/g)].map(([, id]) => id);
   t.true(charts.length >= 6);
   for (const id of charts) {
@@ -171,20 +171,20 @@ test("every chart has a name, a description and its numbers in a table", (t) => 
   for (const figure of figures) t.regex(figure, /<details>[\s\S]*<table[\s\S]*<\/details>/);
 });
 
-test("what is left out is counted on the page", (t) => {
+test("the page reports how many elements were omitted", (t) => {
   t.regex(outage, /Of [\d,]+ ok answers [\d,]+ are drawn/);
   t.regex(outage, /\d+ of [\d,]+ operations are drawn, those of \d of 20 clients/);
   t.regex(outage, /118 more were sent, but not recorded/);
 });
 
-test("the results are on the page as JSON that reads back the same", (t) => {
+test("the page embeds the results as JSON that parses back to the same value", (t) => {
   const json = /<script type="application\/json" id="results">([\s\S]*?)<\/script>/.exec(
     outage,
   )?.[1];
   t.deepEqual(JSON.parse(json ?? ""), JSON.parse(JSON.stringify(sampleOutage(500).result)));
 });
 
-/** Puts markup wherever text from a run can appear. */
+/** Injects markup everywhere that text from a run can appear. */
 function poisoned(evil: string): RunRecording {
   const poison = <T>(value: T): T =>
     JSON.parse(
@@ -193,7 +193,7 @@ function poisoned(evil: string): RunRecording {
       ),
     ) as T;
   const { cases, result } = sampleDrift("holds");
-  const operations = few([
+  const operations = createShortHistory([
     { key: `k7${evil}`, argument: evil, process: evil, invoked: 12_400_000, completed: 12_500_000 },
     { kind: "get", key: `k7${evil}`, result: evil, invoked: 12_450_000, completed: 12_460_000 },
   ]);
@@ -203,13 +203,13 @@ function poisoned(evil: string): RunRecording {
   };
 }
 
-/** Two that run, and the results. */
+/** Two executable scripts and the JSON results. */
 const scripts = 3;
 
-/** Fields whose values come from closed lists of ours. */
+/** Fields whose values come from fixed enumerations. */
 const keywords = new Set(["verdict", "expected", "outcome", "fate", "phase", "as"]);
 
-test("markup in names, keys, values, reasons and settings stays text everywhere", (t) => {
+test("markup in names, keys, values, reasons and settings is escaped everywhere", (t) => {
   for (const evil of [`<img src=x onerror=alert(1)>`, `"><i>`, `'--></script><script>alert(1)//`]) {
     const page = renderReport(poisoned(evil));
     t.false(page.includes(evil));

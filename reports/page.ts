@@ -1,31 +1,36 @@
-/** One run as one page: a single file that opens from disk, the same bytes for the same seed. */
+/**
+ * Renders a run as a single HTML file that opens from disk. The same seed produces the same bytes.
+ */
 
 import type { RunRecording } from "../properties/result.ts";
-import { caseView } from "./case-view.ts";
+import { createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
-import { filmSection, mostTelling } from "./film/film-section.ts";
-import { htmlPage } from "./html-page.ts";
-import { banner, facts } from "./panels/banner.ts";
-import { billSection } from "./panels/bill.ts";
-import { caseSection } from "./panels/case-section.ts";
-import { comparison } from "./panels/comparison.ts";
-import { defaults } from "./panels/configuration.ts";
-import { raw } from "./panels/raw.ts";
-import { glyphOf } from "./panels/verdict-badge.ts";
-import { whyPanel } from "./panels/why-panel.ts";
+import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
+import { renderChartPage } from "./html-page.ts";
+import { renderBanner, renderRunFacts } from "./panels/banner.ts";
+import { renderBillSection } from "./panels/bill.ts";
+import { renderCaseSection } from "./panels/case-section.ts";
+import { renderCaseComparison } from "./panels/comparison.ts";
+import { renderDefaults } from "./panels/configuration.ts";
+import { renderFailureExplanation } from "./panels/failure-panel.ts";
+import { renderRawResults } from "./panels/raw-results.ts";
+import { getVerdictGlyph } from "./panels/verdict-badge.ts";
 
-/** The page of a run. Verdict first; then, for each case, what happened, what was checked, and what was run. */
+/**
+ * Renders the report of a run: the verdict first, then the events, checks and configuration of each
+ * case.
+ */
 export function renderReport(recording: RunRecording): string {
   const { result } = recording;
   const cases = recording.cases.map((one, index) =>
-    caseView(one, index + 1, result.figures, recording.cases.length),
+    createCaseView(one, index + 1, result.figures, recording.cases.length),
   );
-  const film = mostTelling(recording.cases);
-  const title = `${glyphOf(result.verdict)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
-  const content = markup`${banner(result, cases)}${film && filmSection(film)}${recording.leastRun && whyPanel(recording.leastRun)}${cases.length > 1 && comparison(cases)}
-${cases.map((view) => caseSection(view, cases.length))}${result.bill && billSection(result.bill)}${defaults(result.cases)}${facts(result)}${raw(result)}${footer}`;
-  return htmlPage(title, content).markup;
+  const film = chooseBestAnimation(recording.cases);
+  const title = `${getVerdictGlyph(result.verdict)} ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
+  const content = markup`${renderBanner(result, cases)}${film && renderAnimationSection(film)}${recording.leastRun && renderFailureExplanation(recording.leastRun)}${cases.length > 1 && renderCaseComparison(cases)}
+${cases.map((view) => renderCaseSection(view, cases.length))}${result.bill && renderBillSection(result.bill)}${renderDefaults(result.cases)}${renderRunFacts(result)}${renderRawResults(result)}${footer}`;
+  return renderChartPage(title, content).markup;
 }
 
-const footer: Markup = markup`<footer>Times are virtual: they are the simulation's own, and the same on every machine. The same version, seed and configuration give this page again, byte for byte. Click a chart to pin the cursor; arrow keys move it on a timeline. Drag across an interval, or press + and -, to see it in all charts of the case; Escape shows all of it again; a link such as <code>#t=12.480</code> or <code>#op=381</code> leads to an instant or an operation.</footer>
+const footer: Markup = markup`<footer>All times are simulated and are the same on every machine. The same version, seed and configuration reproduce this page byte for byte. Click a chart to pin the cursor; arrow keys move it on a timeline. Drag across an interval, or press + and -, to zoom all charts of the case. Escape resets the zoom. A link such as <code>#t=12.480</code> or <code>#op=381</code> jumps to a time or an operation.</footer>
 `;

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { DrawnMessage, Window } from "../properties/result.ts";
-import { partitionWindows } from "./partition-windows.ts";
+import { splitWindowByPartition } from "./partition-windows.ts";
 
 const message = (from: string, to: string, partition?: string): DrawnMessage => ({
   sentAt: 1,
@@ -43,8 +43,8 @@ const window: Window = {
   },
 };
 
-test("the partition that a window is about stands with what is of none, others apart by their number", (t) => {
-  const { main, others } = partitionWindows(window);
+test("the main partition includes messages of no partition, and the others are sorted by message count", (t) => {
+  const { main, others } = splitWindowByPartition(window);
   t.deepEqual(main.roles, ["one@a", "one@b", "router", "node"]);
   t.deepEqual(main.messages, window.messages.slice(0, 3));
   t.deepEqual(
@@ -62,7 +62,7 @@ test("the partition that a window is about stands with what is of none, others a
   t.deepEqual(others[0]!.window.marks, [mark("two@a")]);
 });
 
-test("where one partition is at work, nothing is taken apart", (t) => {
+test("a window with only one active partition is not split", (t) => {
   const { partitions: _, ...plain } = window;
-  t.deepEqual(partitionWindows(plain), { main: plain, others: [] });
+  t.deepEqual(splitWindowByPartition(plain), { main: plain, others: [] });
 });

@@ -1,4 +1,7 @@
-/** A recorded window, partition by partition: messages of several in one picture hide one another. */
+/**
+ * Splits a recorded window by partition, because messages of several partitions obscure one another
+ * in one diagram.
+ */
 
 import type { Window } from "../properties/result.ts";
 
@@ -7,26 +10,30 @@ export interface PartitionWindow {
   readonly window: Window;
 }
 
-/** The partition that the window is about, with what is of none; and the others, the busiest first. */
-export function partitionWindows(window: Window): {
+/**
+ * Returns the window's main partition, including messages that belong to no partition, and the
+ * other partitions, busiest first.
+ */
+export function splitWindowByPartition(window: Window): {
   readonly main: Window;
   readonly others: readonly PartitionWindow[];
 } {
   const { partitions, messages } = window;
   if (partitions === undefined) return { main: window, others: [] };
-  const { about, replicas } = partitions;
+  const { about: mainPartition, replicas } = partitions;
   const names = new Set(messages.flatMap(({ partition }) => partition ?? []));
-  names.delete(about);
-  const isMain = (partition: string | undefined): boolean => (partition ?? about) === about;
+  names.delete(mainPartition);
+  const isMain = (partition: string | undefined): boolean =>
+    (partition ?? mainPartition) === mainPartition;
   const others = [...names].map((name) => {
-    const own = messages.filter(({ partition }) => partition === name);
-    const taking = new Set(own.flatMap(({ from, to }) => [from, to]));
+    const partitionMessages = messages.filter(({ partition }) => partition === name);
+    const participants = new Set(partitionMessages.flatMap(({ from, to }) => [from, to]));
     return {
       name,
       window: {
         ...window,
-        messages: own,
-        roles: window.roles.filter((role) => taking.has(role)),
+        messages: partitionMessages,
+        roles: window.roles.filter((role) => participants.has(role)),
         marks: window.marks.filter(({ role }) => replicas[role] === name),
         hidden: 0,
       },

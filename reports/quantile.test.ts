@@ -1,24 +1,24 @@
 import test from "ava";
 import fc from "fast-check";
-import { quantilesOf } from "./quantile.ts";
+import { computeQuantiles } from "./quantile.ts";
 
-test("nothing has no quantiles", (t) => {
-  t.is(quantilesOf([]), undefined);
+test("an empty list has no quantiles", (t) => {
+  t.is(computeQuantiles([]), undefined);
 });
 
-test("of 1 to 100 the quantiles are their own rank", (t) => {
+test("each quantile of the numbers 1 to 100 equals its rank", (t) => {
   const values = Array.from({ length: 100 }, (_, index) => 100 - index);
-  t.deepEqual(quantilesOf(values), { count: 100, p50: 50, p95: 95, p99: 99, max: 100 });
+  t.deepEqual(computeQuantiles(values), { count: 100, p50: 50, p95: 95, p99: 99, max: 100 });
 });
 
-test("of fewer than a hundred values p99 is the greatest", (t) => {
-  t.like(quantilesOf([3, 9, 1]), { p50: 3, p99: 9, max: 9 });
+test("with fewer than 100 values, p99 is the maximum", (t) => {
+  t.like(computeQuantiles([3, 9, 1]), { p50: 3, p99: 9, max: 9 });
 });
 
-test("every quantile is a value that occurred, and its share of values does not exceed it", (t) => {
+test("every quantile is an observed value that the given fraction of values does not exceed", (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(1_000), { minLength: 1, maxLength: 300 }), (values) => {
-      const found = quantilesOf(values);
+      const found = computeQuantiles(values);
       if (found === undefined) return false;
       const reached = (quantile: number, percent: number): boolean =>
         values.includes(quantile) &&

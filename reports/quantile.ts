@@ -1,6 +1,9 @@
 import { quantile } from "../properties/metrics/quantile.ts";
 
-/** The quantiles that a report prints, in µs, by nearest rank: each is a latency that occurred. */
+/**
+ * The quantiles that a report prints, in µs. They use the nearest-rank method, so each is an
+ * observed latency.
+ */
 export interface Quantiles {
   readonly count: number;
   readonly p50: number;
@@ -9,8 +12,8 @@ export interface Quantiles {
   readonly max: number;
 }
 
-/** Undefined when there is nothing to rank. */
-export function quantilesOf(values: readonly number[]): Quantiles | undefined {
+/** Returns undefined if there are no values. */
+export function computeQuantiles(values: readonly number[]): Quantiles | undefined {
   if (values.length === 0) return undefined;
   const sorted = Float64Array.from(values).sort();
   return {

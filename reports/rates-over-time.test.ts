@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Operation } from "../sim/client/history.ts";
-import { ratesOverTime } from "./rates-over-time.ts";
+import { computeTenantRates } from "./rates-over-time.ts";
 import { sampleOutage } from "./sample-recording.ts";
 
 const [base] = sampleOutage(60).cases[0]!.operations;
@@ -15,8 +15,8 @@ const asked = (invoked: number, about: Partial<Operation>): Operation => ({
 const refused = { outcome: "fail", error: "throttled" } as const;
 const span = { from: 0, until: 1_000_000 };
 
-test("rates are per second, in windows from multiples of their width, tenant by tenant", (t) => {
-  const rates = ratesOverTime(
+test("rates are per second and per tenant, in bins that start at multiples of their width", (t) => {
+  const rates = computeTenantRates(
     [
       asked(499_999, { tenant: "b" }),
       asked(500_000, { tenant: "b" }),
@@ -54,8 +54,8 @@ test("rates are per second, in windows from multiples of their width, tenant by 
   ]);
 });
 
-test("what is outside the interval, unknown or refused for another reason counts in neither", (t) => {
-  const [rates] = ratesOverTime(
+test("attempts that are outside the interval, unknown or rejected for another reason are not counted", (t) => {
+  const [rates] = computeTenantRates(
     [
       asked(1_000_000, {}),
       asked(5, { outcome: "info", error: "time-out" }),

@@ -1,26 +1,26 @@
-/** How much was admitted and how much refused, window by window, of each tenant. */
+/** Computes each tenant's admitted and throttled request rates over time. */
 
 import type { Operation } from "../sim/client/history.ts";
 import type { Span } from "./bins.ts";
 
-/** Attempts per second, by when they were asked. */
+/** Attempts per second, binned by start time. */
 export interface RateBin extends Span {
   readonly admitted: number;
   readonly throttled: number;
 }
 
 export interface TenantRates {
-  /** Undefined: clients of no tenant. */
+  /** Undefined for clients that belong to no tenant. */
   readonly tenant: string | undefined;
   readonly bins: readonly RateBin[];
 }
 
 /**
- * Each tenant's attempts answered ok and those throttled, per second, in windows that start at
- * multiples of `width` (µs). Clients of no tenant first, then tenants by when they begin; other outcomes
- * count in neither.
+ * Computes each tenant's successful and throttled attempts per second, in bins that start at
+ * multiples of `width` (µs). Other outcomes are ignored. Clients without a tenant come first,
+ * followed by tenants in order of their first request.
  */
-export function ratesOverTime(
+export function computeTenantRates(
   operations: readonly Operation[],
   span: Span,
   width: number,
@@ -32,19 +32,25 @@ export function ratesOverTime(
     else list.push(operation);
   }
   return [...byTenant]
-    .sort(([one, ofOne], [other, ofOther]) =>
+    .sort(([one, oneOperations], [other, otherOperations]) =>
       one === undefined || other === undefined
         ? Number(one !== undefined) - Number(other !== undefined)
-        : beginOf(ofOne) - beginOf(ofOther) || (one < other ? -1 : 1),
+        : getStartSecond(oneOperations) - getStartSecond(otherOperations) || (one < other ? -1 : 1),
     )
-    .map(([tenant, own]) => ({ tenant, bins: binsOf(own, span, width) }));
+    .map(([tenant, tenantOperations]) => ({
+      tenant,
+      bins: computeRateBins(tenantOperations, span, width),
+    }));
 }
 
-/** In one load's intervals, so that time runs down; tenants that ask all along begin at once. */
-const beginOf = (operations: readonly Operation[]): number =>
+/**
+ * Rounds down to whole seconds, so that tenants that are active from the start tie and are sorted
+ * by name.
+ */
+const getStartSecond = (operations: readonly Operation[]): number =>
   Math.floor(operations[0]!.invoked / 1_000_000);
 
-function binsOf(operations: readonly Operation[], span: Span, width: number): RateBin[] {
+function computeRateBins(operations: readonly Operation[], span: Span, width: number): RateBin[] {
   const first = Math.floor(span.from / width);
   const count = Math.max(Math.ceil(span.until / width) - first, 1);
   const perSecond = 1_000_000 / width;

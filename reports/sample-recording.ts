@@ -1,14 +1,20 @@
-/** Runs made up for tests of the report: what it must be able to draw, without running anything. */
+/**
+ * Synthetic recordings for report tests. They cover what a report must draw without running a
+ * simulation.
+ */
 
 import type { CaseRecording, RunRecording, RunResult } from "../properties/result.ts";
-import { count, emptyCase, micros, property } from "./sample/case.ts";
-import { staleCase, steadyCase } from "./sample/drift.ts";
-import { loadEnds, outage, outageHistory } from "./sample/outage-history.ts";
-import { outageStatuses, outageWindow } from "./sample/outage-window.ts";
+import { count, createSampleCheck, emptyCase, micros } from "./sample/case.ts";
+import { createStaleCase, createSteadyCase } from "./sample/drift.ts";
+import { createOutageHistory, loadEnds, outage } from "./sample/outage-history.ts";
+import { createOutageStatuses, createOutageWindow } from "./sample/outage-window.ts";
 
 const end = 70_000_000;
 
-const run = (rest: Partial<RunResult>, cases: readonly CaseRecording[]): RunRecording => ({
+const createRecording = (
+  rest: Partial<RunResult>,
+  cases: readonly CaseRecording[],
+): RunRecording => ({
   cases,
   result: {
     tool: "quorate",
@@ -29,15 +35,18 @@ const run = (rest: Partial<RunResult>, cases: readonly CaseRecording[]): RunReco
   },
 });
 
-/** The leader's zone goes dark for twenty seconds; writes stop for 2.6. `perSecond` attempts. */
+/**
+ * A 20 s outage of the leader's zone, which stops writes for 2.6 s. `perSecond` is the attempt
+ * rate.
+ */
 export function sampleOutage(perSecond: number): RunRecording {
-  const operations = outageHistory(7, perSecond);
+  const operations = createOutageHistory(7, perSecond);
   const sentence =
-    "Writes stood still for 2.6 s after the leader's zone went dark; none of those acknowledged was lost.";
+    "Writes stopped for 2.6 s after the leader's zone failed. No acknowledged write was lost.";
   const recording: CaseRecording = {
     operations,
-    postures: outageStatuses(end),
-    windows: [outageWindow(11)],
+    postures: createOutageStatuses(end),
+    windows: [createOutageWindow(11)],
     loadEnds,
     result: {
       ...emptyCase,
@@ -62,10 +71,10 @@ export function sampleOutage(perSecond: number): RunRecording {
       faults: [{ name: "zone-outage", about: "a", from: outage.begins, until: outage.ends }],
     },
   };
-  return run(
+  return createRecording(
     {
       scenario: "leader-zone-outage",
-      question: "A leader's zone goes dark: how long are writes refused, and is one lost?",
+      question: "When the leader's zone fails, how long are writes unavailable, and are any lost?",
       sentence,
       replay: "npx quorate run leader-zone-outage --seed 7",
     },
@@ -74,24 +83,34 @@ export function sampleOutage(perSecond: number): RunRecording {
 }
 
 const outageProperties = (operations: number) => [
-  property("linearizable", "history", "Strong reads and writes of each key have a legal order.", {
-    checked: operations,
-    reason: "a legal order was found for each of 100 keys",
-  }),
-  property("acknowledged-writes-survive", "history", "No acknowledged write is lost.", {
+  createSampleCheck(
+    "linearizable",
+    "history",
+    "The strong reads and writes of each key are linearizable.",
+    {
+      checked: operations,
+      reason: "a valid linearization was found for each of 100 keys",
+    },
+  ),
+  createSampleCheck("acknowledged-writes-survive", "history", "No acknowledged write is lost.", {
     checked: 40,
     reason: "each of 40 keys holds its last acknowledged write, or a later one",
   }),
-  property("writes-resume", "history", "Within 4 s of the outage, a write is acknowledged.", {
-    reason: "the first write was acknowledged 2.602 s after 10.000 s",
-  }),
-  property("one-leader-per-ballot", "invariant", "No ballot has two leaders.", {
+  createSampleCheck(
+    "writes-resume",
+    "history",
+    "Within 4 s of the outage, a write is acknowledged.",
+    {
+      reason: "the first write was acknowledged 2.602 s after 10.000 s",
+    },
+  ),
+  createSampleCheck("one-leader-per-ballot", "invariant", "No ballot has two leaders.", {
     checked: 412_003,
   }),
-  property("lease-exclusion", "invariant", "No two replicas hold the lease at once.", {
+  createSampleCheck("lease-exclusion", "invariant", "No two replicas hold the lease at once.", {
     checked: 412_003,
   }),
-  property(
+  createSampleCheck(
     "acknowledged-is-durable",
     "invariant",
     "An acknowledged write is on two of three disks.",
@@ -99,48 +118,61 @@ const outageProperties = (operations: number) => [
       checked: 15_022,
     },
   ),
-  property("logs-agree", "invariant", "Committed records agree between replicas.", {
+  createSampleCheck("logs-agree", "invariant", "Committed records agree between replicas.", {
     checked: 61_208,
   }),
-  property("replicas-converge", "final", "After healing, all replicas hold the same items.", {
-    checked: 3,
-    reason: "three replicas agree on 100 items",
-  }),
-  property("reached election-won", "sometimes", 'The run comes to "election-won" at least once.', {
-    reason: "reached once, first at 11.451 s",
-  }),
-  property(
+  createSampleCheck(
+    "replicas-converge",
+    "final",
+    "After recovery, all replicas hold the same items.",
+    {
+      checked: 3,
+      reason: "three replicas agree on 100 items",
+    },
+  ),
+  createSampleCheck(
+    "reached election-won",
+    "sometimes",
+    'The run reaches "election-won" at least once.',
+    {
+      reason: "reached once, first at 11.451 s",
+    },
+  ),
+  createSampleCheck(
     "reached lease-waited-out",
     "sometimes",
-    'The run comes to "lease-waited-out" at least once.',
+    'The run reaches "lease-waited-out" at least once.',
     {
       reason: "reached once, first at 12.600 s",
     },
   ),
 ];
 
-/** Two cases, in the second of which a stale read shows a violation; `expected` says if it was meant. */
+/**
+ * Two cases. A stale read in the second one is a violation, and `expected` is the verdict expected
+ * for it.
+ */
 export function sampleDrift(expected: "holds" | "broken"): RunRecording {
   const broken = expected === "holds";
   const sentence = broken
-    ? "Beyond the bound a deposed leader answered a strong read with a value already overwritten."
-    : "Within the bound every strong read was right; beyond it, as it must be, one was stale.";
-  return run(
+    ? "Beyond the drift bound, a deposed leader returned an overwritten value for a strong read."
+    : "Within the drift bound, every strong read was correct. Beyond it, one was stale, as expected.";
+  return createRecording(
     {
       scenario: "clock-drift-against-a-lease",
-      question: "How wrong may a clock be before a lease no longer protects a strong read?",
+      question: "How much clock drift can a lease tolerate before strong reads become stale?",
       verdict: broken ? "broken" : "holds",
       sentence,
       virtualTime: 20_000_000,
       replay: "npx quorate run clock-drift-against-a-lease --seed 7",
     },
-    [steadyCase(), staleCase(expected)],
+    [createSteadyCase(), createStaleCase(expected)],
   );
 }
 
-/** A run in which nothing happened: it cannot be said to hold. */
+/** A run in which nothing happened, so its verdict is unknown. */
 export function sampleNothing(): RunRecording {
-  const sentence = "Nobody asked anything, so nothing can be said.";
+  const sentence = "No requests were sent, so nothing could be checked.";
   const reason = "the history is empty";
   const recording: CaseRecording = {
     operations: [],
@@ -152,17 +184,17 @@ export function sampleNothing(): RunRecording {
       sentence,
       verdict: "unknown",
       properties: [
-        property(
+        createSampleCheck(
           "linearizable",
           "history",
-          "Strong reads and writes of each key have a legal order.",
+          "The strong reads and writes of each key are linearizable.",
           {
             verdict: "unknown",
             checked: 0,
             reason,
           },
         ),
-        property("reached election-won", "sometimes", 'The run comes to "election-won".', {
+        createSampleCheck("reached election-won", "sometimes", 'The run reaches "election-won".', {
           verdict: "unknown",
           checked: 0,
           reason: "never reached",
@@ -170,5 +202,5 @@ export function sampleNothing(): RunRecording {
       ],
     },
   };
-  return run({ verdict: "unknown", sentence }, [recording]);
+  return createRecording({ verdict: "unknown", sentence }, [recording]);
 }

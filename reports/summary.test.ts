@@ -1,9 +1,9 @@
 import test from "ava";
-import { few } from "./sample/few.ts";
-import { summarise } from "./summary.ts";
+import { createShortHistory } from "./sample/short-history.ts";
+import { summarizeOperations } from "./summary.ts";
 
-test("requests are told apart by what they need: a quorum, the leader, anyone, or a coordinator", (t) => {
-  const operations = few([
+test("requests are classified by whether they need a quorum, the leader, any replica or a coordinator", (t) => {
+  const operations = createShortHistory([
     { kind: "put" },
     { kind: "delete" },
     { kind: "get", consistency: "strong" },
@@ -11,7 +11,7 @@ test("requests are told apart by what they need: a quorum, the leader, anyone, o
     { kind: "transact-write" },
     { kind: "transact-get", consistency: "strong" },
   ]);
-  const { classes } = summarise(operations, 1_000_000);
+  const { classes } = summarizeOperations(operations, 1_000_000);
   t.deepEqual(
     classes.map(({ name, attempted }) => [name, attempted]),
     [
@@ -24,15 +24,15 @@ test("requests are told apart by what they need: a quorum, the leader, anyone, o
   );
 });
 
-test("only ok answers have a latency; others count by error, most frequent first", (t) => {
-  const operations = few([
+test("only successful requests have a latency, and the others are counted by error, most frequent first", (t) => {
+  const operations = createShortHistory([
     { invoked: 0, completed: 2_000 },
     { invoked: 0, completed: 900_000, outcome: "info", error: "time-out" },
     { invoked: 0, completed: 500, outcome: "fail", error: "no-leader" },
     { invoked: 0, completed: 500, outcome: "fail", error: "no-leader" },
     { invoked: 0, completed: undefined, outcome: "info" },
   ]);
-  const [writes] = summarise(operations, 1_000_000).classes;
+  const [writes] = summarizeOperations(operations, 1_000_000).classes;
   t.like(writes, { attempted: 5, ok: 1, unknown: 2, failed: 2 });
   t.is(writes?.latency?.max, 2_000);
   t.deepEqual(writes?.errors, [
@@ -42,9 +42,9 @@ test("only ok answers have a latency; others count by error, most frequent first
   ]);
 });
 
-test("the audit after the load is counted apart", (t) => {
+test("the final reads after the workload are counted separately", (t) => {
   const audit = { phase: "audit", kind: "get", consistency: "strong" } as const;
-  const { classes, finalReads } = summarise(few([{}, audit]), 1_000_000);
+  const { classes, finalReads } = summarizeOperations(createShortHistory([{}, audit]), 1_000_000);
   t.is(finalReads, 1);
   t.deepEqual(
     classes.map(({ name }) => name),
@@ -59,23 +59,23 @@ const every = (step: number, until: number, but: (instant: number) => boolean) =
 
 const gone = every(10_000, 5_000_000, (at) => at > 1_000_000 && at < 3_000_000);
 
-test("an outage lasts until a write is acknowledged; failed writes do not end it, and reads neither", (t) => {
-  const operations = few([
+test("an outage lasts until a write is acknowledged, and neither failed writes nor reads end it", (t) => {
+  const operations = createShortHistory([
     ...gone.slice(0, 101),
     { invoked: 1_010_000, outcome: "info", error: "time-out", completed: 2_010_000 },
     { invoked: 2_000_000, outcome: "fail", error: "no-leader" },
     { invoked: 2_100_000, kind: "get", consistency: "eventual" },
     ...gone.slice(101),
   ]);
-  const { outage } = summarise(operations, 5_000_000);
+  const { outage } = summarizeOperations(operations, 5_000_000);
   t.deepEqual(outage, { from: 1_010_000, until: 3_001_000 });
 });
 
-test("while nobody wants to write there is no outage", (t) => {
-  t.is(summarise(few(gone), 5_000_000).outage, undefined);
+test("there is no outage while no client tries to write", (t) => {
+  t.is(summarizeOperations(createShortHistory(gone), 5_000_000).outage, undefined);
 });
 
-test("pauses shorter than two ordinary writes take are no outage", (t) => {
+test("a pause shorter than twice the median write latency is not an outage", (t) => {
   const slowest = { invoked: 2_500_000, completed: 2_900_000 };
   const took = (length: number) =>
     every(1_000_000, 5_000_000, () => false).map(({ invoked }) => ({
@@ -83,21 +83,24 @@ test("pauses shorter than two ordinary writes take are no outage", (t) => {
       completed: invoked + length,
     }));
   const outageBeside = (usual: number) =>
-    summarise(few([...took(usual), slowest]), 5_000_000).outage;
+    summarizeOperations(createShortHistory([...took(usual), slowest]), 5_000_000).outage;
   t.is(outageBeside(300_000), undefined);
   t.deepEqual(outageBeside(3_000), { from: 2_500_000, until: 2_900_000 });
 });
 
-test("a load whose writes all fail is one outage from end to end", (t) => {
+test("a workload whose writes all fail is a single outage from start to end", (t) => {
   const failed = every(10_000, 2_000_000, () => false).map((entry) => ({
     ...entry,
     outcome: "fail" as const,
   }));
-  t.deepEqual(summarise(few(failed), 2_000_000).outage, { from: 0, until: 2_000_000 });
+  t.deepEqual(summarizeOperations(createShortHistory(failed), 2_000_000).outage, {
+    from: 0,
+    until: 2_000_000,
+  });
 });
 
-test("nobody asked, nothing to say", (t) => {
-  t.deepEqual(summarise([], 1_000_000), {
+test("a run without requests has an empty summary", (t) => {
+  t.deepEqual(summarizeOperations([], 1_000_000), {
     classes: [],
     retries: 0,
     finalReads: 0,

@@ -1,15 +1,16 @@
-/** What clients asked and what they got, in numbers. */
+/** Summary statistics of client requests and their outcomes. */
 
 import { isPaged, isWeak, isWrite, type Operation, type Outcome } from "../sim/client/history.ts";
 import { longestOutage } from "../sim/client/outage.ts";
-import { waitsOf } from "../sim/client/waits.ts";
+import { computeCallerLatencies } from "../sim/client/request-latency.ts";
 import type { SimTime } from "../sim/kernel/time.ts";
-import { type Quantiles, quantilesOf } from "./quantile.ts";
-import { type Interval, wilson } from "./wilson.ts";
+import { computeQuantiles, type Quantiles } from "./quantile.ts";
+import { computeWilsonInterval, type ProportionInterval } from "./wilson.ts";
 
 /**
- * Requests that are told apart: writes need a quorum, strong reads the leader, others anyone; pages take
- * as long as there is to read; transactions go by a coordinator, and several times to each item.
+ * Request classes are reported separately because their costs differ. Writes need a quorum, strong
+ * reads need the leader, and eventual reads can use any replica. Queries and scans take longer the
+ * more they read. Transactions go through a coordinator and visit each item several times.
  */
 export const requestClasses = [
   "writes",
@@ -33,31 +34,31 @@ export interface ClassSummary {
   readonly ok: number;
   readonly unknown: number;
   readonly failed: number;
-  /** Share of attempts answered ok. */
-  readonly availability: Interval | undefined;
-  /** What callers waited for an ok, retries included, µs. */
+  /** The fraction of attempts that succeeded. */
+  readonly availability: ProportionInterval | undefined;
+  /** The latency of successful requests including retries, in µs. */
   readonly latency: Quantiles | undefined;
-  /** Most frequent first. */
+  /** Sorted by descending frequency. */
   readonly errors: readonly ErrorCount[];
 }
 
-/** An interval in which somebody waited to write, and no write was acknowledged. */
-export interface Gap {
+/** An interval in which a client was waiting to write and no write was acknowledged. */
+export interface WriteOutage {
   readonly from: number;
   readonly until: number;
 }
 
 export interface Summary {
-  /** Only classes of which there was at least one attempt. */
+  /** Includes only classes with at least one attempt. */
   readonly classes: readonly ClassSummary[];
   readonly retries: number;
-  /** Strong reads after the load, which no number above counts. */
+  /** The number of strong reads after the workload ended. The statistics above exclude them. */
   readonly finalReads: number;
-  /** The longest outage for writes, where it stands out. */
-  readonly outage: Gap | undefined;
+  /** The longest write outage, if it is long enough to be significant. */
+  readonly outage: WriteOutage | undefined;
 }
 
-export function classOf(operation: Operation): RequestClass {
+export function classifyRequest(operation: Operation): RequestClass {
   if (isPaged(operation)) return "queries and scans";
   if (isWrite(operation)) return "writes";
   if (operation.kind === "transact-write") return "write transactions";
@@ -65,35 +66,38 @@ export function classOf(operation: Operation): RequestClass {
   return isWeak(operation) ? "eventual reads" : "strong reads";
 }
 
-/** Operations of the load: the final reads are ours, not the clients'. */
-export const loadOf = (operations: readonly Operation[]): readonly Operation[] =>
+/**
+ * Returns the workload's operations, excluding the final reads that the simulator adds for
+ * verification.
+ */
+export const filterWorkloadOperations = (operations: readonly Operation[]): readonly Operation[] =>
   operations.filter(({ phase }) => phase === "load");
 
-/** µs from invocation to answer; undefined while there is none. */
-export const latencyOf = ({
+/** Returns the time from invocation to response in µs, or undefined if there was no response. */
+export const getOperationLatency = ({
   invoked,
   completed,
 }: Pick<Operation, "invoked" | "completed">): number | undefined =>
   completed === undefined ? undefined : completed - invoked;
 
-export function summarise(operations: readonly Operation[], loadEnds: number): Summary {
-  const load = loadOf(operations);
+export function summarizeOperations(operations: readonly Operation[], loadEnds: number): Summary {
+  const workload = filterWorkloadOperations(operations);
   return {
     classes: requestClasses
       .map((name) =>
-        summariseClass(
+        summarizeClass(
           name,
-          load.filter((operation) => classOf(operation) === name),
+          workload.filter((operation) => classifyRequest(operation) === name),
         ),
       )
       .filter(({ attempted }) => attempted > 0),
-    retries: load.filter(({ retryOf }) => retryOf !== undefined).length,
-    finalReads: operations.length - load.length,
-    outage: outageOf(load, loadEnds),
+    retries: workload.filter(({ retryOf }) => retryOf !== undefined).length,
+    finalReads: operations.length - workload.length,
+    outage: findWriteOutage(workload, loadEnds),
   };
 }
 
-function summariseClass(name: RequestClass, operations: readonly Operation[]): ClassSummary {
+function summarizeClass(name: RequestClass, operations: readonly Operation[]): ClassSummary {
   const tally: Record<Outcome, number> = { ok: 0, info: 0, fail: 0 };
   for (const { outcome } of operations) tally[outcome] += 1;
   return {
@@ -102,39 +106,46 @@ function summariseClass(name: RequestClass, operations: readonly Operation[]): C
     ok: tally.ok,
     unknown: tally.info,
     failed: tally.fail,
-    availability: wilson(tally.ok, operations.length),
-    latency: quantilesOf(waitsOf(operations).answered),
-    errors: errorsOf(operations),
+    availability: computeWilsonInterval(tally.ok, operations.length),
+    latency: computeQuantiles(computeCallerLatencies(operations).answered),
+    errors: countErrors(operations),
   };
 }
 
-function errorsOf(operations: readonly Operation[]): readonly ErrorCount[] {
+function countErrors(operations: readonly Operation[]): readonly ErrorCount[] {
   const counts = new Map<string, { error: string; outcome: Outcome; count: number }>();
   for (const { error, outcome } of operations) {
     if (outcome === "ok") continue;
     const name = error ?? "no answer";
-    const known = counts.get(`${outcome} ${name}`);
-    if (known === undefined) counts.set(`${outcome} ${name}`, { error: name, outcome, count: 1 });
-    else known.count += 1;
+    const existing = counts.get(`${outcome} ${name}`);
+    if (existing === undefined)
+      counts.set(`${outcome} ${name}`, { error: name, outcome, count: 1 });
+    else existing.count += 1;
   }
   return [...counts.values()].sort(
     (one, other) => other.count - one.count || (one.error < other.error ? -1 : 1),
   );
 }
 
-/** Shorter than this, µs, no one would call it an outage. */
-const noticeable = 200_000;
+/** A gap shorter than this many µs does not count as an outage. */
+const minOutage = 200_000;
 
-/** The longest outage; none where it is no longer than two ordinary writes take, as between Regions. */
-function outageOf(load: readonly Operation[], loadEnds: number): Gap | undefined {
+/**
+ * Returns the longest write outage. A gap of up to twice the median write latency is ignored, which
+ * matters for slow cross-Region writes.
+ */
+function findWriteOutage(
+  workload: readonly Operation[],
+  loadEnds: number,
+): WriteOutage | undefined {
   const { from, until, length } = longestOutage(
-    { operations: load },
+    { operations: workload },
     0 as SimTime,
     loadEnds as SimTime,
   );
-  const taken = load.flatMap(({ kind, outcome, invoked, completed }) =>
+  const writeLatencies = workload.flatMap(({ kind, outcome, invoked, completed }) =>
     isWrite({ kind }) && outcome === "ok" && completed !== undefined ? [completed - invoked] : [],
   );
-  const usual = quantilesOf(taken)?.p50 ?? 0;
-  return length > Math.max(noticeable, usual * 2) ? { from, until } : undefined;
+  const medianLatency = computeQuantiles(writeLatencies)?.p50 ?? 0;
+  return length > Math.max(minOutage, medianLatency * 2) ? { from, until } : undefined;
 }

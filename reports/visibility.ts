@@ -1,46 +1,53 @@
-/** Staleness curves as they are drawn and tabled. */
+/** Prepares staleness curves for charts and tables. */
 
 import type { StalenessCurve } from "../properties/result.ts";
 
-/** An interval of time since the acknowledgement of a write. */
+/** An interval of elapsed time since a write was acknowledged. */
 export interface VisiblePoint {
-  /** µs */
+  /** In µs. */
   readonly from: number;
   readonly until: number;
-  /** Items read in it. */
+  /** The number of items read in the interval. */
   readonly items: number;
-  /** How many of them showed the write or a newer one. */
+  /** The fraction of those reads that returned the write or a newer one. */
   readonly share: number;
 }
 
-/** Fewer than these say little by themselves: neighbouring intervals are put together. */
-export const fewestItems = 20;
+/** An interval with fewer items than this is too noisy and is merged with its neighbor. */
+export const minItemsPerInterval = 20;
 
-/** Where the last interval ends, µs. */
+/** The end of the last interval, in µs. */
 const end = 10_000_000;
 
-export function pointsOf({ visibility }: StalenessCurve): readonly VisiblePoint[] {
+export function computeVisibilityPoints({ visibility }: StalenessCurve): readonly VisiblePoint[] {
   const points: VisiblePoint[] = [];
-  for (const [place, [from, items, current]] of visibility.entries()) {
-    const until = visibility[place + 1]?.[0] ?? end;
+  for (const [index, [from, items, current]] of visibility.entries()) {
+    const until = visibility[index + 1]?.[0] ?? end;
     const point = { from, until, items, share: current / items };
     const before = points.at(-1);
-    if (before === undefined || before.items >= fewestItems) points.push(point);
-    else points[points.length - 1] = together(before, point);
+    if (before === undefined || before.items >= minItemsPerInterval) points.push(point);
+    else points[points.length - 1] = mergePoints(before, point);
   }
   const [last, before] = [points.at(-1), points.at(-2)];
-  if (last === undefined || before === undefined || last.items >= fewestItems) return points;
-  return [...points.slice(0, -2), together(before, last)];
+  if (last === undefined || before === undefined || last.items >= minItemsPerInterval)
+    return points;
+  return [...points.slice(0, -2), mergePoints(before, last)];
 }
 
-function together(one: VisiblePoint, next: VisiblePoint): VisiblePoint {
+function mergePoints(one: VisiblePoint, next: VisiblePoint): VisiblePoint {
   const items = one.items + next.items;
   const share = (one.items * one.share + next.items * next.share) / items;
   return { from: one.from, until: next.until, items, share };
 }
 
-/** From when on at least this share of reads shows a write, µs; undefined: not even in the last interval. */
-export function shownFrom(points: readonly VisiblePoint[], share: number): number | undefined {
+/**
+ * Returns the time in µs from which at least this fraction of reads return a write, or undefined if
+ * even the last interval falls short.
+ */
+export function findVisibilityTime(
+  points: readonly VisiblePoint[],
+  share: number,
+): number | undefined {
   const lastBelow = points.findLastIndex((point) => point.share < share);
   return points[lastBelow + 1]?.from;
 }

@@ -1,16 +1,16 @@
 import test from "ava";
-import { wilson } from "./wilson.ts";
+import { computeWilsonInterval } from "./wilson.ts";
 
 const near = (found: number | undefined, wanted: number): boolean =>
   found !== undefined && Math.abs(found - wanted) < 0.000_05;
 
-test("nothing tried, no interval", (t) => {
-  t.is(wilson(0, 0), undefined);
+test("there is no interval without trials", (t) => {
+  t.is(computeWilsonInterval(0, 0), undefined);
 });
 
-// Figures from Newcombe (1998), "Two-sided confidence intervals for the single proportion",
+// The values are from Newcombe (1998), "Two-sided confidence intervals for the single proportion",
 // table I, method 3: 81 of 263, 15 of 148, 0 of 20, 1 of 29.
-test("the intervals are those of Newcombe's table", (t) => {
+test("the intervals match Newcombe's table", (t) => {
   const table = [
     [81, 263, 0.2553, 0.3662],
     [15, 148, 0.0624, 0.1605],
@@ -18,14 +18,14 @@ test("the intervals are those of Newcombe's table", (t) => {
     [1, 29, 0.0061, 0.1718],
   ] as const;
   for (const [successes, trials, low, high] of table) {
-    const found = wilson(successes, trials);
+    const found = computeWilsonInterval(successes, trials);
     t.true(near(found?.low, low), `${successes} of ${trials}: low is ${found?.low}`);
     t.true(near(found?.high, high), `${successes} of ${trials}: high is ${found?.high}`);
   }
 });
 
-test("an unbroken run still leaves room for failure", (t) => {
-  const found = wilson(10, 10);
+test("a run without failures has a lower bound below 1", (t) => {
+  const found = computeWilsonInterval(10, 10);
   t.is(found?.share, 1);
   t.is(found?.high, 1);
   t.true(near(found?.low, 0.7225));

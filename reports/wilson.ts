@@ -1,26 +1,30 @@
-/** A share of trials with its interval. */
-export interface Interval {
+/** A proportion with its confidence interval. */
+export interface ProportionInterval {
   readonly share: number;
   readonly low: number;
   readonly high: number;
 }
 
 /**
- * Wilson's score interval at 95 % (Wilson 1927): unlike the textbook one it stays inside [0, 1] and
- * is honest about a run in which nothing failed. Undefined when nothing was tried.
+ * Computes the 95% Wilson score interval (Wilson 1927). Unlike the normal approximation, it stays
+ * inside [0, 1] and has a nonzero width for a run without failures. Returns undefined if there were
+ * no trials.
  */
-export function wilson(successes: number, trials: number): Interval | undefined {
+export function computeWilsonInterval(
+  successes: number,
+  trials: number,
+): ProportionInterval | undefined {
   if (trials === 0) return undefined;
   const z = 1.959964;
   const share = successes / trials;
   const spread = (z * z) / trials;
-  const centre = share + spread / 2;
+  const center = share + spread / 2;
   const half = z * Math.sqrt((share * (1 - share)) / trials + spread / (4 * trials));
   const scale = 1 + spread;
   return {
     share,
-    // At the edges exactly, where rounding would leave a last digit too little or too much.
-    low: successes === 0 ? 0 : (centre - half) / scale,
-    high: successes === trials ? 1 : (centre + half) / scale,
+    // Return exactly 0 or 1 at the extremes, where rounding could be off in the last digit.
+    low: successes === 0 ? 0 : (center - half) / scale,
+    high: successes === trials ? 1 : (center + half) / scale,
   };
 }

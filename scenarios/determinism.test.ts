@@ -1,4 +1,7 @@
-/** The same scenario and seed give the same run: again, checked, and in another process. */
+/**
+ * Tests that the same scenario and seed produce the same run when repeated, in check mode, and in
+ * another process.
+ */
 
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -29,7 +32,7 @@ const all = [
   wipedReplica,
 ];
 
-/** The same world and faults with less to do, up to a little after the first of them. */
+/** Shortens a scenario to a lighter workload that ends shortly after the first fault. */
 const shorter = (scenario: Scenario): Scenario => ({
   ...scenario,
   duration: seconds(13),
@@ -44,7 +47,7 @@ const fingerprint = (scenario: Scenario, seed: number, mode: "fast" | "check"): 
   );
 
 for (const scenario of all) {
-  test(`${scenario.name} twice in one process is the same run, byte for byte [long]`, (t) => {
+  test(`${scenario.name} produces a byte-identical run twice in one process [long]`, (t) => {
     const first = fingerprint(shorter(scenario), 5, "fast");
     t.is(fingerprint(shorter(scenario), 5, "fast"), first);
     t.not(fingerprint(shorter(scenario), 6, "fast"), first);
@@ -52,7 +55,7 @@ for (const scenario of all) {
 }
 
 for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment]) {
-  test(`${scenario.name} in check mode is the same run as in fast mode [long]`, (t) => {
+  test(`${scenario.name} produces the same run in check mode and fast mode [long]`, (t) => {
     const less: Scenario = {
       ...shorter(scenario),
       cases: scenario.cases.slice(0, 1),
@@ -61,7 +64,7 @@ for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment
   });
 }
 
-test("leader-crash in another process is the same run [long]", (t) => {
+test("leader-crash produces the same run in another process [long]", (t) => {
   const code = `
     import { runScenario } from "./scenarios/run.ts";
     import scenario from "./scenarios/leader-crash.ts";

@@ -13,10 +13,10 @@ import type { Scenario } from "./engine/scenario.ts";
 
 const here = new URL("./", import.meta.url);
 
-/** A second seed only where the first has fewer events: the rest take their time elsewhere. */
+/** A second seed runs only if the first has fewer events than this, to limit test time. */
 const fewEvents = 300_000;
 
-/** The numbers worth reading; the rest is in the fingerprint. */
+/** The metrics that are stored in readable form. The fingerprint covers the rest. */
 const shown = [
   "acknowledged",
   "lost",
@@ -54,7 +54,7 @@ function goldenOf(
     ];
   });
   const head = `seed ${seed}  ${result.verdict}  ${result.fingerprint}`;
-  // Once is enough: the same sentence has another seed's figures.
+  // Store the answer once, because other seeds only change its numbers.
   const answer = seed === 1 && result.cause !== undefined ? [`  answer: ${result.sentence}`] : [];
   return { text: [head, ...answer, ...cases].join("\n"), events: result.events };
 }
@@ -91,7 +91,7 @@ function isLong(name: string): boolean {
 
 for (const name of scenarioNames) {
   test.serial(
-    `${name} gives its stored fingerprints and numbers, and its name is its file's${isLong(name) ? " [long]" : ""}`,
+    `${name} matches its stored fingerprints and metrics, and its file name${isLong(name) ? " [long]" : ""}`,
     async (t) => {
       const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
       const scenario = module.default;

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { allScenarios, listScenarioFiles } from "../cli/catalog/catalog.ts";
+import { listScenarioFiles, loadAllScenarios } from "../cli/catalog/catalog.ts";
 
 const root = new URL("../", import.meta.url);
 
@@ -8,7 +8,7 @@ const root = new URL("../", import.meta.url);
 export async function bundlePlayground(): Promise<string> {
   const catalog = new URL("scenarios/catalog/", root);
   const files = listScenarioFiles(catalog);
-  const imports = (await allScenarios({ scenarios: catalog })).map(
+  const imports = (await loadAllScenarios({ scenarios: catalog })).map(
     ({ name }) => `"${name}": () => import("./${files.get(name)!.href.slice(root.href.length)}")`,
   );
   const contents = `import { serve } from "./cli/commands/site/playground-worker.ts";

@@ -17,9 +17,9 @@ const developmentFiles = [
 /** These cannot run with Node alone. The long tier tests them. */
 const needOtherPrograms = new Set([
   "cli/commands/site/playground-worker.ts",
-  "cli/commands/sweep/redis/bench.ts",
+  "cli/commands/sweep/redis/batch-runner.ts",
   "cli/commands/sweep/redis/exchange.ts",
-  "cli/commands/sweep/redis/hand-out.ts",
+  "cli/commands/sweep/redis/dispatcher.ts",
   "cli/commands/sweep/redis/open-sweeps.ts",
   "cli/commands/sweep/redis/work.ts",
 ]);

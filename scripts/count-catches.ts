@@ -5,23 +5,23 @@
  * DynamoDB ("fleet"), or for another system.
  */
 
-import { bugsOf, systemsWithBugs } from "../cli/commands/bugs/bug-catalogs.ts";
-import { reproductionOf } from "../scenarios/engine/bug-search/injected-bug.ts";
+import { listSystemsWithBugs, loadSystemBugs } from "../cli/commands/bugs/bug-catalogs.ts";
+import { buildReproduction } from "../scenarios/engine/bug-search/injected-bug.ts";
 import { runReproduction } from "../scenarios/engine/bug-search/run-reproduction.ts";
 
 const words = process.argv.slice(2);
 const isNumber = (word = "1"): boolean => /^\d+$/.test(word);
 const part = isNumber(words[0]) ? "group" : words.shift()!;
 const seeds = Number(words.shift() ?? (part === "group" ? 200 : 20));
-const system = systemsWithBugs().includes(part) ? part : "dynamodb";
+const system = listSystemsWithBugs().includes(part) ? part : "dynamodb";
 
 /** The last column has a character a seed: 1 where the check broke, 0 where it did not. */
 console.log("bug\tcaught by\tseeds caught\tseed by seed");
-for (const { system: owner, bug } of await bugsOf(system)) {
+for (const { system: owner, bug } of await loadSystemBugs(system)) {
   if ((bug.part ?? owner) !== part) continue;
   if (words.length > 0 && !words.includes(bug.name)) continue;
   const caughtBy = bug.caughtBy.name;
-  const scenario = reproductionOf(bug, true);
+  const scenario = buildReproduction(bug, true);
   let catches = "";
   for (let seed = 1; seed <= seeds; seed += 1) {
     catches += runReproduction(scenario, caughtBy, seed).caught ? "1" : "0";

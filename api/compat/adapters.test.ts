@@ -1,10 +1,10 @@
-/** The adapters for released names must work, not only exist. */
+/** Checks that the adapters for released names work, not just that they exist. */
 
 import { readFileSync } from "node:fs";
 import test from "ava";
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
-import { watchAgain } from "../../scenarios/engine/runner/watch-again.ts";
+import { rerunWithObservers } from "../../scenarios/engine/runner/rerun.ts";
 import { formatScript, parseScript } from "../../scenarios/engine/step-scripts/script.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { explore, groupOf } from "./exploring.ts";
@@ -51,6 +51,6 @@ test("partiesOf lists the clients as seats", (t) => {
 test("recordPostures reports the statuses of the replicas", (t) => {
   const assembled = assembleLeaderCrash();
   const recorder = recordPostures(assembled.system, assembled.deployment);
-  watchAgain(assembled, 1, [{ recorder, until: seconds(1) }]);
+  rerunWithObservers(assembled, 1, [{ recorder, until: seconds(1) }]);
   t.true(recorder.postures(seconds(1)).some(({ as }) => as === "follower"));
 });

@@ -7,7 +7,7 @@ import { mongodbChecks } from "../../properties/mongodb/checks.ts";
 import type { Invariant } from "../../properties/property.ts";
 import { relationalChecks } from "../../properties/relational/checks.ts";
 
-/** @deprecated Each system names its own invariants: see `system-checks.ts`. */
+/** @deprecated Each system declares its own invariants; see `system-checks.ts`. */
 export const alwaysOn: readonly Invariant[] = [
   ...invariants,
   ...dynamoChecks.invariants,

@@ -4,18 +4,21 @@ import { canonicalNumber } from "../../sim/parts/decimal.ts";
 import { itemSizeLimit, numberSize, storedBytes } from "../../sim/parts/item-size.ts";
 import {
   type AttributeValue,
+  findItemError,
+  findKeyError,
+  findNumberError,
   itemSize,
   valueSize,
-  whyRefuseItem,
-  whyRefuseKey,
-  whyRefuseNumber,
 } from "./attribute-value.ts";
 
 const s = (value: string): AttributeValue => ({ kind: "S", value });
 const n = (value: string): AttributeValue => ({ kind: "N", value });
 const b = (value: string): AttributeValue => ({ kind: "B", value });
 
-/** By the measured formula: a byte, the sign, half the digits on either side of the point. */
+/**
+ * Sizes from the measured formula: one byte, plus the sign, plus half the digits on each side of
+ * the decimal point.
+ */
 const numbers: readonly (readonly [text: string, bytes: number, canonical: string])[] = [
   ["0", 1, "0"],
   ["-0", 1, "0"],
@@ -44,8 +47,8 @@ const numbers: readonly (readonly [text: string, bytes: number, canonical: strin
 ];
 
 for (const [text, bytes, canonical] of numbers) {
-  test(`the number ${text} takes ${bytes} bytes and has one spelling`, (t) => {
-    t.is(whyRefuseNumber(text), undefined);
+  test(`the number ${text} takes ${bytes} bytes and has a canonical form`, (t) => {
+    t.is(findNumberError(text), undefined);
     t.is(numberSize(text), bytes);
     t.is(canonicalNumber(text), canonical);
   });
@@ -77,8 +80,8 @@ const refusedNumbers: readonly (readonly [text: string, why: RegExp])[] = [
 ];
 
 for (const [text, why] of refusedNumbers) {
-  test(`"${text}" is refused as a number: ${why.source}`, (t) => {
-    t.regex(whyRefuseNumber(text) ?? "it is one", why);
+  test(`"${text}" is rejected as a number: ${why.source}`, (t) => {
+    t.regex(findNumberError(text) ?? "it is one", why);
   });
 }
 
@@ -99,10 +102,10 @@ const values: readonly (readonly [what: string, value: AttributeValue, bytes: nu
 ];
 
 for (const [what, value, bytes] of values) {
-  test(`${what} takes ${bytes} bytes, and its name as many as it has`, (t) => {
+  test(`${what} takes ${bytes} bytes, plus the length of its name`, (t) => {
     t.is(valueSize(value), bytes);
     t.is(itemSize({ "\u00e9": value, k: s("") }), bytes + 2 + 1);
-    t.is(whyRefuseItem({ name: value }), undefined);
+    t.is(findItemError({ name: value }), undefined);
   });
 }
 
@@ -113,16 +116,16 @@ const nested = (depth: number): AttributeValue =>
     s("leaf"),
   );
 
-test("a leaf may lie 31 levels deep and no deeper", (t) => {
-  t.is(whyRefuseItem({ a: nested(31) }), undefined);
-  t.regex(whyRefuseItem({ a: nested(32) }) ?? "stored", /attribute "a": .* at most 32 levels/);
+test("a value can be nested in at most 31 containers", (t) => {
+  t.is(findItemError({ a: nested(31) }), undefined);
+  t.regex(findItemError({ a: nested(32) }) ?? "stored", /attribute "a": .* at most 32 levels/);
 });
 
-test("an item of exactly 400 KB is stored, one byte more is not", (t) => {
+test("an item of exactly 400 KB is accepted, and one more byte is rejected", (t) => {
   const room = itemSizeLimit - "pk".length - 1 - "data".length;
-  t.is(whyRefuseItem({ pk: s("k"), data: s("x".repeat(room)) }), undefined);
+  t.is(findItemError({ pk: s("k"), data: s("x".repeat(room)) }), undefined);
   t.is(
-    whyRefuseItem({ pk: s("k"), data: s("x".repeat(room + 1)) }),
+    findItemError({ pk: s("k"), data: s("x".repeat(room + 1)) }),
     "an item has at most 409600 bytes, names and values, not 409601",
   );
 });
@@ -138,28 +141,28 @@ const refused: readonly (readonly [value: AttributeValue, why: RegExp])[] = [
 ];
 
 for (const [value, why] of refused) {
-  test(`${JSON.stringify(value)} is refused: ${why.source}`, (t) => {
-    t.regex(whyRefuseItem({ a: value }) ?? "stored", why);
+  test(`${JSON.stringify(value)} is rejected: ${why.source}`, (t) => {
+    t.regex(findItemError({ a: value }) ?? "stored", why);
   });
 }
 
-test("keys are scalars of limited length, and not empty", (t) => {
-  t.is(whyRefuseKey(s("x".repeat(2_048)), "partition"), undefined);
+test("keys must be non-empty scalars of limited length", (t) => {
+  t.is(findKeyError(s("x".repeat(2_048)), "partition"), undefined);
   t.is(
-    whyRefuseKey(s("x".repeat(2_049)), "partition"),
+    findKeyError(s("x".repeat(2_049)), "partition"),
     "a partition key has 1 to 2048 bytes, not 2049",
   );
-  t.is(whyRefuseKey(s("\u20ac".repeat(342)), "sort"), "a sort key has 1 to 1024 bytes, not 1026");
-  t.is(whyRefuseKey(s(""), "sort"), "a sort key has 1 to 1024 bytes, not 0");
-  t.is(whyRefuseKey(n("0"), "sort"), undefined);
-  t.regex(whyRefuseKey(n("zero"), "sort") ?? "a key", /is not a number/);
+  t.is(findKeyError(s("\u20ac".repeat(342)), "sort"), "a sort key has 1 to 1024 bytes, not 1026");
+  t.is(findKeyError(s(""), "sort"), "a sort key has 1 to 1024 bytes, not 0");
+  t.is(findKeyError(n("0"), "sort"), undefined);
+  t.regex(findKeyError(n("zero"), "sort") ?? "a key", /is not a number/);
   t.is(
-    whyRefuseKey({ kind: "BOOL", value: true }, "partition"),
+    findKeyError({ kind: "BOOL", value: true }, "partition"),
     "a partition key is S, N or B, not BOOL",
   );
 });
 
-test("storage counts 100 bytes more per item, and 148 in a global table", (t) => {
+test("storage adds 100 bytes per item, or 148 in a global table", (t) => {
   t.is(storedBytes(400), 500);
   t.is(storedBytes(400, true), 548);
 });

@@ -1,10 +1,10 @@
 /**
- * Attribute values: DynamoDB's ten types as plain data, named as in its wire format. Numbers are
- * decimal text of up to 38 digits, more than a number of ours holds; binary is base64.
+ * DynamoDB's ten attribute types as plain data, named as in the wire format. Numbers are decimal
+ * strings because their 38 digits exceed the precision of a double. Binary values are base64.
  */
 
 import { assertNever } from "../../sim/kernel/assert.ts";
-import { canonicalNumber, decimalOf } from "../../sim/parts/decimal.ts";
+import { canonicalNumber, parseDecimal } from "../../sim/parts/decimal.ts";
 import { itemSizeLimit, keyLimits, nestingLimit, numberSize } from "../../sim/parts/item-size.ts";
 import { utf8Length } from "../../sim/parts/utf8.ts";
 import { base64Bytes, isBase64 } from "../../sim/systems/dynamodb/documents/binary.ts";
@@ -19,30 +19,37 @@ export type AttributeValue =
   | { readonly kind: "L"; readonly values: readonly AttributeValue[] }
   | { readonly kind: "M"; readonly values: Item };
 
-/** Attributes by name; their order means nothing. */
+/** Attributes by name. Their order is not significant. */
 export interface Item {
   readonly [name: string]: AttributeValue;
 }
 
-/** Why the text is no DynamoDB number (developer guide, ServiceQuotas); undefined: it is one. */
-export function whyRefuseNumber(text: string): string | undefined {
-  const decimal = decimalOf(text);
+/**
+ * Returns the reason that the text is not a valid DynamoDB number (developer guide, ServiceQuotas),
+ * or undefined if it is valid.
+ */
+export function findNumberError(text: string): string | undefined {
+  const decimal = parseDecimal(text);
   if (decimal === undefined) return `"${text}" is not a number`;
   const { digits, exponent } = decimal;
-  if (digits.length > 38) return `a number has at most 38 significant digits, not ${digits.length}`;
-  if (digits !== "" && exponent > 126) return `${text} is beyond 9.99E+125 in magnitude`;
-  if (digits !== "" && exponent < -129) return `${text} is below 1E-130 in magnitude`;
+  if (digits.length > 38)
+    return `a number can have at most 38 significant digits, got ${digits.length}`;
+  if (digits !== "" && exponent > 126) return `${text} exceeds the maximum magnitude of 9.99E+125`;
+  if (digits !== "" && exponent < -129) return `${text} is below the minimum magnitude of 1E-130`;
   return undefined;
 }
 
-/** Bytes of names and values: what capacity and the limit of 400 KB count. */
+/**
+ * Returns the total bytes of attribute names and values, as used for capacity units and the 400 KB
+ * limit.
+ */
 export function itemSize(item: Item): number {
   let bytes = 0;
   for (const [name, value] of Object.entries(item)) bytes += utf8Length(name) + valueSize(value);
   return bytes;
 }
 
-/** Bytes of a value, without its name. */
+/** Returns the size of a value in bytes, excluding its attribute name. */
 export function valueSize(value: AttributeValue): number {
   switch (value.kind) {
     case "S":
@@ -69,72 +76,80 @@ export function valueSize(value: AttributeValue): number {
   }
 }
 
-/** Why the item cannot be stored; undefined: it can. Says nothing of its keys. */
-export function whyRefuseItem(item: Item): string | undefined {
+/**
+ * Returns the reason that the item cannot be stored, or undefined if it is valid. Key attributes
+ * are checked separately.
+ */
+export function findItemError(item: Item): string | undefined {
   for (const [name, value] of Object.entries(item)) {
-    const why = whyRefuseValue(value, 1);
+    const why = findValueError(value, 1);
     if (why !== undefined) return `attribute "${name}": ${why}`;
   }
   const size = itemSize(item);
   if (size <= itemSizeLimit) return undefined;
-  return `an item has at most ${itemSizeLimit} bytes, names and values, not ${size}`;
+  return `an item can be at most ${itemSizeLimit} bytes, including attribute names, got ${size}`;
 }
 
-/** Why the value cannot be a key; undefined: it can. Only S, N and B can. */
-export function whyRefuseKey(
+/**
+ * Returns the reason that the value cannot be a key, or undefined if it can. Only types S, N and B
+ * are allowed.
+ */
+export function findKeyError(
   value: AttributeValue,
   role: "partition" | "sort",
 ): string | undefined {
   const { kind } = value;
   if (kind !== "S" && kind !== "N" && kind !== "B")
-    return `a ${role} key is S, N or B, not ${kind}`;
-  const why = whyRefuseValue(value, 1);
+    return `a ${role} key must be of type S, N or B, got ${kind}`;
+  const why = findValueError(value, 1);
   if (why !== undefined || kind === "N") return why;
   const size = valueSize(value);
   if (size > 0 && size <= keyLimits[role]) return undefined;
-  return `a ${role} key has 1 to ${keyLimits[role]} bytes, not ${size}`;
+  return `a ${role} key must be 1 to ${keyLimits[role]} bytes, got ${size}`;
 }
 
-function whyRefuseValue(value: AttributeValue, level: number): string | undefined {
-  if (level > nestingLimit) return `values nest at most ${nestingLimit} levels deep`;
+function findValueError(value: AttributeValue, level: number): string | undefined {
+  if (level > nestingLimit) return `values can be nested at most ${nestingLimit} levels deep`;
   switch (value.kind) {
     case "N":
-      return whyRefuseNumber(value.value);
+      return findNumberError(value.value);
     case "B":
-      return whyRefuseBinary(value.value);
+      return findBinaryError(value.value);
     case "SS":
-      return whyRefuseSet(
+      return findSetError(
         value.values,
         () => undefined,
         (text) => text,
       );
     case "NS":
-      return whyRefuseSet(value.values, whyRefuseNumber, canonicalNumber);
+      return findSetError(value.values, findNumberError, canonicalNumber);
     case "BS":
-      return whyRefuseSet(value.values, whyRefuseBinary, (text) => text);
+      return findSetError(value.values, findBinaryError, (text) => text);
     case "L":
     case "M":
-      return first(Object.values(value.values), (inner) => whyRefuseValue(inner, level + 1));
+      return findFirstDefined(Object.values(value.values), (inner) =>
+        findValueError(inner, level + 1),
+      );
     default:
       return undefined;
   }
 }
 
-const whyRefuseBinary = (text: string): string | undefined =>
+const findBinaryError = (text: string): string | undefined =>
   isBase64(text) ? undefined : `"${text}" is not base64`;
 
-function whyRefuseSet(
+function findSetError(
   values: readonly string[],
   whyRefuse: (element: string) => string | undefined,
   canonical: (element: string) => string,
 ): string | undefined {
   if (values.length === 0) return "a set is never empty";
-  const why = first(values, whyRefuse);
+  const why = findFirstDefined(values, whyRefuse);
   if (why !== undefined || new Set(values.map(canonical)).size === values.length) return why;
-  return "a set holds each element once";
+  return "a set cannot contain duplicates";
 }
 
-function first<Value, Found>(
+function findFirstDefined<Value, Found>(
   values: readonly Value[],
   find: (value: Value) => Found | undefined,
 ): Found | undefined {

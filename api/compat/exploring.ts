@@ -6,15 +6,15 @@ import {
   type ExploreOptions,
   explore as exploreGroup,
 } from "../../scenarios/engine/model-checker/explore.ts";
-import { smallGroupOf } from "../../scenarios/engine/model-checker/small-group.ts";
-import type { SeatedPlayer } from "../../sim/kernel/search/rows.ts";
+import { buildSmallGroup } from "../../scenarios/engine/model-checker/small-group.ts";
+import type { PlayerWithDisk } from "../../sim/kernel/search/rows.ts";
 import type { SearchProgress } from "../../sim/kernel/search/search.ts";
 
-export const groupOf = (...asked: Parameters<typeof smallGroupOf>): readonly SeatedPlayer[] =>
-  smallGroupOf(...asked).players;
+export const groupOf = (...args: Parameters<typeof buildSmallGroup>): readonly PlayerWithDisk[] =>
+  buildSmallGroup(...args).players;
 
 export function explore(
-  players: readonly SeatedPlayer[],
+  players: readonly PlayerWithDisk[],
   options: ExploreOptions,
   onProgress?: (progress: SearchProgress) => void,
 ): Exploration {

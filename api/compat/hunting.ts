@@ -1,22 +1,25 @@
-/** Adapters for `quorate/scenarios/hunting/*`, the former interface of the bug search. */
+/**
+ * Adapters for `quorate/scenarios/hunting/*`, the released interface of the bug search. The
+ * exported names are kept for compatibility.
+ */
 
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
-import { type BugReport, reportOn } from "../../scenarios/engine/bug-search/bug-report.ts";
-import { inEveryOrder } from "../../scenarios/engine/bug-search/every-order.ts";
+import { type BugReport, buildBugReport } from "../../scenarios/engine/bug-search/bug-report.ts";
+import { modelCheckBug } from "../../scenarios/engine/bug-search/exhaustive-search.ts";
 import {
+  buildReproduction,
   type InjectedBug,
-  reproductionOf,
   withBug,
 } from "../../scenarios/engine/bug-search/injected-bug.ts";
-import { releasedReport } from "../../scenarios/engine/bug-search/released-report.ts";
+import { toPublicBugReport } from "../../scenarios/engine/bug-search/released-report.ts";
 import {
   type BugRun,
   runReproduction,
 } from "../../scenarios/engine/bug-search/run-reproduction.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import dnsBugs from "../../scenarios/systems/dns-2025/bugs.ts";
-import { bugsOfAFleet } from "../../scenarios/systems/dynamodb/bugs/fleet.ts";
-import { bugsOfAGroup } from "../../scenarios/systems/dynamodb/bugs/group.ts";
+import { fleetBugCatalog } from "../../scenarios/systems/dynamodb/bugs/fleet.ts";
+import { groupBugCatalog } from "../../scenarios/systems/dynamodb/bugs/group.ts";
 import metadataBugs from "../../scenarios/systems/metadata-2015/bugs.ts";
 
 export interface Mistake {
@@ -28,14 +31,18 @@ export interface Mistake {
   readonly swarm?: () => Scenario;
 }
 
-interface Listed {
+interface ListedBug {
   readonly system: string;
   readonly name: string;
   readonly bug: InjectedBug;
 }
 
-const listed: readonly Listed[] = [
-  ...[...bugsOfAGroup, ...bugsOfAFleet].map((bug) => ({ system: "dynamodb", name: bug.name, bug })),
+const listedBugs: readonly ListedBug[] = [
+  ...[...groupBugCatalog, ...fleetBugCatalog].map((bug) => ({
+    system: "dynamodb",
+    name: bug.name,
+    bug,
+  })),
   ...dnsBugs.map((bug) => ({ system: "dns-2025", name: `dns-2025/${bug.name}`, bug })),
   ...metadataBugs.map((bug) => ({
     system: "metadata-2015",
@@ -44,22 +51,22 @@ const listed: readonly Listed[] = [
   })),
 ];
 
-export const gallery: readonly Mistake[] = listed.map(({ system, name, bug }) => {
+export const gallery: readonly Mistake[] = listedBugs.map(({ system, name, bug }) => {
   const { underRandomFaults } = bug;
   return {
     name,
     where: bug.part ?? system,
     mistake: bug.statement,
     caughtBy: bug.caughtBy.name,
-    ground: (on) => reproductionOf(bug, on),
+    ground: (on) => buildReproduction(bug, on),
     ...(underRandomFaults && { swarm: () => withBug(bug, underRandomFaults()) }),
   };
 });
 
 export const canary: Mistake = gallery[0]!;
 
-function bugNamed(name: string): Listed {
-  const found = listed.find((each) => each.name === name);
+function findBug(name: string): ListedBug {
+  const found = listedBugs.find((each) => each.name === name);
   if (found === undefined) throw new RangeError(`unknown bug "${name}"`);
   return found;
 }
@@ -72,19 +79,23 @@ export interface ExhibitOptions {
   readonly explore: boolean;
 }
 
-export type Exhibit = ReturnType<typeof releasedReport>;
+export type Exhibit = ReturnType<typeof toPublicBugReport>;
 
 export function exhibit({ name }: Mistake, { swarm, explore, ...effort }: ExhibitOptions): Exhibit {
-  const { system, bug } = bugNamed(name);
-  const report: BugReport = reportOn(bug, { ...effort, randomFaults: swarm, everyOrder: explore });
-  return releasedReport(name, system, bug, report);
+  const { system, bug } = findBug(name);
+  const report: BugReport = buildBugReport(bug, {
+    ...effort,
+    randomFaults: swarm,
+    everyOrder: explore,
+  });
+  return toPublicBugReport(name, system, bug, report);
 }
 
 export type Catch = Pick<BugRun, "caught" | "broken">;
 
 export function hunt(name: string, seed: number, on: boolean): Catch {
-  const { bug } = bugNamed(name);
-  const { caught, broken } = runReproduction(reproductionOf(bug, on), bug.caughtBy.name, seed);
+  const { bug } = findBug(name);
+  const { caught, broken } = runReproduction(buildReproduction(bug, on), bug.caughtBy.name, seed);
   return { caught, broken };
 }
 
@@ -95,13 +106,13 @@ export const huntOn = (
   coverage = false,
 ): BugRun => runReproduction(ground, caughtBy, seed, { coverage });
 
-export const exhaust = (bug: string): ReturnType<typeof inEveryOrder> =>
-  inEveryOrder(leaderCrash, bug);
+export const exhaust = (bug: string): ReturnType<typeof modelCheckBug> =>
+  modelCheckBug(leaderCrash, bug);
 
 export const groundOf = (bug: string, on: boolean): Scenario =>
-  reproductionOf(bugNamed(bug).bug, on);
+  buildReproduction(findBug(bug).bug, on);
 export const fleetGroundOf = (bug: string, on: boolean): Scenario => groundOf(bug, on);
-export const huntedInAFleet: readonly string[] = bugsOfAFleet.map(({ name }) => name);
+export const huntedInAFleet: readonly string[] = fleetBugCatalog.map(({ name }) => name);
 export const dnsGroundOf = (bug: string, on: boolean): Scenario => groundOf(`dns-2025/${bug}`, on);
 export const metadataGroundOf = (bug: string, on: boolean): Scenario =>
   groundOf(`metadata-2015/${bug}`, on);

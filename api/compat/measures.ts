@@ -1,11 +1,17 @@
-import { dynamodbMeasures } from "../../properties/dynamodb/measures.ts";
-import { measuresOf as measuresOfAny, type Observed } from "../../properties/metrics/measures.ts";
+import { computeDynamodbMetrics } from "../../properties/dynamodb/measures.ts";
+import {
+  computeRunMetrics as measuresOfAny,
+  type Observed,
+} from "../../properties/metrics/measures.ts";
 import type { Measures } from "../../properties/property.ts";
 
-type Told = Parameters<typeof dynamodbMeasures>[0];
+type Told = Parameters<typeof computeDynamodbMetrics>[0];
 
-/** @deprecated What `quorate/properties/measures` gave when every run was one of DynamoDB. */
+/**
+ * @deprecated Kept for users of `quorate/properties/measures`. It assumes that the system is
+ * DynamoDB.
+ */
 export const measuresOf = (observed: Observed & Told): Measures => ({
   ...measuresOfAny(observed),
-  ...dynamodbMeasures(observed),
+  ...computeDynamodbMetrics(observed),
 });

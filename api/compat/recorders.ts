@@ -2,13 +2,13 @@
 
 import { recordStatuses, type StatusRecorder } from "../../properties/recorders/status-recorder.ts";
 
-/** @deprecated The name is `StatusRecorder`. */
+/** @deprecated Use `StatusRecorder`. */
 export interface PostureRecorder extends StatusRecorder {
   postures: StatusRecorder["statuses"];
 }
 
-/** @deprecated The name is `recordStatuses`. */
-export function recordPostures(...asked: Parameters<typeof recordStatuses>): PostureRecorder {
-  const recorder = recordStatuses(...asked);
+/** @deprecated Use `recordStatuses`. */
+export function recordPostures(...args: Parameters<typeof recordStatuses>): PostureRecorder {
+  const recorder = recordStatuses(...args);
   return Object.assign(recorder, { postures: recorder.statuses });
 }

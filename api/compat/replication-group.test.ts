@@ -3,11 +3,11 @@ import { EffectBuffer } from "../../sim/kernel/effect-buffer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import type { Ballot } from "../../sim/parts/ballot.ts";
-import { leading } from "../../sim/systems/dynamodb/replication-group/leading.test-helper.ts";
+import { createLeaderHarness } from "../../sim/systems/dynamodb/replication-group/leader-harness.ts";
 import { onPrepare, stepDown } from "./replication-group.ts";
 
-test("handlers of the group take state, time and effects, as they did", (t) => {
-  const { state } = leading();
+test("the replication group handlers keep their released signature of state, time and effects", (t) => {
+  const { state } = createLeaderHarness();
   const buffer = new EffectBuffer();
   const prepare = { kind: "prepare", ballot: 64 as Ballot, committed: state.committed } as const;
   onPrepare(state, "orders@storage-b-1" as Address, prepare, 5 as LocalTime, buffer);

@@ -10,6 +10,7 @@ import * as election from "../../sim/parts/consensus/election.ts";
 import * as follower from "../../sim/parts/consensus/follower.ts";
 import * as handOver from "../../sim/parts/consensus/hand-over.ts";
 import * as lease from "../../sim/parts/consensus/lease.ts";
+import * as sending from "../../sim/parts/consensus/log-sender.ts";
 import type {
   Append as AnyAppend,
   Promised as AnyPromised,
@@ -18,14 +19,13 @@ import type {
 } from "../../sim/parts/consensus/messages.ts";
 import * as recovery from "../../sim/parts/consensus/recovery.ts";
 import * as replies from "../../sim/parts/consensus/replies.ts";
-import * as sending from "../../sim/parts/consensus/sending.ts";
 import type { Candidacy as AnyCandidacy } from "../../sim/parts/consensus/state.ts";
 import * as stepping from "../../sim/parts/consensus/step-down.ts";
-import { takeOver as takesOver } from "../../sim/parts/consensus/taking-over.ts";
+import { takeOver as takesOver } from "../../sim/parts/consensus/takeover.ts";
 import type { Lsn } from "../../sim/parts/replicated-log.ts";
 import type { LogRecord } from "../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaEffects } from "../../sim/systems/dynamodb/messages.ts";
-import { inGroup } from "../../sim/systems/dynamodb/replication-group/group.ts";
+import { createGroupContext } from "../../sim/systems/dynamodb/replication-group/group.ts";
 import {
   isLeading,
   type ReplicaState,
@@ -35,49 +35,51 @@ export type Append = AnyAppend<LogRecord>;
 export type Promised = AnyPromised<LogRecord>;
 export type Candidacy = AnyCandidacy<LogRecord>;
 
-type Before<Rest extends unknown[]> = (
+type ReleasedHandler<Rest extends unknown[]> = (
   state: ReplicaState,
   ...rest: [...Rest, at: LocalTime, effects: ReplicaEffects]
 ) => void;
 
-/** With the state first, and the time and the effects last. */
-const asBefore =
+/**
+ * Wraps a handler in the released signature, with the state first and the time and effects last.
+ */
+const toReleasedHandler =
   <Rest extends unknown[]>(
     handler: (context: Context<LogRecord>, ...rest: Rest) => void,
-  ): Before<Rest> =>
+  ): ReleasedHandler<Rest> =>
   (state, ...rest) => {
     const [at, effects] = rest.slice(-2) as [LocalTime, ReplicaEffects];
-    handler(inGroup(state, at, effects), ...(rest.slice(0, -2) as Rest));
+    handler(createGroupContext(state, at, effects), ...(rest.slice(0, -2) as Rest));
   };
 
-export const onAppend = asBefore(follower.onAppend<LogRecord>);
-export const onHeartbeat = asBefore(follower.onHeartbeat<LogRecord>);
-export const promise = asBefore(follower.promise<LogRecord>);
-export const commit = asBefore(committing.commit<LogRecord>);
-export const sendCommitNotice = asBefore(committing.sendCommitNotice<LogRecord>);
-export const onAskLeaderHealth = asBefore(detection.onAskLeaderHealth<LogRecord>);
-export const onAskTimeout = asBefore(detection.onAskTimeout<LogRecord>);
-export const onDetect = asBefore(detection.onDetect<LogRecord>);
-export const onElectionTimeout = asBefore(detection.onElectionTimeout<LogRecord>);
-export const onLeaderHealth = asBefore(detection.onLeaderHealth<LogRecord>);
-export const canvass = asBefore(election.canvass<LogRecord>);
-export const onHandOver = asBefore(election.onHandOver<LogRecord>);
-export const onOutdated = asBefore(election.onOutdated<LogRecord>);
-export const onPrepare = asBefore(election.onPrepare<LogRecord>);
-export const onPromised = asBefore(election.onPromised<LogRecord>);
-export const sendPromise = asBefore(election.sendPromise<LogRecord>);
-export const beginHandOver = asBefore(handOver.beginHandOver<LogRecord>);
-export const handOverIfReady = asBefore(handOver.handOverIfReady<LogRecord>);
-export const sendHeartbeats = asBefore(lease.sendHeartbeats<LogRecord>);
-export const tryToServe = asBefore(lease.tryToServe<LogRecord>);
-export const onAppendAck = asBefore(replies.onAppendAck<LogRecord>);
-export const onAppendRefused = asBefore(replies.onAppendRefused<LogRecord>);
-export const onHeartbeatAck = asBefore(replies.onHeartbeatAck<LogRecord>);
-export const rewind = asBefore(sending.rewind<LogRecord>);
-export const stepDown = asBefore(stepping.stepDown<LogRecord>);
-export const takeOver = asBefore(takesOver<LogRecord>);
+export const onAppend = toReleasedHandler(follower.onAppend<LogRecord>);
+export const onHeartbeat = toReleasedHandler(follower.onHeartbeat<LogRecord>);
+export const promise = toReleasedHandler(follower.promiseBallot<LogRecord>);
+export const commit = toReleasedHandler(committing.commit<LogRecord>);
+export const sendCommitNotice = toReleasedHandler(committing.sendCommitNotice<LogRecord>);
+export const onAskLeaderHealth = toReleasedHandler(detection.onAskLeaderHealth<LogRecord>);
+export const onAskTimeout = toReleasedHandler(detection.onAskTimeout<LogRecord>);
+export const onDetect = toReleasedHandler(detection.onDetect<LogRecord>);
+export const onElectionTimeout = toReleasedHandler(detection.onElectionTimeout<LogRecord>);
+export const onLeaderHealth = toReleasedHandler(detection.onLeaderHealth<LogRecord>);
+export const canvass = toReleasedHandler(election.requestPromises<LogRecord>);
+export const onHandOver = toReleasedHandler(election.onHandOver<LogRecord>);
+export const onOutdated = toReleasedHandler(election.onOutdated<LogRecord>);
+export const onPrepare = toReleasedHandler(election.onPrepare<LogRecord>);
+export const onPromised = toReleasedHandler(election.onPromised<LogRecord>);
+export const sendPromise = toReleasedHandler(election.sendPromise<LogRecord>);
+export const beginHandOver = toReleasedHandler(handOver.beginHandOver<LogRecord>);
+export const handOverIfReady = toReleasedHandler(handOver.handOverIfReady<LogRecord>);
+export const sendHeartbeats = toReleasedHandler(lease.sendHeartbeats<LogRecord>);
+export const tryToServe = toReleasedHandler(lease.tryToServe<LogRecord>);
+export const onAppendAck = toReleasedHandler(replies.onAppendAck<LogRecord>);
+export const onAppendRefused = toReleasedHandler(replies.onAppendRefused<LogRecord>);
+export const onHeartbeatAck = toReleasedHandler(replies.onHeartbeatAck<LogRecord>);
+export const rewind = toReleasedHandler(sending.resendFrom<LogRecord>);
+export const stepDown = toReleasedHandler(stepping.stepDown<LogRecord>);
+export const takeOver = toReleasedHandler(takesOver<LogRecord>);
 
-export const onHeartbeatTimer: Before<[]> = (state, at, effects) => {
+export const onHeartbeatTimer: ReleasedHandler<[]> = (state, at, effects) => {
   if (isLeading(state)) sendHeartbeats(state, at, effects);
 };
 
@@ -86,26 +88,27 @@ export const stand = (
   at: LocalTime,
   effects: ReplicaEffects,
   released: Ballot = noBallot,
-): void => election.stand(inGroup(state, at, effects), released);
+): void => election.startElection(createGroupContext(state, at, effects), released);
 
-// These did without the time: what they reach asks for it only at a leader that serves.
+// These released functions had no time parameter. The code they call needs the time only on a
+// serving leader.
 export const onCommitNotice = (
   state: ReplicaState,
   message: CommitNotice,
   effects: ReplicaEffects,
-): void => follower.onCommitNotice(inGroup(state, state.heard, effects), message);
+): void => follower.onCommitNotice(createGroupContext(state, state.heard, effects), message);
 
 export const onAskCopy = (
   state: ReplicaState,
   from: Address,
   message: AskCopy,
   effects: ReplicaEffects,
-): void => recovery.onAskCopy(inGroup(state, state.heard, effects), from, message);
+): void => recovery.onAskCopy(createGroupContext(state, state.heard, effects), from, message);
 
 export const sendBatch = (state: ReplicaState, peer: Address, effects: ReplicaEffects): void =>
-  sending.sendBatch(inGroup(state, state.heard, effects), peer);
+  sending.sendBatch(createGroupContext(state, state.heard, effects), peer);
 
 export const applyUpTo = (state: ReplicaState, target: Lsn, effects: ReplicaEffects): void =>
-  committing.applyUpTo(inGroup(state, state.heard, effects), target);
+  committing.applyUpTo(createGroupContext(state, state.heard, effects), target);
 
 export const indexOf = ({ roster, self }: ReplicaState): number => roster.indexOf(self);

@@ -1,12 +1,12 @@
-/** What programs written against an earlier release call does what it did. */
+/** Functions that programs written for an earlier release call must keep their behavior. */
 
 import test from "ava";
 import type { RequestId } from "../../sim/client/operation.ts";
 import { emptyStore } from "../../sim/parts/item-store.ts";
-import { meteredAnswer as respond } from "../../sim/parts/metered-answer.ts";
+import { executeMeteredRequest as respond } from "../../sim/parts/metered-request.ts";
 import { readerFor, rowOf, splitCsvLine, timesOutOfOrder } from "./simulator.ts";
 
-test("lines of a log are read one by one", (t) => {
+test("the lines of a log can be parsed one at a time", (t) => {
   t.deepEqual(splitCsvLine('a,"b,c",d'), ["a", "b,c", "d"]);
   const header = "time,operation,key,bytes";
   const reader = readerFor([header, "0,get,a,10"]);
@@ -22,12 +22,12 @@ test("lines of a log are read one by one", (t) => {
   );
 });
 
-test("a time that steps back is found, and one that leaps ahead", (t) => {
+test("times that jump backward or forward are detected", (t) => {
   const seconds = [0, 1, 50, 2, 3, 1].map((second) => second * 1e6);
   t.deepEqual([...timesOutOfOrder(seconds, 1e6).keys()], [2, 5]);
 });
 
-test("a table answers", (t) => {
+test("a table responds to requests", (t) => {
   const request = 1 as RequestId;
   const get = { kind: "get", request, key: "a", consistency: "strong" } as const;
   t.like(respond(emptyStore(), get), { kind: "done", request });

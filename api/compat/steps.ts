@@ -1,7 +1,7 @@
 /** Adapters for `quorate/scenarios/steps/*`, which supported only DynamoDB. */
 
 import { runCommand as runKnown } from "../../scenarios/engine/step-scripts/commands.ts";
-import type { Stage } from "../../scenarios/engine/step-scripts/hand-kernel.ts";
+import type { Stage } from "../../scenarios/engine/step-scripts/manual-kernel.ts";
 import { runScript as runKnownScript } from "../../scenarios/engine/step-scripts/run-script.ts";
 import type { Script } from "../../scenarios/engine/step-scripts/script.ts";
 import { replicas } from "../../scenarios/systems/dynamodb/step-scripts/replicas.ts";

@@ -1,32 +1,35 @@
-/** `Date` and the other clocks by the machine of a simulated process; elsewhere Node's own. */
+/**
+ * Replacements for `Date` and the other clocks. Inside a simulated process they read its machine's
+ * clock, and elsewhere they use the real one.
+ */
 
-import { siteHere } from "./site.ts";
+import { currentProcessContext } from "./process-context.ts";
 
-const NodesDate = Date;
-const nodesPerformance = performance.now.bind(performance);
-const nodesHrtime = process.hrtime.bind(process);
-const nodesBigint = process.hrtime.bigint;
+const RealDate = Date;
+const realPerformanceNow = performance.now.bind(performance);
+const realHrtime = process.hrtime.bind(process);
+const realHrtimeBigint = process.hrtime.bigint;
 
-function DateHere(this: unknown, ...given: []): unknown {
-  if (new.target === undefined) return new NodesDate(now()).toString();
-  return Reflect.construct(NodesDate, given.length === 0 ? [now()] : given, new.target);
+function DateHere(this: unknown, ...args: []): unknown {
+  if (new.target === undefined) return new RealDate(now()).toString();
+  return Reflect.construct(RealDate, args.length === 0 ? [now()] : args, new.target);
 }
 
 const now = (): number => {
-  const site = siteHere();
-  return site === undefined ? NodesDate.now() : Math.floor(site.now());
+  const site = currentProcessContext();
+  return site === undefined ? RealDate.now() : Math.floor(site.now());
 };
 
 export const VirtualDate = Object.defineProperties(DateHere, {
-  ...Object.getOwnPropertyDescriptors(NodesDate),
+  ...Object.getOwnPropertyDescriptors(RealDate),
   now: { value: now, configurable: true, writable: true },
 }) as unknown as DateConstructor;
 
-/** Milliseconds since the process's world began, which for code on virtual time is 1970. */
-export const performanceNow = (): number => siteHere()?.now() ?? nodesPerformance();
+/** Inside a simulated process, the time origin is the Unix epoch. */
+export const performanceNow = (): number => currentProcessContext()?.now() ?? realPerformanceNow();
 
-const nanosecondsHere = (): bigint | undefined => {
-  const site = siteHere();
+const simulatedNanoseconds = (): bigint | undefined => {
+  const site = currentProcessContext();
   return site && BigInt(Math.round(site.now() * 1_000)) * 1_000n;
 };
 
@@ -34,13 +37,13 @@ const billion = 1_000_000_000n;
 
 export const hrtime: typeof process.hrtime = Object.assign(
   (since?: [number, number]): [number, number] => {
-    const here = nanosecondsHere();
-    if (here === undefined) return nodesHrtime(since);
-    const passed =
-      since === undefined ? here : here - BigInt(since[0]) * billion - BigInt(since[1]);
-    return [Number(passed / billion), Number(passed % billion)];
+    const current = simulatedNanoseconds();
+    if (current === undefined) return realHrtime(since);
+    const elapsed =
+      since === undefined ? current : current - BigInt(since[0]) * billion - BigInt(since[1]);
+    return [Number(elapsed / billion), Number(elapsed % billion)];
   },
-  { bigint: (): bigint => nanosecondsHere() ?? nodesBigint() },
+  { bigint: (): bigint => simulatedNanoseconds() ?? realHrtimeBigint() },
 );
 
 interface Instant {
@@ -58,13 +61,13 @@ interface TemporalLike {
   readonly Instant: { fromEpochMilliseconds(time: number): Instant };
 }
 
-/** From Node 26 on; undefined before. */
+/** Available from Node.js 26, and undefined in earlier versions. */
 const { Temporal } = globalThis as { readonly Temporal?: TemporalLike };
 
-/** `Temporal.Now` by the same clock, and the object that it belongs to. */
-export const temporalNow = Temporal && ([Temporal.Now, nowOf(Temporal)] as const);
+/** The `Temporal.Now` object and the replacement methods that use the simulated clock. */
+export const temporalNow = Temporal && ([Temporal.Now, createTemporalNow(Temporal)] as const);
 
-function nowOf({ Now, Instant }: TemporalLike): object {
+function createTemporalNow({ Now, Instant }: TemporalLike): object {
   const instant = (): Instant => Instant.fromEpochMilliseconds(now());
   const zoned = (zone: unknown = Now.timeZoneId()): ZonedDateTime =>
     instant().toZonedDateTimeISO(zone);

@@ -14,7 +14,7 @@ const orders = {
 };
 const Key = { id: { S: "o-1" } };
 
-/** Reads what it has written: with an eventual read it may come too early. */
+/** Reads its own write. An eventually consistent read may not see it yet. */
 const readsBack =
   (ConsistentRead: boolean): Program =>
   async ({ client }) => {
@@ -24,7 +24,7 @@ const readsBack =
     if ((await dynamodb.send(read)).Item === undefined) throw new Error("the order is not there");
   };
 
-test("a program that fails is told with its seed, the same twice, and has a page", async (t) => {
+test("a failing program is reported with its seed, reproducibly, and gets a report page", async (t) => {
   const page = join(tmpdir(), `quorate-${process.pid}.html`);
   t.teardown(() => rmSync(page, { force: true }));
   const fails = () =>
@@ -38,7 +38,7 @@ test("a program that fails is told with its seed, the same twice, and has a page
   t.is((await fails())!.message, first!.message);
 });
 
-test("the cure passes on every seed, and so does a calm table [long]", async (t) => {
+test("the fixed program passes on every seed, and so does the original with the calm option [long]", async (t) => {
   await everySeedPasses(readsBack(true), { tables: [orders], seeds: 50 });
   await everySeedPasses(readsBack(false), { tables: [orders], seeds: 50, calm: true });
   t.pass();

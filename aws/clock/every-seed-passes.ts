@@ -1,14 +1,17 @@
-/** A program of yours under many seeds, each with faults of its own; the first that fails is told in full. */
+/**
+ * Options for `everySeedPasses`, which runs your program with many seeds, each with its own faults,
+ * and reports the first failure in detail.
+ */
 
 import { describeFault } from "../../sim/faults/describe-fault.ts";
-import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { ms, us } from "../../sim/kernel/time.ts";
+import { toConsistencySettings } from "../live/consistency-options.ts";
 import { drawProgramFaults } from "../live/draw-program-faults.ts";
-import { settingsOf } from "../live/how-consistent.ts";
-import { writeFailure } from "./failure-page.ts";
-import { lengthOf } from "./length-of.ts";
+import { parseDurationOption } from "./duration-option.ts";
+import { writeFailureReport } from "./failure-page.ts";
 import {
-  itself,
+  mainMachine,
   type Program,
   type ProgramOptions,
   type ProgramRun,
@@ -16,27 +19,30 @@ import {
 } from "./run-program.ts";
 
 export interface SeedsOptions {
-  /** As `CreateTable` takes them; they are there when the program begins. */
+  /** Tables in `CreateTable` format. They exist when the program starts. */
   readonly tables?: readonly object[];
-  /** How many, from 1 on; or which ones. Default 100. */
+  /** The number of seeds, starting at 1, or a list of seeds. Defaults to 100. */
   readonly seeds?: number | readonly number[];
   /**
-   * "random": processes crash, pause, have wrong clocks, and lose or wait for answers, as the seed has it.
-   * "hard": machines of the Region crash, too, so that calls may fail after all their attempts. "none"; or a
-   * list for all seeds. Default "random".
+   * The faults to inject. With "random" (the default), processes crash, pause, have skewed clocks,
+   * and get lost or delayed responses, depending on the seed. With "hard", the Region's machines
+   * also crash, so calls may fail after all retries. "none" disables faults, and a list applies the
+   * same faults to every seed.
    */
   readonly faults?: "random" | "hard" | "none" | readonly FaultSpec[];
-  /** How far replicas and indexes are behind, such as "500ms". Default: a few ms. */
+  /**
+   * The replication lag of replicas and indexes, such as "500ms". Defaults to a few milliseconds.
+   */
   readonly lag?: string;
-  /** All reads strong, indexes written with their tables, nothing throttled. */
+  /** Makes all reads strongly consistent, updates indexes synchronously and disables throttling. */
   readonly calm?: boolean;
-  /** The most virtual time that a run may take. Default "1h". */
+  /** The maximum simulated time of one run. Defaults to "1h". */
   readonly atMost?: string;
-  /** Where the page of a failure goes. Default "quorate-failure.html"; false: nowhere. */
+  /** The path of the failure report, or false for no report. Defaults to "quorate-failure.html". */
   readonly page?: string | false;
 }
 
-/** What a program did wrong, on which seed, with the fewest faults that it takes. */
+/** A failure of the program, with its seed and the smallest set of faults that reproduces it. */
 export class FailedSeed extends Error {
   readonly seed: number;
   readonly faults: readonly FaultSpec[];
@@ -52,88 +58,97 @@ export class FailedSeed extends Error {
 /** Throws a `FailedSeed` for the first seed on which the program throws. */
 export async function everySeedPasses(program: Program, options: SeedsOptions = {}): Promise<void> {
   const { tables = [], faults = "random", lag, calm, atMost = "1h" } = options;
-  const consistency = { lag: lag === undefined ? undefined : lengthOf("lag", lag), calm };
+  const consistency = {
+    lag: lag === undefined ? undefined : parseDurationOption("lag", lag),
+    calm,
+  };
   const common = {
     tables,
-    settings: settingsOf(consistency),
+    settings: toConsistencySettings(consistency),
     calm: calm ?? false,
-    atMost: lengthOf("atMost", atMost) / 1_000,
+    atMost: parseDurationOption("atMost", atMost) / 1_000,
   };
-  const seeds = seedsOf(options);
-  // One run without faults says how long it takes, and whom faults may come to.
-  const calmRun = await runProgram(program, { ...common, seed: 0, faults: [], processes: [] });
-  if (calmRun.failure !== undefined) {
-    return fail(
+  const seeds = listSeeds(options);
+  // A first run without faults measures the program's duration and finds the processes that faults
+  // can target.
+  const faultFreeRun = await runProgram(program, { ...common, seed: 0, faults: [], processes: [] });
+  if (faultFreeRun.failure !== undefined) {
+    return reportFailure(
       program,
-      { ...common, seed: 0, faults: [], processes: calmRun.processes },
-      calmRun,
+      { ...common, seed: 0, faults: [], processes: faultFreeRun.processes },
+      faultFreeRun,
       options,
     );
   }
-  const { processes, length } = calmRun;
+  const { processes, length } = faultFreeRun;
   const faultsOn = (seed: number): readonly FaultSpec[] => {
     if (typeof faults !== "string") return faults;
     if (faults === "none") return [];
     const isHard = faults === "hard";
-    return drawProgramFaults(seed, { program: itself, processes, length: ms(length), isHard });
+    return drawProgramFaults(seed, { program: mainMachine, processes, length: ms(length), isHard });
   };
   for (const seed of seeds) {
-    const asked = { ...common, seed, faults: faultsOn(seed), processes };
-    const run = await runProgram(program, asked);
-    if (run.failure !== undefined) return fail(program, asked, run, options);
+    const runOptions = { ...common, seed, faults: faultsOn(seed), processes };
+    const run = await runProgram(program, runOptions);
+    if (run.failure !== undefined) return reportFailure(program, runOptions, run, options);
   }
 }
 
-function seedsOf({ seeds = 100 }: SeedsOptions): readonly number[] {
+function listSeeds({ seeds = 100 }: SeedsOptions): readonly number[] {
   const chosen =
     typeof seeds === "number" ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
   if (chosen.length > 0) return chosen;
   throw new RangeError("expected at least one seed, got none");
 }
 
-async function fail(
+async function reportFailure(
   program: Program,
-  asked: ProgramOptions,
+  runOptions: ProgramOptions,
   first: ProgramRun,
   { page = "quorate-failure.html" }: SeedsOptions,
 ): Promise<never> {
-  const { seed } = asked;
-  const faults = await fewestFaults(program, asked, first);
-  const least = { ...asked, faults };
-  const run = await runProgram(program, { ...least, record: true });
+  const { seed } = runOptions;
+  const faults = await shrinkFaults(program, runOptions, first);
+  const shrunk = { ...runOptions, faults };
+  const run = await runProgram(program, { ...shrunk, record: true });
   const { error } = run.failure ?? first.failure!;
   const message = error instanceof Error ? error.message : String(error);
   const lines = [
     `${message}`,
     "",
-    `It fails on seed ${seed}, ${faults.length === 0 ? "without any fault" : "with these faults:"}`,
+    `The program fails on seed ${seed}, ${faults.length === 0 ? "without any faults" : "with these faults:"}`,
     ...faults.map((fault) => `  ${describeFault(fault)}`),
     `replay: everySeedPasses(program, { seeds: [${seed}] })`,
   ];
   if (page !== false)
-    lines.push(`what it asked, and what the table did: ${writeFailure(page, least, run, message)}`);
+    lines.push(
+      `report of requests and responses: ${writeFailureReport(page, shrunk, run, message)}`,
+    );
   throw new FailedSeed(lines.join("\n"), error, seed, faults);
 }
 
-/** Leaves faults out one by one, and makes the others shorter, as long as the program fails just the same. */
-async function fewestFaults(
+/**
+ * Removes faults one at a time and shortens the rest, as long as the program still fails in the
+ * same way.
+ */
+async function shrinkFaults(
   program: Program,
-  asked: ProgramOptions,
+  runOptions: ProgramOptions,
   { failure }: ProgramRun,
 ): Promise<readonly FaultSpec[]> {
-  const same = wordsOf(failure?.error);
+  const signature = failureSignature(failure?.error);
   const failsWith = async (faults: readonly FaultSpec[]): Promise<boolean> => {
-    const run = await runProgram(program, { ...asked, faults });
-    return run.failure !== undefined && wordsOf(run.failure.error) === same;
+    const run = await runProgram(program, { ...runOptions, faults });
+    return run.failure !== undefined && failureSignature(run.failure.error) === signature;
   };
-  let faults = asked.faults;
-  for (const fault of [...faults].sort((one, other) => endOf(other) - endOf(one))) {
+  let faults = runOptions.faults;
+  for (const fault of [...faults].sort((one, other) => getFaultEnd(other) - getFaultEnd(one))) {
     const fewer = faults.filter((each) => each !== fault);
     if (await failsWith(fewer)) faults = fewer;
   }
   for (const [index, fault] of faults.entries()) {
-    for (let least = shorter(fault); least !== undefined; least = shorter(least)) {
-      const changed = faults.with(index, least);
+    for (let shrunk = shortenFault(fault); shrunk !== undefined; shrunk = shortenFault(shrunk)) {
+      const changed = faults.with(index, shrunk);
       if (!(await failsWith(changed))) break;
       faults = changed;
     }
@@ -141,14 +156,19 @@ async function fewestFaults(
   return faults;
 }
 
-/** A quarter as long, in whole ms; undefined: it is short enough. */
-function shorter(fault: FaultSpec): FaultSpec | undefined {
-  const lasts = Math.floor((endOf(fault) - fault.from) / 4_000);
-  return lasts < 1 ? undefined : ({ ...fault, until: us(fault.from + lasts * 1_000) } as FaultSpec);
+/**
+ * Shortens a fault to a quarter of its duration, in whole milliseconds. Returns undefined if that
+ * is less than 1 ms.
+ */
+function shortenFault(fault: FaultSpec): FaultSpec | undefined {
+  const durationMs = Math.floor((getFaultEnd(fault) - fault.from) / 4_000);
+  return durationMs < 1
+    ? undefined
+    : ({ ...fault, until: us(fault.from + durationMs * 1_000) } as FaultSpec);
 }
 
-/** What kind of failure it is: numbers in its message may differ. */
-const wordsOf = (error: unknown): string =>
+/** Identifies the kind of failure, ignoring any numbers in its message. */
+const failureSignature = (error: unknown): string =>
   error instanceof Error
     ? `${error.name}: ${error.message.replaceAll(/\d+/g, "0")}`
     : String(error);

@@ -1,4 +1,7 @@
-/** The examples of `docs/your-own-code/` find their bugs, and the cures pass, as a user of the package would run them. */
+/**
+ * Runs the examples in `docs/your-own-code/` as a package user would. Each must find its bug, and
+ * its fix must pass.
+ */
 
 import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +13,7 @@ const examples = fileURLToPath(new URL("../../docs/your-own-code/", import.meta.
 const files = readdirSync(examples).filter((name) => name.endsWith(".js"));
 
 for (const file of files.filter((name) => name.endsWith(".test.js"))) {
-  test.serial(`${file} finds its bug within 200 seeds, and the cure passes [long]`, (t) => {
+  test.serial(`${file} finds its bug within 200 seeds, and the fix passes [long]`, (t) => {
     const { directory, run } = consumer(t);
     for (const each of files) copyFileSync(join(examples, each), join(directory, each));
     const { status, printed } = run(file);

@@ -1,28 +1,31 @@
-/** The page of a program's failure: what it asked, what became of it, and what the Region was meanwhile. */
+/**
+ * Writes the report for a failed program: its requests, their outcomes, and the status of the
+ * Region over time.
+ */
 
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { CaseRecording, RunRecording } from "../../properties/result.ts";
 import { renderReport } from "../../reports/page.ts";
-import { bandsOf } from "../../scenarios/engine/runner/bands.ts";
+import { toFaultBands } from "../../scenarios/engine/runner/fault-bands.ts";
 import { tool, version } from "../../scenarios/engine/runner/version.ts";
-import { faultOf } from "../../sim/faults/schedule.ts";
+import { createFault } from "../../sim/faults/schedule.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import type { ProgramOptions, ProgramRun } from "./run-program.ts";
 
-/** Returns where it is. */
-export function writeFailure(
+/** Returns the absolute path of the report. */
+export function writeFailureReport(
   page: string,
   options: ProgramOptions,
   run: ProgramRun,
   sentence: string,
 ): string {
   const file = resolve(page);
-  writeFileSync(file, renderReport(recordingOf(options, run, sentence)));
+  writeFileSync(file, renderReport(createRecording(options, run, sentence)));
   return file;
 }
 
-function recordingOf(
+function createRecording(
   { seed, faults }: ProgramOptions,
   { history, length, statuses, events, fingerprint }: ProgramRun,
   sentence: string,
@@ -55,16 +58,29 @@ function recordingOf(
       },
     ],
     measures: {},
-    faults: bandsOf(faults.map(faultOf), virtualTime as Duration),
+    faults: toFaultBands(faults.map(createFault), virtualTime as Duration),
     settings: [],
   };
-  const one = { result, operations, postures: statuses, windows: [], loadEnds: virtualTime };
+  const caseRecording = {
+    result,
+    operations,
+    postures: statuses,
+    windows: [],
+    loadEnds: virtualTime,
+  };
   const replay = `everySeedPasses(program, { seeds: [${seed}] })`;
-  const about = { tool, version, scenario: "your program", source: "your program", seed, replay };
-  const question = "Does the program pass on a table that behaves as DynamoDB may?";
-  const same = { fingerprint, verdict, sentence, events, virtualTime };
+  const metadata = {
+    tool,
+    version,
+    scenario: "your program",
+    source: "your program",
+    seed,
+    replay,
+  };
+  const question = "Does the program handle every behavior that DynamoDB allows?";
+  const outcome = { fingerprint, verdict, sentence, events, virtualTime };
   return {
-    result: { ...about, question, configHash: "", ...same, cases: [result] },
-    cases: [one],
+    result: { ...metadata, question, configHash: "", ...outcome, cases: [result] },
+    cases: [caseRecording],
   };
 }

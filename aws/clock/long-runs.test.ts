@@ -10,8 +10,8 @@ import { streamServer } from "../../sim/systems/dynamodb/streams/stream-server.t
 import { transactionCoordinator } from "../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { caller } from "../live/caller.ts";
 import type { OpenRegion } from "../live/open-region.ts";
+import { currentProcessContext } from "./process-context.ts";
 import { type ProgramOptions, runProgram } from "./run-program.ts";
-import { siteHere } from "./site.ts";
 
 const table = {
   TableName: "orders",
@@ -22,10 +22,10 @@ const table = {
 
 type Ask = (operation: string, input: object) => Promise<Record<string, unknown>>;
 
-/** Runs it without the SDK, which would take most of the time. */
+/** Runs the program without the SDK, which would take most of the time. */
 async function run(program: (ask: Ask) => Promise<void>, options: Partial<ProgramOptions>) {
   const asking = async (): Promise<void> => {
-    const { call } = siteHere()!;
+    const { call } = currentProcessContext()!;
     await program(async (operation, input) => {
       const { status, body } = await call(operation, { TableName: "orders", ...input });
       if (status !== 200) throw new Error(`${operation}: ${JSON.stringify(body)}`);
@@ -37,8 +37,11 @@ async function run(program: (ask: Ask) => Promise<void>, options: Partial<Progra
   if (failure !== undefined) throw failure.error;
 }
 
-/** What memory and disks of all machines hold, but for the archive, as a number of characters. */
-function weightOf({ simulation: { world } }: OpenRegion): number {
+/**
+ * Returns the serialized size, in characters, of the memory and disks of all machines except the
+ * archive.
+ */
+function measureStateSize({ simulation: { world } }: OpenRegion): number {
   const roles = [
     replica,
     loadBalancer,
@@ -52,7 +55,7 @@ function weightOf({ simulation: { world } }: OpenRegion): number {
     .reduce((sum, { state, disk }) => sum + canonicalText([state, disk]).length, 0);
 }
 
-test("a run of 20,000 calls keeps no more than one of 5,000 [long]", async (t) => {
+test("a run of 20,000 calls retains no more state than one of 5,000 [long]", async (t) => {
   const weights: number[] = [];
   const one = { ":one": { N: "1" } };
   const program = async (ask: Ask): Promise<void> => {
@@ -68,10 +71,11 @@ test("a run of 20,000 calls keeps no more than one of 5,000 [long]", async (t) =
         const UpdateExpression = "ADD visits :one";
         await ask("UpdateItem", { Key, UpdateExpression, ExpressionAttributeValues: one });
       }
-      if (count % 5_000 === 0) weights.push(weightOf(siteHere()!.run as OpenRegion));
+      if (count % 5_000 === 0)
+        weights.push(measureStateSize(currentProcessContext()!.run as OpenRegion));
     }
   };
-  // What is kept for minutes, or for thousands of writes, is kept for less here.
+  // Shorten the retention periods, which are normally minutes or thousands of writes.
   await run(program, {
     settings: {
       checkpointEvery: 50,
@@ -82,17 +86,17 @@ test("a run of 20,000 calls keeps no more than one of 5,000 [long]", async (t) =
     },
   });
   t.is(weights.length, 4);
-  // Logs grow between two checkpoints: it depends on where they are.
+  // Logs grow between checkpoints, so the size depends on when it is measured.
   t.true(weights[3]! < 1.5 * weights[0]!, `${weights}`);
 });
 
-test("old records of a stream take little memory, and are read as before, after a crash as well", async (t) => {
+test("old stream records use little memory and remain readable, even after a crash", async (t) => {
   const writes = 4_500;
   const tables = [
     { ...table, StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_IMAGE" } },
   ];
   const program = async (ask: Ask): Promise<void> => {
-    const { run: region, after } = siteHere()!;
+    const { run: region, after } = currentProcessContext()!;
     for (let count = 0; count < writes; count += 1) {
       await ask("PutItem", { Item: { id: { S: "o-1" }, count: { N: `${count}` } } });
     }
@@ -101,7 +105,7 @@ test("old records of a stream take little memory, and are read as before, after 
     t.true(heaviest / writes < 200, `${heaviest / writes} characters a record`);
     await new Promise<void>((resolve) => void after(30_000, resolve));
     t.deepEqual(
-      await countsIn(ask),
+      await readStreamCounts(ask),
       Array.from({ length: writes }, (_, count) => `${count}`),
     );
   };
@@ -117,8 +121,8 @@ interface Read {
   readonly NextShardIterator?: string;
 }
 
-/** Of all records of the table's stream, in the order of their shards. */
-async function countsIn(ask: Ask): Promise<string[]> {
+/** Returns the counter values of all records in the table's stream, in shard order. */
+async function readStreamCounts(ask: Ask): Promise<string[]> {
   const { Streams } = (await ask("ListStreams", {})) as { Streams: { StreamArn: string }[] };
   const { StreamArn } = Streams[0]!;
   const { StreamDescription } = (await ask("DescribeStream", { StreamArn })) as {

@@ -14,7 +14,11 @@ import http2 from "node:http2";
 import { syncBuiltinESMExports } from "node:module";
 import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { inSite, type Site, siteHere } from "./site.ts";
+import {
+  currentProcessContext,
+  type ProcessContext,
+  runInProcessContext,
+} from "./process-context.ts";
 
 /** By run: the first blocked operation, and the number of attempts. */
 const blocked = new WeakMap<object, { readonly error: Error; attempts: number }>();
@@ -74,9 +78,9 @@ function blockHttp2(): void {
 
 /** `fetch` may write a request from a callback of an older connection, which is outside the run. */
 function blockQueuedFetches(): void {
-  const senders = new WeakMap<object, Site>();
+  const senders = new WeakMap<object, ProcessContext>();
   subscribe("undici:request:create", (message) => {
-    const site = siteHere();
+    const site = currentProcessContext();
     if (site === undefined) return;
     senders.set((message as { request: object }).request, site);
     recordAttempt(site, "send an HTTP request");
@@ -85,7 +89,7 @@ function blockQueuedFetches(): void {
     const { request, socket } = message as { request: object; socket: Socket };
     const site = senders.get(request);
     if (site !== undefined)
-      inSite(site, () => abort(socket, recordAttempt(site, "send an HTTP request")));
+      runInProcessContext(site, () => abort(socket, recordAttempt(site, "send an HTTP request")));
   });
 }
 
@@ -118,12 +122,12 @@ function forbid(owner: object, method: string, action: string): void {
 function intercept<Owner extends object>(
   owner: Owner,
   method: string,
-  duringRun: (site: Site, self: Owner, original: () => unknown) => unknown,
+  duringRun: (site: ProcessContext, self: Owner, original: () => unknown) => unknown,
 ): void {
   // A proxy keeps the properties that `util.promisify` reads.
   const patched = new Proxy(Reflect.get(owner, method) as () => unknown, {
     apply(target, self: Owner, args) {
-      const site = siteHere();
+      const site = currentProcessContext();
       const original = (): unknown => Reflect.apply(target, self, args);
       return site === undefined ? original() : duringRun(site, self, original);
     },
@@ -131,7 +135,7 @@ function intercept<Owner extends object>(
   Reflect.set(owner, method, patched);
 }
 
-function recordAttempt({ run }: Site, action: string): Error {
+function recordAttempt({ run }: ProcessContext, action: string): Error {
   const error = new Error(
     `The program tried to ${action}, which is blocked in a simulated run. Nothing was sent. ` +
       "Create DynamoDB clients with new DynamoDBClient(simulatedDynamoDB()), and mock other services.",

@@ -1,78 +1,89 @@
 /**
- * Watches for work that a simulated process gives to the real machine. Files and the like take no virtual
- * time: the simulation waits for them. What no seed can repeat is an escape.
+ * Tracks real asynchronous work that a simulated process starts. File I/O and similar work take no
+ * simulated time, so the simulation waits for them. Work that a seed cannot reproduce is reported
+ * as an escape.
  */
 
 import { createHook } from "node:async_hooks";
-import { nextTick, turnOfTheLoop } from "./real.ts";
-import { siteHere } from "./site.ts";
+import { currentProcessContext } from "./process-context.ts";
+import { nextLoopTurn, nextTick } from "./real.ts";
 
-/** By the names that Node gives to what is under way. */
+/** The operations that count as escapes, keyed by Node.js async resource type. */
 const escapes: Readonly<Record<string, string>> = {
   TCPCONNECTWRAP: "opened a socket",
   PIPECONNECTWRAP: "opened a socket",
   UDPSENDWRAP: "sent a datagram",
-  GETADDRINFOREQWRAP: "looked a name up on the network",
+  GETADDRINFOREQWRAP: "performed a DNS lookup",
   WORKER: "started a worker thread",
   PROCESSWRAP: "started another program",
-  Timeout: "set a real timer, with a `setTimeout` kept from before the simulation",
+  Timeout: "set a real timer, using a `setTimeout` reference saved before the simulation started",
 };
 
-const endsByItself = /^(FSREQ.*|FILEHANDLECLOSEREQ|Immediate|(?!HTTPCLIENT).*REQUEST)$/;
+const selfCompletingTypes = /^(FSREQ.*|FILEHANDLECLOSEREQ|Immediate|(?!HTTPCLIENT).*REQUEST)$/;
 
-/** So often the event loop turns, too, for what it brings and nobody here knows of. */
-const restsInATurn = 32;
+/**
+ * Every this many yields, the event loop runs a full turn, to deliver events that are not tracked
+ * here.
+ */
+const yieldsPerLoopTurn = 32;
 
 export interface OutsideWork {
-  /** Lets the processes go on. They have done all that they can once nothing is under way. */
+  /**
+   * Yields so that the processes can continue. They have gone as far as they can once `isUnderWay`
+   * is false.
+   */
   rest(): Promise<void>;
-  /** Whether something is under way that will end by itself. */
+  /** True while real work is pending that will finish on its own. */
   readonly isUnderWay: boolean;
-  /** What a process did that no seed can repeat; undefined: nothing. */
+  /**
+   * Describes what a process did that a seed cannot reproduce, or is undefined if there was
+   * nothing.
+   */
   readonly escape: string | undefined;
   stop(): void;
 }
 
-/** @param run whose processes are watched */
+/** @param run the run whose processes are watched */
 export function watchOutsideWork(run: object): OutsideWork {
-  const underWay = new Set<number>();
+  const pending = new Set<number>();
   let escaped: string | undefined;
-  let rests = 0;
+  let yields = 0;
   /**
-   * A rest is over with a tick, which comes when no promise can go on. Ticks of the processes may have run just
-   * before it: what they have begun is done one rest later.
+   * A yield ends with a tick, which fires once no promise can continue. Ticks of the processes may
+   * run just before it, and the work that they start completes one yield later.
    */
   let unsettled = 0;
-  const ended = (id: number): void => {
-    if (underWay.delete(id) && underWay.size === 0) ends.disable();
+  const onEnd = (id: number): void => {
+    if (pending.delete(id) && pending.size === 0) endHook.disable();
   };
-  // Only while there is something to end, as Node tells it of every promise, too.
-  const ends = createHook({ before: ended, destroy: ended });
-  const beginnings = createHook({
+  // This hook is enabled only while work is pending, because Node.js also calls it for every
+  // promise.
+  const endHook = createHook({ before: onEnd, destroy: onEnd });
+  const initHook = createHook({
     init(id, type) {
-      if (type === "PROMISE" || siteHere()?.run !== run) return;
+      if (type === "PROMISE" || currentProcessContext()?.run !== run) return;
       if (type === "TickObject") unsettled = 2;
-      else if (endsByItself.test(type)) {
-        underWay.add(id);
-        ends.enable();
+      else if (selfCompletingTypes.test(type)) {
+        pending.add(id);
+        endHook.enable();
       } else escaped ??= escapes[type];
     },
   }).enable();
   return {
     rest() {
-      rests += 1;
+      yields += 1;
       if (unsettled > 0) unsettled -= 1;
-      return underWay.size > 0 || rests % restsInATurn === 0 ? turnOfTheLoop() : nextTick();
+      return pending.size > 0 || yields % yieldsPerLoopTurn === 0 ? nextLoopTurn() : nextTick();
     },
     get isUnderWay() {
-      return underWay.size > 0 || unsettled > 0;
+      return pending.size > 0 || unsettled > 0;
     },
     get escape() {
       return escaped;
     },
     stop() {
-      beginnings.disable();
-      ends.disable();
+      initHook.disable();
+      endHook.disable();
     },
   };
 }

@@ -1,83 +1,90 @@
 /**
- * A simulated Region for programs on real time: between calls its clock goes as fast as theirs. Calls are
- * answered as soon as their answers are known, or, if asked for, when they are due.
+ * A simulated Region for programs that run in real time. Between calls, its clock advances at
+ * wall-clock speed. Calls return as soon as their result is computed or, with `asDue`, after their
+ * simulated latency.
  */
 
 import { toMs } from "../../sim/kernel/time.ts";
-import type { OpenRegion, Process } from "../live/open-region.ts";
+import type { OpenRegion, RegionProcess } from "../live/open-region.ts";
 import type { Account } from "../operations/account.ts";
-import { type Answer, call } from "../operations/call.ts";
-import type { Wanted } from "../operations/wanted.ts";
+import { type ApiResponse, call } from "../operations/call.ts";
+import type { RegionRequest } from "../operations/region-request.ts";
 import type { Region } from "../region.ts";
-import { realNow, realSetTimeout, turnOfTheLoop } from "./real.ts";
+import { nextLoopTurn, realNow, realSetTimeout } from "./real.ts";
 
 export interface PacedRegion {
-  call(operation: string, input: unknown): Promise<Answer>;
-  /** So much virtual time passes at once. */
+  call(operation: string, input: unknown): Promise<ApiResponse>;
+  /** Advances the simulated clock immediately. */
   skip(milliseconds: number): Promise<void>;
-  /** Catches up with real time; a server calls it now and then, so that the next call need not. */
+  /**
+   * Catches up with real time. A server calls this periodically, so that the next call does not
+   * have to.
+   */
   keepUp(): void;
-  readonly front: Region<Wanted>;
+  readonly front: Region<RegionRequest>;
 }
 
-/** After a longer pause, such as a laptop's sleep, only so much of it has passed. */
-const longestPause = 60_000;
+/**
+ * A longer gap in real time, such as a laptop's sleep, advances the simulation by only this many
+ * milliseconds.
+ */
+const maxCatchUpMs = 60_000;
 
 export function paceRegion(
   region: OpenRegion,
-  process: Process,
+  process: RegionProcess,
   account: Account,
   { asDue = false }: { readonly asDue?: boolean } = {},
 ): PacedRegion {
   const front = region.front(process);
   const age = (): number => toMs(region.simulation.now);
-  let underWay = 0;
-  let isPassing = false;
-  let last = realNow();
+  let pendingCalls = 0;
+  let isAdvancing = false;
+  let lastRealTime = realNow();
 
   const keepUp = (): void => {
     const now = realNow();
-    const passed = Math.min(now - last, longestPause);
-    last = now;
-    const until = age() + passed;
+    const elapsed = Math.min(now - lastRealTime, maxCatchUpMs);
+    lastRealTime = now;
+    const until = age() + elapsed;
     while (region.advance(until));
   };
 
-  /** Lets virtual time pass until every call has been answered. */
-  const pass = async (): Promise<void> => {
-    if (isPassing) return;
-    isPassing = true;
+  /** Advances simulated time until every pending call has a response. */
+  const advanceUntilIdle = async (): Promise<void> => {
+    if (isAdvancing) return;
+    isAdvancing = true;
     for (;;) {
-      await turnOfTheLoop();
-      if (underWay === 0) break;
+      await nextLoopTurn();
+      if (pendingCalls === 0) break;
       if (!asDue) region.advance(age() + 60_000);
       else {
         keepUp();
         await new Promise((resolve) => realSetTimeout(resolve, 1));
       }
     }
-    isPassing = false;
-    last = realNow();
+    isAdvancing = false;
+    lastRealTime = realNow();
   };
 
-  const during = async <Result>(work: () => Promise<Result>): Promise<Result> => {
-    if (underWay === 0) keepUp();
-    underWay += 1;
+  const trackCall = async <Result>(work: () => Promise<Result>): Promise<Result> => {
+    if (pendingCalls === 0) keepUp();
+    pendingCalls += 1;
     try {
       const result = work();
-      void pass();
+      void advanceUntilIdle();
       return await result;
     } finally {
-      underWay -= 1;
+      pendingCalls -= 1;
     }
   };
 
   return {
     front,
     keepUp: () => {
-      if (underWay === 0) keepUp();
+      if (pendingCalls === 0) keepUp();
     },
-    call: (operation, input) => during(() => call(operation, input, front, account)),
-    skip: (milliseconds) => during(() => front.wait(milliseconds)),
+    call: (operation, input) => trackCall(() => call(operation, input, front, account)),
+    skip: (milliseconds) => trackCall(() => front.wait(milliseconds)),
   };
 }

@@ -1,9 +1,12 @@
-/** `Math.random` and node's `crypto`, drawn from the seed. Outside a simulated process they are Node's own. */
+/**
+ * Replacements for `Math.random` and `node:crypto` randomness. Inside a simulated process they
+ * derive values from the seed, and elsewhere they call the originals.
+ */
 
 import crypto from "node:crypto";
-import { type Site, siteHere } from "./site.ts";
+import { currentProcessContext, type ProcessContext } from "./process-context.ts";
 
-const nodes = {
+const originals = {
   random: Math.random,
   randomUUID: crypto.randomUUID,
   randomBytes: crypto.randomBytes,
@@ -12,15 +15,15 @@ const nodes = {
   getRandomValues: crypto.webcrypto.getRandomValues.bind(crypto.webcrypto),
 };
 
-function fill(site: Site, bytes: Uint8Array): void {
-  for (let place = 0; place < bytes.length; place += 1) bytes[place] = site.pick(256);
+function fill(site: ProcessContext, bytes: Uint8Array): void {
+  for (let index = 0; index < bytes.length; index += 1) bytes[index] = site.pick(256);
 }
 
-const bytesOf = ({ buffer, byteOffset, byteLength }: NodeJS.ArrayBufferView): Uint8Array =>
+const toBytes = ({ buffer, byteOffset, byteLength }: NodeJS.ArrayBufferView): Uint8Array =>
   new Uint8Array(buffer, byteOffset, byteLength);
 
-/** Version 4, as all of them. */
-function uuidFrom(site: Site): string {
+/** Generates a version 4 UUID, as `crypto.randomUUID` does. */
+function generateUuid(site: ProcessContext): string {
   const bytes = new Uint8Array(16);
   fill(site, bytes);
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;
@@ -31,23 +34,23 @@ function uuidFrom(site: Site): string {
     .join("-");
 }
 
-type Done<Result> = (error: null, result: Result) => void;
+type Callback<Result> = (error: null, result: Result) => void;
 
 export const random = {
   random(): number {
-    const site = siteHere();
-    return site === undefined ? nodes.random() : site.pick(2 ** 32) / 2 ** 32;
+    const site = currentProcessContext();
+    return site === undefined ? originals.random() : site.pick(2 ** 32) / 2 ** 32;
   },
   randomUUID(options?: crypto.RandomUUIDOptions): string {
-    const site = siteHere();
-    return site === undefined ? nodes.randomUUID(options) : uuidFrom(site);
+    const site = currentProcessContext();
+    return site === undefined ? originals.randomUUID(options) : generateUuid(site);
   },
-  randomBytes(size: number, done?: Done<Buffer>): Buffer | undefined {
-    const site = siteHere();
+  randomBytes(size: number, done?: Callback<Buffer>): Buffer | undefined {
+    const site = currentProcessContext();
     if (site === undefined) {
       return done === undefined
-        ? nodes.randomBytes(size)
-        : void nodes.randomBytes(size, done as never);
+        ? originals.randomBytes(size)
+        : void originals.randomBytes(size, done as never);
     }
     const bytes = Buffer.alloc(size);
     fill(site, bytes);
@@ -55,15 +58,15 @@ export const random = {
     process.nextTick(done, null, bytes);
     return undefined;
   },
-  randomInt(...given: readonly unknown[]): number | undefined {
-    const site = siteHere();
-    if (site === undefined) return (nodes.randomInt as (...given: unknown[]) => number)(...given);
-    const done = given.find((each): each is Done<number> => typeof each === "function");
-    const [one = 0, other] = given.filter((each) => typeof each === "number");
-    const [least, end] = other === undefined ? [0, one] : [one, other];
-    const drawn = least + site.pick(end - least);
-    if (done === undefined) return drawn;
-    process.nextTick(done, null, drawn);
+  randomInt(...args: readonly unknown[]): number | undefined {
+    const site = currentProcessContext();
+    if (site === undefined) return (originals.randomInt as (...args: unknown[]) => number)(...args);
+    const done = args.find((each): each is Callback<number> => typeof each === "function");
+    const [one = 0, other] = args.filter((each) => typeof each === "number");
+    const [min, end] = other === undefined ? [0, one] : [one, other];
+    const value = min + site.pick(end - min);
+    if (done === undefined) return value;
+    process.nextTick(done, null, value);
     return undefined;
   },
   randomFillSync<View extends NodeJS.ArrayBufferView>(
@@ -71,15 +74,15 @@ export const random = {
     offset = 0,
     size = view.byteLength - offset,
   ): View {
-    const site = siteHere();
-    if (site === undefined) return nodes.randomFillSync(view, offset, size);
-    fill(site, bytesOf(view).subarray(offset, offset + size));
+    const site = currentProcessContext();
+    if (site === undefined) return originals.randomFillSync(view, offset, size);
+    fill(site, toBytes(view).subarray(offset, offset + size));
     return view;
   },
   getRandomValues<View extends NodeJS.ArrayBufferView>(view: View): View {
-    const site = siteHere();
-    if (site === undefined) return nodes.getRandomValues(view as never);
-    fill(site, bytesOf(view));
+    const site = currentProcessContext();
+    if (site === undefined) return originals.getRandomValues(view as never);
+    fill(site, toBytes(view));
     return view;
   },
 };

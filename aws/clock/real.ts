@@ -1,19 +1,22 @@
-/** The machine's own time and event loop, taken before anything is put in their places. */
+/** The real clock and event loop functions, saved before they are replaced. */
 
 const { setTimeout, setImmediate } = globalThis;
 
 export const realSetTimeout = setTimeout;
 
-/** Milliseconds, from any beginning. */
+/** Returns milliseconds since an arbitrary origin. */
 export const realNow = performance.now.bind(performance);
 
-/** Resolves when all that the program could do without waiting has been done. */
-export const turnOfTheLoop = (): Promise<void> =>
+/**
+ * Resolves after one turn of the event loop, when the program has done everything that it can
+ * without waiting.
+ */
+export const nextLoopTurn = (): Promise<void> =>
   new Promise((resolve) => {
     setImmediate(resolve);
   });
 
-/** Resolves when all promises that could go on have done so. */
+/** Resolves once all promises that can continue have done so. */
 export const nextTick = (): Promise<void> =>
   new Promise((resolve) => {
     process.nextTick(resolve);

@@ -31,12 +31,12 @@ const run = (program: Program, more: Partial<ProgramOptions> = {}) =>
 
 const read = new GetItemCommand({ TableName: "orders", Key: { id: { S: "o-1" } } });
 
-test("an hour of timers, dates and waiters passes at once, and the SDK's client gets its answers", async (t) => {
+test("an hour of timers, dates and waiters passes instantly, and the SDK client gets its responses", async (t) => {
   const before = Date.now();
   const { failure, length, history } = await run(async ({ client }) => {
     const start = Date.now();
     t.is(new Date().getUTCFullYear(), 2026);
-    // Node has it from 26 on.
+    // Temporal is available from Node.js 26.
     const { Temporal } = globalThis as unknown as { Temporal?: { Now: { instant(): object } } };
     if (Temporal !== undefined) t.is(`${Temporal.Now.instant()}`, "2026-01-01T00:00:00Z");
     await new Promise((resolve) => setTimeout(resolve, 3_000_000));
@@ -52,7 +52,7 @@ test("an hour of timers, dates and waiters passes at once, and the SDK's client 
   t.true(Date.now() - before < 120_000);
 });
 
-test("the same seed gives the same run, call for call; another another", async (t) => {
+test("the same seed gives exactly the same calls, and a different seed gives a different run", async (t) => {
   const callsOf = async (seed: number) => {
     const drawn: unknown[] = [];
     const { failure, history } = await run(
@@ -79,7 +79,7 @@ test("the same seed gives the same run, call for call; another another", async (
   t.notDeepEqual(await callsOf(2), first);
 });
 
-test("a process that crashes begins again, and nothing that it had under way goes on", async (t) => {
+test("a crashed process restarts, and its pending work does not continue", async (t) => {
   const seen: string[] = [];
   const { failure } = await run(
     async ({ process }) => {
@@ -103,7 +103,7 @@ test("a process that crashes begins again, and nothing that it had under way goe
   t.deepEqual(seen, ["begins", "half", "begins", "half", "done"]);
 });
 
-test("files take no virtual time", async (t) => {
+test("file I/O takes no simulated time", async (t) => {
   const { failure } = await run(async ({ clock, process }) => {
     void process("other", () => clock.sleep(10_000));
     const start = clock.now();
@@ -113,7 +113,7 @@ test("files take no virtual time", async (t) => {
   t.is(failure, undefined);
 });
 
-test("virtual time waits for ticks, streams and whatever they begin", async (t) => {
+test("simulated time waits for ticks, streams and the work that they start", async (t) => {
   const { failure } = await run(async ({ clock, process: begin }) => {
     void begin("other", () => clock.sleep(10_000));
     const start = clock.now();
@@ -132,7 +132,7 @@ test("virtual time waits for ticks, streams and whatever they begin", async (t) 
   t.is(failure, undefined);
 });
 
-test("code that escapes is told so", async (t) => {
+test("code that escapes the simulation fails with an explanation", async (t) => {
   const { failure } = await run(() => new Promise((resolve) => keptFromBefore(resolve, 1)));
   t.regex(String(failure?.error), /set a real timer/);
   const still = await run(() => new Promise(() => {}));

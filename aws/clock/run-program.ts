@@ -1,6 +1,7 @@
 /**
- * One run of a program on a simulated Region: ordinary async code in one or several processes, all on
- * virtual time. The same program, seed and faults give the same run, call for call.
+ * Runs a program once against a simulated Region. The program is ordinary async code in one or more
+ * processes, all on simulated time. The same program, seed and faults produce exactly the same
+ * calls.
  */
 
 import type { StatusInterval } from "../../properties/result.ts";
@@ -9,29 +10,30 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { toMs } from "../../sim/kernel/time.ts";
 import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 import { type OpenRegion, openRegion } from "../live/open-region.ts";
-import { layOut } from "../live/tables.ts";
+import { createInitialTables } from "../live/tables.ts";
 import { call } from "../operations/call.ts";
 import { findBlockedOperation, installNetworkBlock } from "./network-block.ts";
 import { type OutsideWork, watchOutsideWork } from "./outside-work.ts";
-import { turnOfTheLoop } from "./real.ts";
+import { type ProcessContext, runInProcessContext } from "./process-context.ts";
+import { nextLoopTurn } from "./real.ts";
 import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
-import { inSite, type Site } from "./site.ts";
 import { useVirtualGlobals } from "./virtual-globals.ts";
 
-/** What code on a simulated Region is given. */
+/** The environment that a simulated program receives. */
 export interface World {
-  /** For the SDK's clients: `new DynamoDBClient(client)`. */
+  /** The configuration for SDK clients: `new DynamoDBClient(client)`. */
   readonly client: SdkConfiguration;
   readonly clock: Clock;
   /**
-   * Runs code as a process of its own, on a machine that faults may crash, pause or cut off. After a crash
-   * it begins again, with nothing but what it has stored. Resolves to what it returns.
+   * Runs code as a separate process, on a machine that faults may crash, pause or partition. After
+   * a crash, the code restarts with only the data that it stored. Resolves to the code's return
+   * value.
    */
   process<Result>(name: string, code: (world: World) => Promise<Result>): Promise<Result>;
 }
 
 export interface Clock {
-  /** Unix milliseconds, as `Date.now()` has them. */
+  /** Returns Unix milliseconds, like `Date.now()`. */
   now(): number;
   sleep(milliseconds: number): Promise<void>;
 }
@@ -40,49 +42,49 @@ export type Program = (world: World) => Promise<unknown>;
 
 export interface ProgramOptions {
   readonly seed: number;
-  /** As `CreateTable` takes them; they are there when the program begins. */
+  /** Tables in `CreateTable` format. They exist when the program starts. */
   readonly tables: readonly object[];
   readonly settings: Omit<FleetOptions, "tables">;
   readonly faults: readonly FaultSpec[];
-  /** Names of its processes, where they are known. */
+  /** The names of the program's processes, if they are known in advance. */
   readonly processes: readonly string[];
-  /** All reads are strong. */
+  /** Makes all reads strongly consistent. */
   readonly calm?: boolean;
-  /** Keep the history, and what the Region's replicas were. */
+  /** Whether to record the history and the status of the Region's replicas. */
   readonly record?: boolean;
-  /** The program is given up when it has taken so much virtual time. */
+  /** The run is aborted after this many simulated milliseconds. */
   readonly atMost: number;
 }
 
 export interface ProgramRun {
-  /** What it threw, if it did. */
+  /** The error that the program threw, if any. */
   readonly failure: { readonly error: unknown } | undefined;
-  /** Empty unless recorded. */
+  /** Empty unless `record` is set. */
   readonly history: History;
-  /** Virtual ms. */
+  /** The simulated duration in milliseconds. */
   readonly length: number;
-  /** In the order in which they began. */
+  /** The process names in start order. */
   readonly processes: readonly string[];
-  /** What replicas were; nothing unless recorded. */
+  /** The status of each replica over time. Empty unless `record` is set. */
   readonly statuses: readonly StatusInterval[];
   readonly events: number;
-  /** Empty unless recorded: it takes as long as thousands of calls. */
+  /** Empty unless `record` is set, because computing it costs as much as thousands of calls. */
   readonly fingerprint: string;
 }
 
-/** The machine of the program itself, which no fault comes to. */
-export const itself = "program";
-/** So many processes more than are known by name may begin. */
-const spare = 16;
+/** The machine that runs the main program. It never crashes or pauses. */
+export const mainMachine = "program";
+/** The number of processes that may start in addition to those known by name. */
+const spareMachines = 16;
 const began = Date.UTC(2026, 0, 1);
 
 export async function runProgram(program: Program, options: ProgramOptions): Promise<ProgramRun> {
   const { seed, settings, faults, processes, atMost, calm = false, record = false } = options;
-  const { account, specs } = await layOut(options.tables, began);
-  const machines = [itself, ...processes];
-  for (let count = 1; count <= spare; count += 1) machines.push(`process-${count}`);
-  const lives = new Map<string, Life>();
-  /** Machines of processes that will begin again. */
+  const { account, specs } = await createInitialTables(options.tables, began);
+  const machines = [mainMachine, ...processes];
+  for (let count = 1; count <= spareMachines; count += 1) machines.push(`process-${count}`);
+  const lifecycles = new Map<string, ProcessLifecycle>();
+  /** The number of crashed processes that will restart. */
   let down = 0;
   const region = openRegion(
     {
@@ -94,27 +96,27 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
       calm,
       record,
     },
-    (machine, what) => {
-      const life = lives.get(machine);
-      if (life === undefined) return;
-      if (what === "ended") {
-        life.end();
+    (machine, change) => {
+      const lifecycle = lifecycles.get(machine);
+      if (lifecycle === undefined) return;
+      if (change === "ended") {
+        lifecycle.end();
         down += 1;
       } else {
-        life.begin();
+        lifecycle.begin();
         down -= 1;
       }
     },
   );
   const client = sdkConfiguration(() => {
-    throw new Error("this client belongs to a simulated program: expected its calls there");
+    throw new Error("this client belongs to a simulated program and cannot be used outside it");
   });
   const names = new Map<string, string>();
 
-  const siteOn = (machine: string): Site & { isOver: boolean } => {
+  const createContext = (machine: string): ProcessContext & { isOver: boolean } => {
     const process = region.processes.get(machine)!;
     const front = region.front(process);
-    const site: Site & { isOver: boolean } = {
+    const site: ProcessContext & { isOver: boolean } = {
       isOver: false,
       run: region,
       now: process.now,
@@ -127,7 +129,7 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     return site;
   };
 
-  const worldOf = (site: Site): World => ({
+  const createWorld = (site: ProcessContext): World => ({
     client,
     clock: {
       now: site.now,
@@ -135,50 +137,52 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
     },
     process: (name, code) => {
       if (names.has(name))
-        throw new RangeError(`expected processes of different names, got ${name} twice`);
+        throw new RangeError(
+          `duplicate process name ${name}: expected a unique name for each process`,
+        );
       const machine = processes.includes(name) ? name : `process-${names.size + 1}`;
       if (!region.processes.has(machine))
-        throw new RangeError(`expected at most ${spare} processes`);
+        throw new RangeError(`too many processes: expected at most ${spareMachines}`);
       names.set(name, machine);
-      return live(machine, code);
+      return runProcess(machine, code);
     },
   });
 
-  /** Runs the code on that machine, and again whenever it restarts, until it is through. */
-  const live = <Result>(
+  /** Runs the code on a machine, and restarts it after every crash until it finishes. */
+  const runProcess = <Result>(
     machine: string,
     code: (world: World) => Promise<Result>,
   ): Promise<Result> =>
     new Promise((resolve, reject) => {
-      let site: ReturnType<typeof siteOn> | undefined;
-      const life: Life = {
+      let site: ReturnType<typeof createContext> | undefined;
+      const lifecycle: ProcessLifecycle = {
         end() {
           if (site !== undefined) site.isOver = true;
         },
         begin() {
-          const own = siteOn(machine);
-          site = own;
-          const through = (settle: () => void): void => {
-            if (own.isOver) return;
-            lives.delete(machine);
+          const context = createContext(machine);
+          site = context;
+          const finish = (settle: () => void): void => {
+            if (context.isOver) return;
+            lifecycles.delete(machine);
             settle();
           };
-          inSite(own, async () => code(worldOf(own))).then(
-            (result) => through(() => resolve(result)),
-            (error: unknown) => through(() => reject(error)),
+          runInProcessContext(context, async () => code(createWorld(context))).then(
+            (result) => finish(() => resolve(result)),
+            (error: unknown) => finish(() => reject(error)),
           );
         },
       };
-      lives.set(machine, life);
-      life.begin();
+      lifecycles.set(machine, lifecycle);
+      lifecycle.begin();
     });
 
   installNetworkBlock();
-  const giveBack = useVirtualGlobals();
+  const restoreGlobals = useVirtualGlobals();
   const outside = watchOutsideWork(region);
   let failure: ProgramRun["failure"];
   let isOver = false;
-  live(itself, program)
+  runProcess(mainMachine, program)
     .catch((error: unknown) => {
       failure = { error };
     })
@@ -186,7 +190,7 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
       isOver = true;
     });
   try {
-    await pass(region, outside, {
+    await runToCompletion(region, outside, {
       atMost,
       isOver: () => isOver,
       isWaiting: () => region.open + down > 0,
@@ -194,9 +198,9 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
   } catch (error) {
     failure = { error };
   } finally {
-    for (const life of lives.values()) life.end();
+    for (const lifecycle of lifecycles.values()) lifecycle.end();
     outside.stop();
-    giveBack();
+    restoreGlobals();
   }
   const length = toMs(region.simulation.now);
   const { simulation } = region;
@@ -211,16 +215,16 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
   };
 }
 
-interface Life {
+interface ProcessLifecycle {
   end(): void;
   begin(): void;
 }
 
-/** Turns of the real event loop, in which nothing happens, until a program is taken to wait for ever. */
-const patience = 20_000;
+/** After this many idle turns of the real event loop, the program is considered stuck. */
+const maxIdleTurns = 20_000;
 
-/** Lets virtual time pass until the program is through. */
-async function pass(
+/** Advances simulated time until the program finishes. */
+async function runToCompletion(
   region: OpenRegion,
   outside: OutsideWork,
   {
@@ -235,12 +239,12 @@ async function pass(
 ): Promise<void> {
   let idle = 0;
   for (;;) {
-    await (idle > 0 ? turnOfTheLoop() : outside.rest());
+    await (idle > 0 ? nextLoopTurn() : outside.rest());
     const blocked = findBlockedOperation(region);
     if (blocked !== undefined) throw blocked;
     if (outside.escape !== undefined) {
       throw new Error(
-        `the program ${outside.escape}: no seed can repeat what comes of it; expected code that waits on virtual time alone`,
+        `the program ${outside.escape}, which a seed cannot reproduce: expected code that waits only on simulated time`,
       );
     }
     if (isOver()) return;
@@ -248,11 +252,12 @@ async function pass(
     if (isWaiting()) {
       idle = 0;
       if (!region.advance(atMost)) {
-        throw new Error(`the program is not over after ${atMost / 1_000} s of virtual time`);
+        throw new Error(`the program did not finish within ${atMost / 1_000} s of simulated time`);
       }
     } else {
       idle += 1;
-      if (idle > patience) throw new Error("the program waits for something that never comes");
+      if (idle > maxIdleTurns)
+        throw new Error("the program is stuck: it is waiting for something that will never happen");
     }
   }
 }

@@ -1,9 +1,13 @@
-/** The AWS SDK for JavaScript, version 3, in front of a simulated table: its clients take this as their configuration. */
+/**
+ * Builds the client configuration that connects the AWS SDK for JavaScript v3 to a simulated table.
+ */
 
-import type { Answer } from "../operations/call.ts";
-import { siteHere } from "./site.ts";
+import type { ApiResponse } from "../operations/call.ts";
+import { currentProcessContext } from "./process-context.ts";
 
-/** As `@smithy/types` has them; written out, as users of the simulator need not have the SDK. */
+/**
+ * These types are copied from `@smithy/types`, so that users of the simulator do not need the SDK.
+ */
 interface HttpRequest {
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: unknown;
@@ -37,24 +41,25 @@ export interface SdkConfiguration {
   readonly endpointDiscoveryEnabled: false;
 }
 
-export type CallApi = (operation: string, input: unknown) => Promise<Answer>;
+export type CallApi = (operation: string, input: unknown) => Promise<ApiResponse>;
 
-/** @param elsewhere answers code that is no part of a simulated program */
-export const sdkConfiguration = (elsewhere: CallApi): SdkConfiguration => ({
+/** @param fallback handles calls from code that is not part of a simulated program */
+export const sdkConfiguration = (fallback: CallApi): SdkConfiguration => ({
   region: "us-east-1",
   endpoint: "http://simulated.invalid",
   credentials: { accessKeyId: "simulated", secretAccessKey: "simulated" },
   requestHandler: {
     async handle({ headers, body }, { abortSignal } = {}) {
-      const call = siteHere()?.call ?? elsewhere;
+      const call = currentProcessContext()?.call ?? fallback;
       const operation = headers["x-amz-target"]?.split(".")[1] ?? "";
-      const answered = call(operation, JSON.parse(textOf(body)));
-      return { response: responseOf(await unlessAborted(answered, abortSignal)) };
+      const pendingResponse = call(operation, JSON.parse(decodeBody(body)));
+      return { response: toHttpResponse(await raceWithAbort(pendingResponse, abortSignal)) };
     },
     updateHttpClientConfig: () => {},
     httpHandlerConfigs: () => ({}),
   },
-  // Named here, none of these is looked for in files, which would take turns of the real event loop.
+  // Setting these explicitly stops the SDK from reading config files, which would take real event
+  // loop turns.
   maxAttempts: 4,
   retryMode: "standard",
   defaultsMode: "standard",
@@ -65,14 +70,15 @@ export const sdkConfiguration = (elsewhere: CallApi): SdkConfiguration => ({
   endpointDiscoveryEnabled: false,
 });
 
-const textOf = (body: unknown): string =>
+const decodeBody = (body: unknown): string =>
   typeof body === "string" ? body : new TextDecoder().decode(body as Uint8Array);
 
 const encoder = new TextEncoder();
 
-function responseOf({ status, body, isUnanswered }: Answer): HttpResponse {
-  // The SDK tries it again, as it does when a connection says nothing.
-  if (isUnanswered) throw Object.assign(new Error("no answer came"), { name: "TimeoutError" });
+function toHttpResponse({ status, body, isUnanswered }: ApiResponse): HttpResponse {
+  // The SDK retries this error, as it does a real connection timeout.
+  if (isUnanswered)
+    throw Object.assign(new Error("the request timed out"), { name: "TimeoutError" });
   return {
     statusCode: status,
     headers: { "content-type": "application/x-amz-json-1.0" },
@@ -80,13 +86,16 @@ function responseOf({ status, body, isUnanswered }: Answer): HttpResponse {
   };
 }
 
-function unlessAborted(answered: Promise<Answer>, signal: unknown): Promise<Answer> {
-  if (!(signal instanceof AbortSignal)) return answered;
+function raceWithAbort(
+  pendingResponse: Promise<ApiResponse>,
+  signal: unknown,
+): Promise<ApiResponse> {
+  if (!(signal instanceof AbortSignal)) return pendingResponse;
   return new Promise((resolve, reject) => {
     const stop = (): void =>
       reject(Object.assign(new Error("Request aborted"), { name: "AbortError" }));
     if (signal.aborted) return stop();
     signal.addEventListener("abort", stop, { once: true });
-    answered.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));
+    pendingResponse.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));
   });
 }

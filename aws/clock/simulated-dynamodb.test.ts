@@ -18,10 +18,10 @@ const orders: CreateTableCommandInput = {
 const Item = { id: { S: "o-1" } };
 const read = new GetItemCommand({ TableName: "orders", Key: Item, ConsistentRead: true });
 
-/** As a module has it that knows nothing of tests. */
+/** A module-level client, as application code would create it. */
 const client = new DynamoDBClient(simulatedDynamoDB());
 
-test("a client made once asks the Region of each run that its caller is part of", async (t) => {
+test("a client that is created once uses the Region of whichever run calls it", async (t) => {
   let runs = 0;
   await everySeedPasses(
     async () => {
@@ -34,7 +34,7 @@ test("a client made once asks the Region of each run that its caller is part of"
   t.is(runs, 4);
 });
 
-test("outside of runs it has a Region of its own, where tables can be created", async (t) => {
+test("outside a run, the client has its own Region in which tables can be created", async (t) => {
   await client.send(new CreateTableCommand(orders));
   await waitUntilTableExists(
     { client, maxWaitTime: 30, minDelay: 1, maxDelay: 1 },

@@ -1,26 +1,31 @@
 import { openServedRegion, type ServedRegion } from "../http/served-region.ts";
-import { lengthOf } from "./length-of.ts";
+import { parseDurationOption } from "./duration-option.ts";
 import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
 
 export interface SimulatedOptions {
-  /** As `CreateTable` takes them; they are there at once. */
+  /** Tables in `CreateTable` format. They exist from the start. */
   readonly tables?: readonly object[];
-  /** Default 1. */
+  /** Defaults to 1. */
   readonly seed?: number;
-  /** How far replicas and indexes are behind, such as "500ms". Default: a few ms. */
+  /**
+   * The replication lag of replicas and indexes, such as "500ms". Defaults to a few milliseconds.
+   */
   readonly lag?: string;
-  /** All reads strong, indexes written with their tables, nothing throttled. */
+  /** Makes all reads strongly consistent, updates indexes synchronously and disables throttling. */
   readonly calm?: boolean;
 }
 
 /**
- * Configuration for clients of the AWS SDK, version 3: `new DynamoDBClient(simulatedDynamoDB())`. Under
- * `everySeedPasses` such a client asks the Region of the run that its caller is part of. Elsewhere it has a Region
- * of its own, whose clock goes as fast as the machine's.
+ * Returns a configuration for AWS SDK v3 clients: `new DynamoDBClient(simulatedDynamoDB())`. Under
+ * `everySeedPasses`, the client uses the Region of the calling run. Elsewhere it has its own
+ * Region, whose clock advances in real time.
  */
 export function simulatedDynamoDB(options: SimulatedOptions = {}): SdkConfiguration {
   const { tables = [], seed = 1, lag, calm = false } = options;
-  const consistency = { lag: lag === undefined ? undefined : lengthOf("lag", lag), calm };
+  const consistency = {
+    lag: lag === undefined ? undefined : parseDurationOption("lag", lag),
+    calm,
+  };
   let region: Promise<ServedRegion> | undefined;
   return sdkConfiguration(async (operation, input) => {
     const now = { began: Date.now(), faults: [], asDue: false };

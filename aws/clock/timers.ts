@@ -1,23 +1,33 @@
-/** `setTimeout` and its kin on virtual time. Outside a simulated process they are Node's own. */
+/**
+ * Replacements for `setTimeout` and related functions that use simulated time. Outside a simulated
+ * process, they call the originals.
+ */
 
-import { asHere, type Site, siteHere } from "./site.ts";
+import {
+  bindToCurrentContext,
+  currentProcessContext,
+  type ProcessContext,
+} from "./process-context.ts";
 
-type Callback = (...given: unknown[]) => void;
+type Callback = (...args: unknown[]) => void;
 
-/** What `setTimeout` returns to code on virtual time: as Node's, without a hold on the event loop. */
+/**
+ * The object that `setTimeout` returns in simulated time. It mimics a Node.js Timeout but does not
+ * keep the event loop alive.
+ */
 class VirtualTimer {
   private callOff: () => void = () => {};
   private isOver = false;
-  private readonly site: Site;
+  private readonly site: ProcessContext;
   private readonly wait: number;
   private readonly ring: () => void;
   private readonly repeats: boolean;
 
-  constructor(site: Site, wait: number, then: () => void, repeats: boolean) {
+  constructor(site: ProcessContext, wait: number, then: () => void, repeats: boolean) {
     this.site = site;
-    // As Node: what is no wait is one millisecond.
+    // As in Node.js, an invalid delay becomes 1 ms.
     this.wait = wait >= 1 && wait <= 0x7fff_ffff ? Math.trunc(wait) : 1;
-    this.ring = asHere(then);
+    this.ring = bindToCurrentContext(then);
     this.repeats = repeats;
     this.start();
   }
@@ -59,18 +69,18 @@ class VirtualTimer {
   }
 }
 
-const timerOf =
-  (nodes: (...given: never[]) => unknown, repeats: boolean) =>
-  (then: Callback, wait = 1, ...given: unknown[]): unknown => {
-    const site = siteHere();
-    if (site === undefined) return (nodes as Callback)(then, wait, ...given);
+const createTimerFunction =
+  (nodes: (...args: never[]) => unknown, repeats: boolean) =>
+  (then: Callback, wait = 1, ...args: unknown[]): unknown => {
+    const site = currentProcessContext();
+    if (site === undefined) return (nodes as Callback)(then, wait, ...args);
     if (typeof then !== "function") {
       throw new TypeError(`The "callback" argument must be of type function. Received ${then}`);
     }
-    return new VirtualTimer(site, wait, () => then(...given), repeats);
+    return new VirtualTimer(site, wait, () => then(...args), repeats);
   };
 
-const clearOf =
+const createClearFunction =
   (nodes: (timer: never) => void) =>
   (timer: unknown): void => {
     if (timer instanceof VirtualTimer) timer.close();
@@ -86,17 +96,17 @@ const nodes = {
   clearImmediate: globalThis.clearImmediate,
 };
 
-const immediate = (then: Callback, ...given: unknown[]): unknown => {
-  const site = siteHere();
-  if (site === undefined) return nodes.setImmediate(then, ...given);
-  return new VirtualTimer(site, 0, () => then(...given), false);
+const immediate = (then: Callback, ...args: unknown[]): unknown => {
+  const site = currentProcessContext();
+  if (site === undefined) return nodes.setImmediate(then, ...args);
+  return new VirtualTimer(site, 0, () => then(...args), false);
 };
 
 export const timers = {
-  setTimeout: timerOf(nodes.setTimeout, false),
-  setInterval: timerOf(nodes.setInterval, true),
+  setTimeout: createTimerFunction(nodes.setTimeout, false),
+  setInterval: createTimerFunction(nodes.setInterval, true),
   setImmediate: immediate,
-  clearTimeout: clearOf(nodes.clearTimeout),
-  clearInterval: clearOf(nodes.clearInterval),
-  clearImmediate: clearOf(nodes.clearImmediate),
+  clearTimeout: createClearFunction(nodes.clearTimeout),
+  clearInterval: createClearFunction(nodes.clearInterval),
+  clearImmediate: createClearFunction(nodes.clearImmediate),
 };

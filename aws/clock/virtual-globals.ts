@@ -1,6 +1,6 @@
 /**
- * Puts clocks, timers and chance of a simulated process in the places of Node's own, in globals and in
- * Node's modules alike. What is no part of such a process goes on with the real ones.
+ * Replaces the clocks, timers and random sources in globals and Node.js modules with simulated
+ * ones. Code outside a simulated process still gets the real behavior.
  */
 
 import crypto from "node:crypto";
@@ -10,59 +10,62 @@ import promises from "node:timers/promises";
 import { promisify } from "node:util";
 import { hrtime, performanceNow, temporalNow, VirtualDate } from "./date.ts";
 import { random } from "./random.ts";
+import { timeout, timerPromises } from "./timer-promises.ts";
 import { timers } from "./timers.ts";
-import { timeout, waiting } from "./waiting.ts";
 
-// What Node's module has of `getRandomValues` asks the global one.
-const { random: mathRandom, getRandomValues, ...ofCrypto } = random;
+// `getRandomValues` in `node:crypto` calls the global one, so it needs no replacement.
+const { random: mathRandom, getRandomValues, ...cryptoFunctions } = random;
 
-const places: readonly (readonly [place: object, values: object])[] = [
+const replacements: readonly (readonly [place: object, values: object])[] = [
   [globalThis, { ...timers, Date: VirtualDate }],
   [Date.prototype, { constructor: VirtualDate }],
   [Math, { random: mathRandom }],
   [performance, { now: performanceNow }],
   [process, { hrtime }],
   [AbortSignal, { timeout }],
-  [crypto, ofCrypto],
+  [crypto, cryptoFunctions],
   [globalThis.crypto, { randomUUID: random.randomUUID, getRandomValues }],
   [nodesTimers, timers],
-  [promises, waiting],
+  [promises, timerPromises],
   ...(temporalNow === undefined ? [] : [temporalNow]),
 ];
 
-Object.assign(timers.setTimeout, { [promisify.custom]: waiting.setTimeout });
-Object.assign(timers.setImmediate, { [promisify.custom]: waiting.setImmediate });
+Object.assign(timers.setTimeout, { [promisify.custom]: timerPromises.setTimeout });
+Object.assign(timers.setImmediate, { [promisify.custom]: timerPromises.setImmediate });
 
 let users = 0;
 let undo: (() => void)[] = [];
 
-/** Returns what puts Node's own back, once nobody uses the others any more. */
+/**
+ * Installs the replacements and returns a function that releases them. The originals are restored
+ * after the last release.
+ */
 export function useVirtualGlobals(): () => void {
   users += 1;
   if (users === 1) {
-    undo = places.flatMap(([place, values]) =>
-      Object.entries(values).map(([name, value]) => replace(place, name, value)),
+    undo = replacements.flatMap(([target, values]) =>
+      Object.entries(values).map(([name, value]) => replace(target, name, value)),
     );
     syncBuiltinESMExports();
   }
   return () => {
     users -= 1;
     if (users > 0) return;
-    for (const back of undo) back();
+    for (const restore of undo) restore();
     syncBuiltinESMExports();
   };
 }
 
-function replace(place: object, name: string, value: unknown): () => void {
-  const own = Object.getOwnPropertyDescriptor(place, name);
-  Object.defineProperty(place, name, {
+function replace(target: object, name: string, value: unknown): () => void {
+  const original = Object.getOwnPropertyDescriptor(target, name);
+  Object.defineProperty(target, name, {
     value,
     configurable: true,
-    enumerable: own?.enumerable ?? false,
+    enumerable: original?.enumerable ?? false,
     writable: true,
   });
   return () => {
-    if (own === undefined) Reflect.deleteProperty(place, name);
-    else Object.defineProperty(place, name, own);
+    if (original === undefined) Reflect.deleteProperty(target, name);
+    else Object.defineProperty(target, name, original);
   };
 }

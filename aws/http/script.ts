@@ -1,4 +1,4 @@
-/** What a script does to a served Region, and when. */
+/** One step of a `--script` file: an action on the served Region and its time. */
 
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
@@ -6,28 +6,32 @@ import type { Duration } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { suggestNearest } from "../../sim/parts/nearest.ts";
 
-export interface Step {
-  /** Virtual time since the server began. */
+export interface ServerScriptStep {
+  /** Simulated time since the server started. */
   readonly at: Duration;
-  /** Their times count from then. */
+  /** Faults to inject. Their times are relative to `at`. */
   readonly faults?: readonly FaultSpec[];
-  /** So much time passes at once. */
+  /** Advances the clock immediately by this much. */
   readonly skip?: Duration;
-  /** All faults end. */
+  /** Ends all faults. */
   readonly heal?: true;
 }
 
 const fields = ["at", "faults", "skip", "heal"];
 
-/** Steps in the order of their times. Throws a RangeError that names the step which is wrong. */
-export function readScript(data: unknown): readonly Step[] {
+/**
+ * Parses a script and returns its steps in time order.
+ *
+ * @throws RangeError that names the invalid step
+ */
+export function readScript(data: unknown): readonly ServerScriptStep[] {
   if (!Array.isArray(data)) {
     throw new RangeError('expected a list of steps such as { "at": "10s", "skip": "1h" }');
   }
-  return data.map(stepOf).sort((one, other) => one.at - other.at);
+  return data.map(parseStep).sort((one, other) => one.at - other.at);
 }
 
-function stepOf(data: unknown, index: number): Step {
+function parseStep(data: unknown, index: number): ServerScriptStep {
   const where = `step ${index + 1}`;
   if (typeof data !== "object" || data === null) {
     throw new RangeError(`${where}: expected an object such as { "at": "10s", "heal": true }`);
@@ -41,22 +45,22 @@ function stepOf(data: unknown, index: number): Step {
     throw new RangeError(`${where} does nothing: expected "faults", "skip" or "heal"`);
   }
   return {
-    at: lengthIn(at, `${where}: "at"`),
-    ...(faults === undefined ? {} : { faults: faultsIn(faults, where) }),
-    ...(skip === undefined ? {} : { skip: lengthIn(skip, `${where}: "skip"`) }),
+    at: parseDurationField(at, `${where}: "at"`),
+    ...(faults === undefined ? {} : { faults: parseFaults(faults, where) }),
+    ...(skip === undefined ? {} : { skip: parseDurationField(skip, `${where}: "skip"`) }),
     ...(heal === true ? { heal } : {}),
   };
 }
 
-function lengthIn(value: unknown, where: string): Duration {
+function parseDurationField(value: unknown, where: string): Duration {
   const length = typeof value === "string" ? parseDuration(value) : undefined;
   if (length !== undefined) return length;
   throw new RangeError(
-    `${where} is ${JSON.stringify(value) ?? "missing"}: expected a length of time such as 10s`,
+    `${where} is ${JSON.stringify(value) ?? "missing"}: expected a duration such as 10s`,
   );
 }
 
-function faultsIn(data: unknown, where: string): readonly FaultSpec[] {
+function parseFaults(data: unknown, where: string): readonly FaultSpec[] {
   try {
     return readSchedule(data);
   } catch (error) {

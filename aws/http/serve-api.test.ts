@@ -1,10 +1,10 @@
 import { request } from "node:http";
 import type { AddressInfo } from "node:net";
 import test, { type ExecutionContext } from "ava";
-import { isAllowed } from "./allowed.ts";
+import { isAllowed } from "./origin-check.ts";
 import { serveApi } from "./serve-api.ts";
 
-/** A server of this test's own, that says what it was asked. */
+/** Starts a test server that echoes each request. */
 async function start(t: ExecutionContext): Promise<number> {
   const server = await serveApi(
     {
@@ -53,7 +53,7 @@ const api = {
   "x-amz-target": "DynamoDB_20120810.GetItem",
 };
 
-test("an operation is answered with the headers that SDKs look at", async (t) => {
+test("a response includes the headers that SDKs check", async (t) => {
   const port = await start(t);
   const { status, headers, text } = await ask(port, '{"TableName":"a"}', api);
   t.is(status, 200);
@@ -67,7 +67,7 @@ test("an operation is answered with the headers that SDKs look at", async (t) =>
   t.is((await ask(port, undefined, {}, "/_quorate/clocks")).status, 404);
 });
 
-test("a page that somebody has open is refused", async (t) => {
+test("a request from a web page with a foreign origin is rejected", async (t) => {
   const port = await start(t);
   t.is((await ask(port, "{}", { ...api, origin: "https://shop.example" })).status, 403);
   t.is((await ask(port, "{}", { ...api, host: "shop.example" })).status, 403);
@@ -78,7 +78,7 @@ test("a page that somebody has open is refused", async (t) => {
   t.false(isAllowed({ host: "build-7:8000", origin: "https://shop.example" }, "0.0.0.0"));
 });
 
-test("a body over 16 MB is refused, and the server lives on", async (t) => {
+test("a body over 16 MB is rejected, and the server keeps running", async (t) => {
   const port = await start(t);
   const large = await ask(port, `{"a":"${"x".repeat(17 * 1024 * 1024)}"}`, api);
   t.is(large.status, 413);

@@ -1,33 +1,36 @@
-/** DynamoDB's and DynamoDB Streams' protocol, AWS JSON 1.0, over HTTP. */
+/**
+ * The backend of the HTTP server, which implements the AWS JSON 1.0 protocol of DynamoDB and
+ * DynamoDB Streams.
+ */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { crc32 } from "node:zlib";
-import type { Answer } from "../operations/call.ts";
-import { isAllowed } from "./allowed.ts";
+import type { ApiResponse } from "../operations/call.ts";
+import { isAllowed } from "./origin-check.ts";
 
-export interface Served {
-  call(operation: string, input: unknown): Promise<Answer>;
-  /** A whole number in [0, count): request ids are made of them. */
+export interface ApiBackend {
+  call(operation: string, input: unknown): Promise<ApiResponse>;
+  /** Returns a random integer in [0, count), for generating request IDs. */
   pick(count: number): number;
-  /** Answers what is asked under `controlPath`; undefined: there is no such thing. */
+  /** Handles a request under `controlPath`. Resolves to undefined for an unknown route. */
   control(method: string, path: string, body: string): Promise<object | undefined>;
-  /** Told of what should not have happened. */
+  /** Receives unexpected errors. */
   onError(error: unknown): void;
 }
 
 export const controlPath = "/_quorate";
 
-/** AWS takes no more. */
-const mostBytes = 16 * 1024 * 1024;
+/** The maximum request size that AWS accepts. */
+const maxBodyBytes = 16 * 1024 * 1024;
 
-/** Fulfilled once it listens; rejected if the port is taken. */
-export function serveApi(served: Served, port: number, address: string): Promise<Server> {
+/** Resolves once the server is listening, and rejects if the port is in use. */
+export function serveApi(backend: ApiBackend, port: number, address: string): Promise<Server> {
   const server = createServer((request, response) => {
-    answer(served, address, request, response).catch((error: unknown) => {
-      served.onError(error);
+    handleRequest(backend, address, request, response).catch((error: unknown) => {
+      backend.onError(error);
       if (response.headersSent) response.destroy();
       else
-        reply(served, response, 500, {
+        sendJson(backend, response, 500, {
           __type: "com.amazonaws.dynamodb.v20120810#InternalServerError",
         });
     });
@@ -41,55 +44,55 @@ export function serveApi(served: Served, port: number, address: string): Promise
   });
 }
 
-async function answer(
-  served: Served,
+async function handleRequest(
+  backend: ApiBackend,
   address: string,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const { method = "GET", url = "/", headers } = request;
   if (!isAllowed(headers, address)) {
-    const message = `requests from ${headers.origin ?? headers.host} are refused: expected them from this machine`;
-    return plain(response, 403, `${message}\n`);
+    const message = `requests from ${headers.origin ?? headers.host} are not allowed: expected a request from this machine`;
+    return sendText(response, 403, `${message}\n`);
   }
-  const body = await bodyOf(request);
+  const body = await readBody(request);
   if (body === undefined) {
     response.setHeader("connection", "close");
-    return plain(response, 413, "");
+    return sendText(response, 413, "");
   }
-  if (url.startsWith(controlPath)) return control(served, response, method, url, body);
+  if (url.startsWith(controlPath)) return handleControl(backend, response, method, url, body);
   if (method === "GET" && url === "/") {
-    return plain(response, 200, "healthy: dynamodb.us-east-1.amazonaws.com ");
+    return sendText(response, 200, "healthy: dynamodb.us-east-1.amazonaws.com ");
   }
   if (method !== "POST" || !headers["content-type"]?.startsWith("application/x-amz-json-1.0")) {
-    return plain(response, 404, "<UnknownOperationException/>\n");
+    return sendText(response, 404, "<UnknownOperationException/>\n");
   }
   const [, operation = ""] =
     /^DynamoDB(?:Streams)?_20120810\.(\w+)$/.exec(String(headers["x-amz-target"])) ?? [];
-  const input = parsed(body);
-  if (input === undefined) return reply(served, response, 400, malformed);
-  const { status, body: told, isUnanswered } = await served.call(operation, input);
-  // To the caller it looks as it is: the connection breaks, and nobody knows what became of the request.
+  const input = tryParseJson(body);
+  if (input === undefined) return sendJson(backend, response, 400, malformed);
+  const { status, body: payload, isUnanswered } = await backend.call(operation, input);
+  // Close the connection, so that the caller sees a real timeout with an unknown outcome.
   if (isUnanswered) response.destroy();
-  else reply(served, response, status, told);
+  else sendJson(backend, response, status, payload);
 }
 
 const malformed = { __type: "com.amazon.coral.service#SerializationException" };
 
-/** Undefined: it is larger than allowed. */
-async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
-  const pieces: Buffer[] = [];
+/** Returns undefined if the body exceeds the size limit. */
+async function readBody(request: IncomingMessage): Promise<string | undefined> {
+  const chunks: Buffer[] = [];
   let size = 0;
-  for await (const piece of request) {
-    size += (piece as Buffer).length;
-    if (size > mostBytes) return undefined;
-    pieces.push(piece as Buffer);
+  for await (const chunk of request) {
+    size += (chunk as Buffer).length;
+    if (size > maxBodyBytes) return undefined;
+    chunks.push(chunk as Buffer);
   }
-  return Buffer.concat(pieces).toString("utf8");
+  return Buffer.concat(chunks).toString("utf8");
 }
 
-/** Undefined: it is no JSON. */
-function parsed(text: string): unknown {
+/** Returns undefined if the text is not valid JSON. */
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -97,44 +100,49 @@ function parsed(text: string): unknown {
   }
 }
 
-async function control(
-  served: Served,
+async function handleControl(
+  backend: ApiBackend,
   response: ServerResponse,
   method: string,
   url: string,
   body: string,
 ): Promise<void> {
   try {
-    const told = await served.control(method, url.slice(controlPath.length), body);
-    if (told === undefined) return plain(response, 404, `there is no ${method} ${url}\n`);
+    const payload = await backend.control(method, url.slice(controlPath.length), body);
+    if (payload === undefined) return sendText(response, 404, `unknown route: ${method} ${url}\n`);
     response.setHeader("content-type", "application/json");
-    plain(response, 200, `${JSON.stringify(told, undefined, 2)}\n`);
+    sendText(response, 200, `${JSON.stringify(payload, undefined, 2)}\n`);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    plain(response, 400, `${error.message}\n`);
+    sendText(response, 400, `${error.message}\n`);
   }
 }
 
-function plain(response: ServerResponse, status: number, text: string): void {
+function sendText(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { "content-length": Buffer.byteLength(text) });
   response.end(text);
 }
 
-function reply(served: Served, response: ServerResponse, status: number, told: object): void {
-  const body = Buffer.from(JSON.stringify(told));
+function sendJson(
+  backend: ApiBackend,
+  response: ServerResponse,
+  status: number,
+  payload: object,
+): void {
+  const body = Buffer.from(JSON.stringify(payload));
   response.writeHead(status, {
     server: "Server",
     "content-type": "application/x-amz-json-1.0",
     "content-length": body.length,
-    "x-amzn-requestid": requestId(served),
-    // Other SDKs than JavaScript's check it.
+    "x-amzn-requestid": requestId(backend),
+    // The SDKs for languages other than JavaScript verify this checksum.
     "x-amz-crc32": String(crc32(body)),
   });
   response.end(body);
 }
 
-/** 52 of 0 to 9 and A to Z, as AWS's. */
-function requestId({ pick }: Served): string {
+/** Generates an ID in AWS's format: 52 characters from 0-9 and A-Z. */
+function requestId({ pick }: ApiBackend): string {
   let id = "";
   while (id.length < 52)
     id += pick(36 ** 4)

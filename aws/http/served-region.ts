@@ -1,104 +1,118 @@
-/** A Region behind the server: the API, and a control route for its clock and its faults. */
+/**
+ * Options for the Region behind the server, which provides the API and a control route for its
+ * clock and faults.
+ */
 
 import { drawSchedule } from "../../properties/generators/fault-schedule.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
-import { type FaultSpec, faultOf } from "../../sim/faults/schedule.ts";
-import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random/random.ts";
+import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, minutes, toMs } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { paceRegion } from "../clock/paced-region.ts";
-import { type HowConsistent, settingsOf } from "../live/how-consistent.ts";
+import { type ConsistencyOptions, toConsistencySettings } from "../live/consistency-options.ts";
 import { openRegion, zones } from "../live/open-region.ts";
-import { layOut } from "../live/tables.ts";
-import { type Kept, keepTables, putBack, readKept } from "./kept-tables.ts";
+import { createInitialTables } from "../live/tables.ts";
 import { OwnedFiles } from "./owned-files.ts";
-import type { Step } from "./script.ts";
-import type { Served } from "./serve-api.ts";
+import { loadSavedTables, restoreItems, type SavedTable, saveTables } from "./saved-tables.ts";
+import type { ServerScriptStep } from "./script.ts";
+import type { ApiBackend } from "./serve-api.ts";
 
-export interface ServedOptions extends HowConsistent {
+export interface ServedOptions extends ConsistencyOptions {
   readonly seed: number;
-  /** Unix milliseconds. */
+  /** The start time in Unix milliseconds. */
   readonly began: number;
-  /** As `CreateTable` takes them. */
+  /** Tables in `CreateTable` format. */
   readonly tables: readonly object[];
   readonly faults: readonly FaultSpec[];
-  /** Random faults: how many times as many as usual. Absent: none. */
+  /** The intensity of random faults, where 1 is normal. Absent if there are none. */
   readonly intensity?: number;
-  /** Answers come when they are due. */
+  /** Whether responses are delayed by their simulated latency. */
   readonly asDue: boolean;
-  readonly script?: readonly Step[];
-  /** Where tables are kept. Absent: nowhere. */
+  readonly script?: readonly ServerScriptStep[];
+  /** The folder in which tables are saved. If it is absent, they are not saved. */
   readonly folder?: string;
   readonly warn?: (message: string) => void;
 }
 
-export interface ServedRegion extends Omit<Served, "onError"> {
+export interface ServedRegion extends Omit<ApiBackend, "onError"> {
   keepUp(): void;
-  /** Writes tables to their folder, if there is one and anything was asked since. */
+  /** Saves the tables, if there is a folder and there have been requests since the last save. */
   keep(): Promise<void>;
-  /** What it did, in a sentence. */
+  /** Summarizes the handled requests in one sentence. */
   summary(): string;
 }
 
 const caller = "outside";
-/** Random faults are drawn for so long at a time. */
-const span = minutes(2);
+/** Random faults are generated for one interval of this length at a time. */
+const faultInterval = minutes(2);
 
 export async function openServedRegion(options: ServedOptions): Promise<ServedRegion> {
-  const { seed, began, tables, faults: asked, intensity, asDue, lag, calm } = options;
+  const { seed, began, tables, faults: initialFaults, intensity, asDue, lag, calm } = options;
   const { script = [], folder } = options;
   const files = folder === undefined ? undefined : new OwnedFiles(folder);
-  const kept = files === undefined ? [] : await readKept(files, options.warn);
-  const names = new Set(kept.map(({ table }) => table.TableName));
-  const others = tables.filter((table) => !names.has((table as Kept["table"]).TableName));
-  const { account, specs } = await layOut([...kept.map(({ table }) => table), ...others], began);
+  const saved = files === undefined ? [] : await loadSavedTables(files, options.warn);
+  const names = new Set(saved.map(({ table }) => table.TableName));
+  const newTables = tables.filter((table) => !names.has((table as SavedTable["table"]).TableName));
+  const { account, specs } = await createInitialTables(
+    [...saved.map(({ table }) => table), ...newTables],
+    began,
+  );
   const consistency = { lag, calm: calm ?? false };
   const region = openRegion({
     seed,
     began,
     processes: [caller],
-    system: { tables: specs, ...settingsOf(consistency) },
+    system: { tables: specs, ...toConsistencySettings(consistency) },
     calm: consistency.calm,
   });
   const { simulation } = region;
   const machines = region.machines;
-  const refuseUnknown = (faults: readonly FaultSpec[]): void =>
-    refuseUnknownTargets(faults, { machines: machines.map(({ name }) => name), zones });
-  const strike = (faults: readonly FaultSpec[]): void => {
-    refuseUnknown(faults);
-    for (const fault of faults) simulation.addFault(faultOf(later(fault, simulation.now)));
+  const validateTargets = (faults: readonly FaultSpec[]): void =>
+    validateFaultTargets(faults, { machines: machines.map(({ name }) => name), zones });
+  const injectFaults = (faults: readonly FaultSpec[]): void => {
+    validateTargets(faults);
+    for (const fault of faults) simulation.addFault(createFault(shiftFault(fault, simulation.now)));
   };
-  for (const { faults = [] } of script) refuseUnknown(faults);
-  strike(asked);
+  for (const { faults = [] } of script) validateTargets(faults);
+  injectFaults(initialFaults);
   const paced = paceRegion(region, region.processes.get(caller)!, account, { asDue });
 
-  await putBack(kept, paced.call);
+  await restoreItems(saved, paced.call);
   if (intensity !== undefined) {
-    const own = machines.filter(({ name }) => name !== caller);
-    const drawFrom = (count: number): void => {
-      const random = streamsOf(seed)(`fault-schedule/${count}`);
-      strike(drawSchedule({ random, machines: own, zones, duration: span, intensity }));
-      void paced.front.wait(toMs(span)).then(() => drawFrom(count + 1));
+    const regionMachines = machines.filter(({ name }) => name !== caller);
+    const scheduleRandomFaults = (count: number): void => {
+      const random = createStreams(seed)(`fault-schedule/${count}`);
+      injectFaults(
+        drawSchedule({
+          random,
+          machines: regionMachines,
+          zones,
+          duration: faultInterval,
+          intensity,
+        }),
+      );
+      void paced.front.wait(toMs(faultInterval)).then(() => scheduleRandomFaults(count + 1));
     };
-    drawFrom(0);
+    scheduleRandomFaults(0);
   }
   for (const { at, faults = [], skip, heal } of script) {
     void paced.front.wait(Math.max(0, toMs(at) - toMs(simulation.now))).then(() => {
       if (heal) simulation.endFaults();
-      strike(faults);
+      injectFaults(faults);
       return skip && paced.skip(toMs(skip));
     });
   }
-  /** Whether anybody has asked for anything since tables were written. */
-  let isNew = folder !== undefined;
+  /** Whether there have been requests since the tables were last saved. */
+  let isDirty = folder !== undefined;
   let saving = Promise.resolve();
   const save = async (): Promise<void> => {
-    if (files === undefined || !isNew) return;
-    isNew = false;
-    await keepTables(files, paced.call).catch((error: unknown) => {
-      isNew = true;
+    if (files === undefined || !isDirty) return;
+    isDirty = false;
+    await saveTables(files, paced.call).catch((error: unknown) => {
+      isDirty = true;
       throw error;
     });
   };
@@ -114,7 +128,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
 
   return {
     call(operation, input) {
-      isNew = true;
+      isDirty = true;
       return paced.call(operation, input);
     },
     pick: paced.front.pick,
@@ -123,34 +137,35 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
       if (method === "GET" && (path === "" || path === "/")) return state();
       if (method !== "POST") return undefined;
       if (path === "/faults") {
-        strike(readSchedule(jsonOf(body)));
+        injectFaults(readSchedule(parseFaultsJson(body)));
       } else if (path === "/heal") {
         simulation.endFaults();
       } else if (path === "/clock") {
-        await paced.skip(toMs(lengthOf(body)));
+        await paced.skip(toMs(parseClockSkip(body)));
       } else return undefined;
       return state();
     },
     keep() {
-      // One save at a time: an older one would delete the file of a table that it has not listed.
+      // Saves run one at a time. Otherwise an older save could delete the file of a table that it
+      // did not list.
       saving = saving.then(save, save);
       return saving;
     },
     summary() {
       const { done, rejected, failed } = region.answers;
       const all = counted(done + rejected + failed, "request");
-      return `${all}, ${rejected} refused, ${failed} without an answer`;
+      return `${all}, ${rejected} rejected, ${failed} failed or timed out`;
     },
   };
 }
 
-/** Schedules count from now. */
-function later(fault: FaultSpec, by: number): FaultSpec {
+/** Shifts a fault in time, because schedules are relative to the moment they are applied. */
+function shiftFault(fault: FaultSpec, by: number): FaultSpec {
   const until = "until" in fault ? { until: (fault.until + by) as Duration } : {};
   return { ...fault, from: (fault.from + by) as Duration, ...until } as FaultSpec;
 }
 
-function jsonOf(text: string): unknown {
+function parseFaultsJson(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -158,9 +173,9 @@ function jsonOf(text: string): unknown {
   }
 }
 
-function lengthOf(text: string): Duration {
+function parseClockSkip(text: string): Duration {
   const length = parseDuration(text);
   if (length === undefined)
-    throw new RangeError(`expected a length of time such as 10min, got "${text}"`);
+    throw new RangeError(`expected a duration such as 10min, got "${text}"`);
   return length;
 }

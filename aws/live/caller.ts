@@ -1,18 +1,19 @@
 /**
- * Asks for a program outside the simulation, and waits for it. Each call is noted for the history as any
- * client's is; what comes of it is a fact that `open-region.ts` hands to the program.
+ * The setup of the caller role, which sends requests and runs timers for a program outside the
+ * simulation. Each call is recorded in the history like any client's. Its result is emitted as a
+ * note, which `open-region.ts` delivers to the program.
  */
 
 import type { Driver } from "../../sim/client/driver.ts";
+import { createCompletedFact, toAttemptOutcome } from "../../sim/client/fact-builders.ts";
 import type { Invoked } from "../../sim/client/facts.ts";
-import { completed, foundBy } from "../../sim/client/noted.ts";
 import type { RequestId, Response } from "../../sim/client/operation.ts";
 import type { Address, Effects, Role } from "../../sim/kernel/role.ts";
 import { after, between, type Duration, type LocalTime } from "../../sim/kernel/time.ts";
-import type { Wanted } from "../operations/wanted.ts";
-import type { StreamQuestion } from "../region.ts";
+import type { RegionRequest } from "../operations/region-request.ts";
+import type { StreamRequest } from "../region.ts";
 import {
-  givenUp,
+  expireStreamRead,
   onReply,
   readStream,
   type StreamReads,
@@ -20,34 +21,37 @@ import {
 } from "./stream-reads.ts";
 
 export interface CallerSetup {
-  /** From 0; unique among all `clients` of the run, so that request numbers are. */
+  /**
+   * A zero-based index that is unique among the run's `clients`, so that request IDs are unique
+   * too.
+   */
   readonly index: number;
   readonly clients: number;
   readonly entry: Address;
-  /** Servers of streams; none: no table has any. */
+  /** The stream servers. Empty if no table has a stream. */
   readonly streams: readonly Address[];
   readonly driver: Driver;
-  /** Of one attempt. */
+  /** The timeout of one attempt. */
   readonly timeout: Duration;
 }
 
-/** What the program wants. It numbers its calls. */
-export type Order =
-  | { readonly kind: "ask"; readonly call: number; readonly wanted: Wanted }
-  | { readonly kind: "read-stream"; readonly call: number; readonly question: StreamQuestion }
+/** A command from the program, which numbers its calls. */
+export type CallerCommand =
+  | { readonly kind: "ask"; readonly call: number; readonly wanted: RegionRequest }
+  | { readonly kind: "read-stream"; readonly call: number; readonly question: StreamRequest }
   | { readonly kind: "wait"; readonly call: number; readonly length: Duration }
   | { readonly kind: "wait-no-more"; readonly call: number };
 
-/** What the program is told. Absent response: the time that it waited for has come. */
-export interface Told {
+/** The result of a call. It has no response if the call was a wait or a stream read timed out. */
+export interface CallResult {
   readonly kind: "told";
   readonly call: number;
   readonly response?: Response;
   readonly stream?: StreamReply;
 }
 
-/** Its machine has crashed and runs again, with nothing of what was before. */
-export const isBack = { kind: "is-back" } as const;
+/** Signals that the caller's machine has restarted after a crash and lost its state. */
+export const restartNote = { kind: "is-back" } as const;
 
 interface Attempt {
   readonly call: number;
@@ -56,26 +60,27 @@ interface Attempt {
 
 interface CallerState {
   readonly setup: CallerSetup;
-  /** Number of its next attempt. */
+  /** The number of the next attempt. */
   count: number;
-  /** In the order of their deadlines, as every attempt has the same time. */
+  /** In deadline order, because every attempt has the same timeout. */
   readonly pending: Map<RequestId, Attempt>;
-  /** Calls that wait, by the place whose timer wakes them; places are used again. */
+  /** The waiting calls, indexed by timer slot. Slots are reused. */
   readonly waiting: (number | undefined)[];
   readonly reads: StreamReads;
 }
 
-type Message = Order | Invoked["request"] | Response | StreamQuestion | StreamReply;
+type Message = CallerCommand | Invoked["request"] | Response | StreamRequest | StreamReply;
 type CallerEffects = Effects<Message, never>;
 
 export const caller: Role<CallerState, Message, never, CallerSetup> = {
   name: "caller",
 
   start(_self, setup, { restarted }, at, effects) {
-    if (restarted) effects.note(isBack);
+    if (restarted) effects.note(restartNote);
     return {
       setup,
-      // One that comes back must not use a number twice; nobody asks once a microsecond.
+      // Starting from the clock avoids reusing IDs after a restart, because there is less than one
+      // request per microsecond.
       count: Math.max(0, at),
       pending: new Map(),
       waiting: [],
@@ -89,7 +94,7 @@ export const caller: Role<CallerState, Message, never, CallerSetup> = {
     const { message } = event;
     switch (message.kind) {
       case "ask":
-        return ask(state, message.call, message.wanted, event.at, effects);
+        return sendRequest(state, message.call, message.wanted, event.at, effects);
       case "read-stream": {
         const { call, question } = message;
         const { streams, timeout } = state.setup;
@@ -101,13 +106,13 @@ export const caller: Role<CallerState, Message, never, CallerSetup> = {
       case "stream-refused": {
         const read = onReply(state.reads, message, effects);
         if (read !== undefined)
-          tell(effects, { kind: "told", call: read.call, stream: read.reply });
+          emitResult(effects, { kind: "told", call: read.call, stream: read.reply });
         return;
       }
       case "wait":
         return wait(state, message.call, message.length, effects);
       case "wait-no-more":
-        return waitNoMore(state, message.call, effects);
+        return cancelWait(state, message.call, effects);
       case "done":
       case "rejected":
       case "failed":
@@ -116,17 +121,17 @@ export const caller: Role<CallerState, Message, never, CallerSetup> = {
   },
 };
 
-function ask(
+function sendRequest(
   state: CallerState,
   call: number,
-  wanted: Wanted,
+  payload: RegionRequest,
   at: LocalTime,
   effects: CallerEffects,
 ): void {
   const { index: client, clients, entry, timeout } = state.setup;
   const id = (state.count * clients + client) as RequestId;
   state.count += 1;
-  const request = { request: id, ...wanted } as Invoked["request"];
+  const request = { request: id, ...payload } as Invoked["request"];
   if (state.pending.size === 0) effects.setTimer("time-out", timeout, timeout);
   state.pending.set(id, { call, deadline: after(at, timeout) });
   const first = { attempt: 0, retryOf: undefined, phase: "load" } as const;
@@ -138,52 +143,52 @@ function ask(
 function onResponse(state: CallerState, response: Response, effects: CallerEffects): void {
   const { request } = response;
   const attempt = state.pending.get(request);
-  // Too late: it was given up, and the history says that nobody knows.
+  // The attempt has already timed out, and the history records its outcome as unknown.
   if (attempt === undefined) return;
   state.pending.delete(request);
-  effects.note(completed(state, request, foundBy(response)));
-  tell(effects, { kind: "told", call: attempt.call, response });
+  effects.note(createCompletedFact(state, request, toAttemptOutcome(response)));
+  emitResult(effects, { kind: "told", call: attempt.call, response });
 }
 
 function onTimer(state: CallerState, timer: string, at: LocalTime, effects: CallerEffects): void {
-  if (timer === "time-out") return onTimeOut(state, at, effects);
-  const silent = givenUp(state.reads, timer);
-  if (silent !== undefined) return tell(effects, { kind: "told", call: silent });
-  const place = Number(timer.slice(waits.length));
-  const call = state.waiting[place];
+  if (timer === "time-out") return onTimeout(state, at, effects);
+  const timedOutCall = expireStreamRead(state.reads, timer);
+  if (timedOutCall !== undefined) return emitResult(effects, { kind: "told", call: timedOutCall });
+  const slot = Number(timer.slice(waitTimerPrefix.length));
+  const call = state.waiting[slot];
   if (call === undefined) return;
-  state.waiting[place] = undefined;
-  tell(effects, { kind: "told", call });
+  state.waiting[slot] = undefined;
+  emitResult(effects, { kind: "told", call });
 }
 
-/** Nobody knows what became of an attempt that was not answered in time. */
-function onTimeOut(state: CallerState, at: LocalTime, effects: CallerEffects): void {
+/** An attempt that times out has an unknown outcome. */
+function onTimeout(state: CallerState, at: LocalTime, effects: CallerEffects): void {
   for (const [request, { call, deadline }] of state.pending) {
     if (deadline > at) {
-      const left = between(at, deadline);
-      return effects.setTimer("time-out", left, left);
+      const remaining = between(at, deadline);
+      return effects.setTimer("time-out", remaining, remaining);
     }
     state.pending.delete(request);
-    effects.note(completed(state, request, { outcome: "info", error: "time-out" }));
+    effects.note(createCompletedFact(state, request, { outcome: "info", error: "time-out" }));
     const response = { kind: "failed", request, reason: "no-answer" } as const;
-    tell(effects, { kind: "told", call, response });
+    emitResult(effects, { kind: "told", call, response });
   }
 }
 
-const waits = "wait-";
+const waitTimerPrefix = "wait-";
 
 function wait(state: CallerState, call: number, length: Duration, effects: CallerEffects): void {
   const free = state.waiting.indexOf(undefined);
-  const place = free < 0 ? state.waiting.length : free;
-  state.waiting[place] = call;
-  effects.setTimer(`${waits}${place}`, length, length);
+  const slot = free < 0 ? state.waiting.length : free;
+  state.waiting[slot] = call;
+  effects.setTimer(`${waitTimerPrefix}${slot}`, length, length);
 }
 
-function waitNoMore({ waiting }: CallerState, call: number, effects: CallerEffects): void {
-  const place = waiting.indexOf(call);
-  if (place < 0) return;
-  waiting[place] = undefined;
-  effects.cancelTimer(`${waits}${place}`);
+function cancelWait({ waiting }: CallerState, call: number, effects: CallerEffects): void {
+  const slot = waiting.indexOf(call);
+  if (slot < 0) return;
+  waiting[slot] = undefined;
+  effects.cancelTimer(`${waitTimerPrefix}${slot}`);
 }
 
-const tell = (effects: CallerEffects, told: Told): void => effects.note(told);
+const emitResult = (effects: CallerEffects, result: CallResult): void => effects.note(result);

@@ -1,6 +1,7 @@
 /**
- * Faults for one run of a program, from its seed. A program may be over in some milliseconds of virtual time,
- * so they come while it runs, and last from a moment to longer than what people take for a safe time-out.
+ * Generates the faults for one run of a program from its seed. A program may finish within
+ * milliseconds of simulated time, so every fault starts while it is running. Durations range from
+ * very short to longer than typical timeouts.
  */
 
 import { clockOffset } from "../../sim/faults/clock-offset.ts";
@@ -9,34 +10,43 @@ import { cut } from "../../sim/faults/cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { slowLink } from "../../sim/faults/slow-link.ts";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, us } from "../../sim/kernel/time.ts";
 import { zones } from "./open-region.ts";
 
-/** From a moment to longer than a lock is held for: 1 ms, doubled up to 15 times, half a minute. */
-const longest = 15;
-/** 8 s: the SDK's second or third attempt gets through. */
-const longestCut = 13;
+/**
+ * A fault lasts 1 ms doubled up to 15 times, or about 30 s, which is longer than a typical lock
+ * lease.
+ */
+const maxDoublings = 15;
+/** A network partition lasts at most 8 s, so that the SDK's second or third attempt succeeds. */
+const maxPartitionDoublings = 13;
 
-export interface Drawn {
-  /** The program itself: its connection may suffer, but it goes on. */
+export interface ProgramFaultOptions {
+  /** The main program's machine. Its network may fail, but it never crashes or pauses. */
   readonly program: string;
   readonly processes: readonly string[];
-  /** How long it all takes when nothing goes wrong. */
+  /** The duration of the program without faults. */
   readonly length: Duration;
-  /** Storage nodes crash, too: calls may fail after all their attempts. */
+  /** Whether storage nodes also crash, so that calls may fail after all retries. */
   readonly isHard: boolean;
 }
 
-export function drawProgramFaults(seed: number, drawn: Drawn): readonly FaultSpec[] {
-  const random = streamsOf(seed)("program-faults");
-  return Array.from({ length: random.below(4) }, () => drawOne(random, drawn));
+export function drawProgramFaults(
+  seed: number,
+  options: ProgramFaultOptions,
+): readonly FaultSpec[] {
+  const random = createStreams(seed)("program-faults");
+  return Array.from({ length: random.below(4) }, () => drawFault(random, options));
 }
 
-function drawOne(random: RandomStream, { program, processes, length, isHard }: Drawn): FaultSpec {
+function drawFault(
+  random: RandomStream,
+  { program, processes, length, isHard }: ProgramFaultOptions,
+): FaultSpec {
   const pick = <Each>(all: readonly Each[]): Each => all[random.below(all.length)]!;
   const from = us(random.below(Math.max(1, length)));
-  const spell = (doublings: number) => ({
+  const drawInterval = (doublings: number) => ({
     from,
     until: us(from + ms(1 << random.below(doublings + 1))),
   });
@@ -47,16 +57,22 @@ function drawOne(random: RandomStream, { program, processes, length, isHard }: D
     ...(isHard ? ["storage-crash"] : []),
   ]);
   const connected = pick([program, ...processes]);
-  if (kind === "cut") return cut({ groups: [[connected], zones], ...spell(longestCut) });
+  if (kind === "cut")
+    return cut({ groups: [[connected], zones], ...drawInterval(maxPartitionDoublings) });
   if (kind === "slow-link") {
     const delay = ms(1 + random.below(500));
-    return slowLink({ delay, jitter: us(0), between: [[connected], zones], ...spell(longest) });
+    return slowLink({
+      delay,
+      jitter: us(0),
+      between: [[connected], zones],
+      ...drawInterval(maxDoublings),
+    });
   }
   if (kind === "storage-crash") {
-    return crash({ machine: `storage-${pick(zones)}-1`, ...spell(longest) });
+    return crash({ machine: `storage-${pick(zones)}-1`, ...drawInterval(maxDoublings) });
   }
   const machine = pick(processes);
-  if (kind === "crash") return crash({ machine, ...spell(longest) });
-  if (kind === "pause") return pause({ machine, ...spell(longest) });
-  return clockOffset({ machine, by: ms(1 + random.below(2_000)), ...spell(longest) });
+  if (kind === "crash") return crash({ machine, ...drawInterval(maxDoublings) });
+  if (kind === "pause") return pause({ machine, ...drawInterval(maxDoublings) });
+  return clockOffset({ machine, by: ms(1 + random.below(2_000)), ...drawInterval(maxDoublings) });
 }

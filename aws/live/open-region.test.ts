@@ -2,8 +2,13 @@ import test from "ava";
 import type { Response } from "../../sim/client/operation.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { ms, seconds, us } from "../../sim/kernel/time.ts";
-import type { Wanted } from "../operations/wanted.ts";
-import { type OpenRegion, openRegion, type Process, type RegionOptions } from "./open-region.ts";
+import type { RegionRequest } from "../operations/region-request.ts";
+import {
+  type OpenRegion,
+  openRegion,
+  type RegionOptions,
+  type RegionProcess,
+} from "./open-region.ts";
 
 const open = (more: Partial<RegionOptions> = {}): OpenRegion =>
   openRegion({
@@ -15,10 +20,10 @@ const open = (more: Partial<RegionOptions> = {}): OpenRegion =>
     ...more,
   });
 
-/** Lets virtual time pass until the program is through, for a minute at most. */
+/** Advances simulated time until the program finishes, for at most one minute. */
 async function run<Result>(
   region: OpenRegion,
-  program: (process: Process) => Promise<Result>,
+  program: (process: RegionProcess) => Promise<Result>,
 ): Promise<Result | undefined> {
   let result: Result | undefined;
   let isOver = false;
@@ -32,23 +37,23 @@ async function run<Result>(
   return result;
 }
 
-const ask = (process: Process, wanted: Wanted): Promise<Response> =>
+const ask = (process: RegionProcess, wanted: RegionRequest): Promise<Response> =>
   new Promise((resolve) => process.ask(wanted, resolve));
-const wait = (process: Process, length: number): Promise<void> =>
+const wait = (process: RegionProcess, length: number): Promise<void> =>
   new Promise((resolve) => process.after(length, resolve));
 
 const get = { kind: "get", key: "o-1", table: "orders", consistency: "strong" } as const;
 
-test("a program outside asks a simulated table, and its calls are in the history", async (t) => {
+test("an external program calls a simulated table, and its calls appear in the history", async (t) => {
   const region = open();
   t.like(await run(region, (process) => ask(process, get)), { kind: "done", units: 1 });
   t.like(region.history().operations, [{ kind: "get", process: "caller-app", outcome: "ok" }]);
 });
 
-test("the history says what each change of an item found, and what it left", async (t) => {
+test("the history records the old and new value of each item change", async (t) => {
   const tables = [{ name: "orders", capacity: { mode: "on-demand" }, documents: true }] as const;
   const region = open({ system: { tables } });
-  const put = (state: string): Wanted => ({
+  const put = (state: string): RegionRequest => ({
     kind: "change-document",
     table: "orders",
     key: "o-1",
@@ -66,7 +71,7 @@ test("the history says what each change of an item found, and what it left", asy
   ]);
 });
 
-test("waiting takes virtual time alone, and can be called off", async (t) => {
+test("a wait takes only simulated time and can be canceled", async (t) => {
   const took = await run(open(), async (process) => {
     const start = process.now();
     process.after(4_000, () => t.fail())();
@@ -76,20 +81,20 @@ test("waiting takes virtual time alone, and can be called off", async (t) => {
   t.is(took, 5_000);
 });
 
-test("who is not answered in time is told so", async (t) => {
+test("a request without a timely response is reported as a timeout", async (t) => {
   const region = open({ timeout: us(1) });
   const answer = await run(region, (process) => ask(process, get));
   t.like(answer, { kind: "failed", reason: "no-answer" });
   t.like(region.history().operations[0], { outcome: "info", error: "time-out" });
 });
 
-test("a crash ends a process's calls, and nobody is told", async (t) => {
+test("a crash cancels a process's calls without invoking their callbacks", async (t) => {
   const region = open({ faults: [crash({ machine: "app", from: ms(100), until: seconds(1) })] });
   t.is(await run(region, (process) => wait(process, 500).then(() => "told")), undefined);
   t.is(region.open, 0);
 });
 
-test("the same seed answers at the same times", async (t) => {
+test("the same seed produces responses at the same times", async (t) => {
   const times = async (seed: number) => {
     const region = open({ seed });
     await run(region, async (process) => {

@@ -1,39 +1,39 @@
 /**
- * A simulated Region that programs outside the simulation ask. Whoever opens it decides when time passes:
- * `advance` runs the simulation until a program has been told something, and must let the program go on
- * before it is called again.
+ * Options for a simulated Region that serves programs outside the simulation. Its owner controls
+ * time: `advance` runs the simulation until a program gets a result, and the program must be
+ * allowed to continue before the next `advance`.
  */
 
 import { deflateRaw, inflateRaw } from "pako";
 import { recordHistory } from "../../properties/recorders/history-recorder.ts";
 import { recordStatuses } from "../../properties/recorders/status-recorder.ts";
 import type { StatusInterval } from "../../properties/result.ts";
-import { checksOf } from "../../properties/system-checks.ts";
+import { getSystemChecks } from "../../properties/system-checks.ts";
 import { type FleetOptions, fleet } from "../../scenarios/systems/dynamodb.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { Response } from "../../sim/client/operation.ts";
-import { type FaultSpec, faultOf } from "../../sim/faults/schedule.ts";
-import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random/random.ts";
+import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import { createSimulation, type Simulation } from "../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, seconds, toMs } from "../../sim/kernel/time.ts";
 import { type MachineSpec, place } from "../../sim/kernel/topology.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
 import { region } from "../../sim/systems/dynamodb/hardware.ts";
-import type { Packing } from "../../sim/systems/dynamodb/streams/packed.ts";
-import type { Wanted } from "../operations/wanted.ts";
-import type { Region, StreamAnswer, StreamQuestion } from "../region.ts";
-import { caller, isBack, type Order } from "./caller.ts";
-import { Calls, type Then } from "./calls.ts";
+import type { RecordCodec } from "../../sim/systems/dynamodb/streams/packed-records.ts";
+import type { RegionRequest } from "../operations/region-request.ts";
+import type { Region, StreamRequest, StreamResponse } from "../region.ts";
+import { type CallerCommand, caller, restartNote } from "./caller.ts";
+import { type CallCallback, PendingCalls } from "./pending-calls.ts";
 import { RunTimeTables } from "./run-time-tables.ts";
 import type { StreamReply } from "./stream-reads.ts";
-import { figuresOf, isFilled } from "./table-figures.ts";
+import { computeTableStats, isFilled } from "./table-stats.ts";
 
-/** Packs what programs rarely ask for again: old records of streams. */
+/** Compresses old stream records, which programs rarely read again. */
 
-const packing: Packing = {
-  // A character for each byte: such a text takes no more memory than the bytes.
+const packing: RecordCodec = {
+  // A Latin-1 string has one character per byte, so it takes no more memory than the bytes.
   pack: (data) => Buffer.from(deflateRaw(JSON.stringify(data), { level: 1 })).toString("latin1"),
   unpack: (text) => JSON.parse(inflateRaw(Buffer.from(text, "latin1"), { toText: true })),
 };
@@ -41,45 +41,51 @@ const packing: Packing = {
 export interface RegionOptions {
   readonly seed: number;
   readonly system: FleetOptions;
-  /** Unix milliseconds at the start of the simulation. */
+  /** The start time of the simulation in Unix milliseconds. */
   readonly began: number;
-  /** Who asks, each on a machine of this name. */
+  /** The names of the calling processes. Each runs on a machine of the same name. */
   readonly processes: readonly string[];
   readonly faults?: readonly FaultSpec[];
-  /** How long one attempt waits for its answer. Default 5 s. */
+  /** The timeout of one attempt. Defaults to 5 s. */
   readonly timeout?: Duration;
-  /** All reads are strong. */
+  /** Makes all reads strongly consistent. */
   readonly calm?: boolean;
-  /** Keep the history, and what replicas were. */
+  /** Whether to record the history and the status of replicas. */
   readonly record?: boolean;
 }
 
-/** What a process has of the Region. While its machine is paused, it is told nothing; a crash ends all its calls. */
-export interface Process {
-  /** Unix milliseconds by the clock of its machine. */
+/**
+ * A process's interface to the Region. It receives no results while its machine is paused, and a
+ * crash cancels all of its calls.
+ */
+export interface RegionProcess {
+  /** Returns its machine's clock in Unix milliseconds. */
   now(): number;
-  ask(wanted: Wanted, then: (response: Response) => void): void;
-  /** Undefined: no answer came in time. */
-  readStream(question: StreamQuestion, then: (answer: StreamAnswer | undefined) => void): void;
-  /** Calls back so much later, unless it is called off. */
+  ask(request: RegionRequest, then: (response: Response) => void): void;
+  /** The callback receives undefined on timeout. */
+  readStream(question: StreamRequest, then: (answer: StreamResponse | undefined) => void): void;
+  /** Calls `then` after this much simulated time. Returns a function that cancels the timer. */
   after(milliseconds: number, then: () => void): () => void;
-  /** A whole number in [0, count), from a stream of its own. */
+  /** Returns a random integer in [0, count) from the process's own random stream. */
   pick(count: number): number;
 }
 
 export interface OpenRegion {
-  readonly processes: ReadonlyMap<string, Process>;
-  /** The Region as the API's operations have it, for calls of this process. */
-  front(process: Process): Region<Wanted>;
-  /** Runs until a program has been told something: true; or until the simulation is so many ms old. */
+  readonly processes: ReadonlyMap<string, RegionProcess>;
+  /** Returns the Region interface that the API's operations use for this process's calls. */
+  front(process: RegionProcess): Region<RegionRequest>;
+  /**
+   * Runs the simulation. Returns true once a program gets a result, or false when the simulated
+   * time reaches `until` milliseconds.
+   */
   advance(until: number): boolean;
-  /** Calls that wait for something. */
+  /** The number of pending calls. */
   readonly open: number;
-  /** How many requests were answered, by the kind of the answer. */
+  /** The number of responses of each kind. */
   readonly answers: Readonly<Record<Response["kind"], number>>;
-  /** Empty unless recorded. */
+  /** Empty unless `record` is set. */
   history(): History;
-  /** What replicas were so far; nothing unless recorded. */
+  /** The status of each replica so far. Empty unless `record` is set. */
   statuses(): readonly StatusInterval[];
   readonly machines: readonly MachineSpec[];
   readonly simulation: Simulation;
@@ -87,56 +93,59 @@ export interface OpenRegion {
 
 export const zones = ["a", "b", "c"];
 
-/** Programs make and drop tables, and may finish hundreds of transactions a second: the ledger forgets as many. */
-const ofPrograms = {
+/**
+ * Programs create and drop tables and may commit hundreds of transactions per second, so the ledger
+ * must expire entries just as quickly.
+ */
+const programFleetOptions = {
   transactions: true,
   changingTables: true,
   packing,
   ledgerScanEntries: 10_000,
 } as const;
 
-/** @param onProcess is told when a process ends with its machine, and when it may begin again */
+/** @param onProcess called when a process's machine crashes and when it restarts */
 export function openRegion(
   options: RegionOptions,
-  onProcess: (name: string, what: "ended" | "is back") => void = () => {},
+  onProcess: (name: string, change: "ended" | "is back") => void = () => {},
 ): OpenRegion {
   const { seed, system, began, processes: names, faults = [], timeout = seconds(5) } = options;
   const { calm = false, record = false } = options;
-  const laidOut = fleet({ ...ofPrograms, ...system });
-  const deployment = laidOut.deploy({
+  const fleetSystem = fleet({ ...programFleetOptions, ...system });
+  const deployment = fleetSystem.deploy({
     zones: zones.map((name) => ({ name, machines: 1 })),
     clients: names.length,
   });
-  const { readCommits, sizeOf } = checksOf(laidOut);
+  const { readCommits, sizeOf } = getSystemChecks(fleetSystem);
   const history = recordHistory(readCommits?.(), undefined, dynamodbDriver, sizeOf);
-  const statuses = recordStatuses(laidOut, deployment);
-  const calls = new Calls();
+  const statuses = recordStatuses(fleetSystem, deployment);
+  const calls = new PendingCalls();
   const tables = new RunTimeTables(system.tables, began / 1000, (to, order) =>
     simulation.tell(to, order),
   );
   const streams = deployment.placements
     .map(({ address }) => address)
     .filter((address) => address.startsWith("streams-"));
-  const placed = names.map((name, index) => {
+  const callers = names.map((name, index) => {
     const zone = zones[index % zones.length]!;
     const entry = deployment.entry[zone]!;
     const setup = { index, clients: names.length, entry, streams, driver: dynamodbDriver, timeout };
     return { machine: { name, zone }, address: `caller-${name}` as Address, setup };
   });
-  const machines = [...deployment.machines, ...placed.map(({ machine }) => machine)];
-  refuseUnknownTargets(faults, { machines: machines.map(({ name }) => name), zones });
+  const machines = [...deployment.machines, ...callers.map(({ machine }) => machine)];
+  validateFaultTargets(faults, { machines: machines.map(({ name }) => name), zones });
   const simulation = createSimulation({
     seed,
     machines,
     network: region,
     placements: [
       ...deployment.placements,
-      ...placed.map(({ machine, address, setup }) =>
+      ...callers.map(({ machine, address, setup }) =>
         place({ address, machine: machine.name, role: caller, setup }),
       ),
     ],
     hostable: deployment.hostable ?? [],
-    faults: faults.map(faultOf),
+    faults: faults.map(createFault),
     mode: "fast",
     observers: [
       ...(record ? [history.observer, statuses.observer] : []),
@@ -144,43 +153,43 @@ export function openRegion(
       tables.observer,
       {
         onMachine(machine, change) {
-          const one = placed.find((each) => each.machine.name === machine);
-          if (one === undefined || change !== "crash") return;
-          calls.forget(one.address);
+          const affected = callers.find((each) => each.machine.name === machine);
+          if (affected === undefined || change !== "crash") return;
+          calls.forget(affected.address);
           calls.tell(() => onProcess(machine, "ended"));
         },
         onNote(from, fact) {
-          if (fact.kind !== isBack.kind) return;
-          const one = placed.find(({ address }) => address === from);
-          if (one !== undefined) calls.tell(() => onProcess(one.machine.name, "is back"));
+          if (fact.kind !== restartNote.kind) return;
+          const affected = callers.find(({ address }) => address === from);
+          if (affected !== undefined) calls.tell(() => onProcess(affected.machine.name, "is back"));
         },
       },
     ],
   });
-  const random = streamsOf(seed);
+  const random = createStreams(seed);
 
-  const processAt = (name: string, address: Address): Process => {
+  const createProcess = (name: string, address: Address): RegionProcess => {
     const picks = random(`outside/${name}`);
-    const order = (then: Then, orderOf: (call: number) => Order): number => {
+    const order = (then: CallCallback, createCommand: (call: number) => CallerCommand): number => {
       const call = calls.add(address, then);
-      simulation.tell(address, orderOf(call));
+      simulation.tell(address, createCommand(call));
       return call;
     };
     return {
       now: () => began + toMs(simulation.world.at(address)?.clock ?? simulation.now),
-      ask(wanted, then) {
+      ask(request, then) {
         order(
           ({ response }) => then(response!),
           (call) => ({
             kind: "ask",
             call,
-            wanted: tables.inside(calm ? tables.calmed(wanted) : wanted),
+            wanted: tables.inside(calm ? tables.calmed(request) : request),
           }),
         );
       },
       readStream(question, then) {
         order(
-          ({ stream }) => then(stream && answerOf(stream, began)),
+          ({ stream }) => then(stream && toStreamResponse(stream, began)),
           (call) => ({
             kind: "read-stream",
             call,
@@ -199,7 +208,7 @@ export function openRegion(
         );
         return () => {
           if (calls.take(waiting) !== undefined) {
-            const order: Order = { kind: "wait-no-more", call: waiting };
+            const order: CallerCommand = { kind: "wait-no-more", call: waiting };
             simulation.tell(address, order);
           }
         };
@@ -211,7 +220,7 @@ export function openRegion(
   return {
     front: (process) => ({
       now: () => began + toMs(simulation.now),
-      ask: (wanted) => askKnown(process, wanted),
+      ask: (request) => sendWithMetadataRetry(process, request),
       readStream: (question) => new Promise((resolve) => process.readStream(question, resolve)),
       wait: (milliseconds) => new Promise((resolve) => void process.after(milliseconds, resolve)),
       pick: process.pick,
@@ -222,13 +231,13 @@ export function openRegion(
         const local = index === undefined ? undefined : tables.localIndex(table, index);
         const isGlobal = index !== undefined && local === undefined;
         const name = isGlobal ? tables.indexTableOf(table, index) : tables.nameOf(table);
-        return figuresOf(simulation.world, name, local);
+        return computeTableStats(simulation.world, name, local);
       },
       isFilled: (table, index) =>
         isFilled(simulation.world, tables.nameOf(table), tables.indexTableOf(table, index)),
     }),
     processes: new Map(
-      placed.map(({ machine: { name }, address }) => [name, processAt(name, address)]),
+      callers.map(({ machine: { name }, address }) => [name, createProcess(name, address)]),
     ),
     advance(until) {
       const end = at(ms(until));
@@ -252,24 +261,29 @@ export function openRegion(
   };
 }
 
-/** Routers hear of a new table or index a moment after the control plane has decided it. */
-const askKnown = (process: Process, wanted: Wanted): Promise<Response> =>
+/**
+ * Retries "unsupported" rejections, because routers learn of a new table or index shortly after the
+ * control plane creates it.
+ */
+const sendWithMetadataRetry = (process: RegionProcess, request: RegionRequest): Promise<Response> =>
   new Promise((resolve) => {
     const ask = (tries: number): void =>
-      process.ask(wanted, (answer) => {
+      process.ask(request, (answer) => {
         const isKnown = answer.kind !== "rejected" || answer.reason !== "unsupported";
-        if (isKnown || tries >= mostTries) resolve(answer);
-        else process.after(untilHeard, () => ask(tries + 1));
+        if (isKnown || tries >= maxTries) resolve(answer);
+        else process.after(retryDelayMs, () => ask(tries + 1));
       });
     ask(0);
   });
 
-/** Five seconds in all. */
-const mostTries = 100;
-const untilHeard = 50;
+/** The retries take 5 s in total. */
+const maxTries = 100;
+const retryDelayMs = 50;
 
-/** Servers' clocks are the simulation's, or nearly so. */
-const answerOf = (reply: StreamReply, began: number): StreamAnswer =>
+/**
+ * Converts record times to Unix milliseconds. Server clocks are assumed to match the simulation's.
+ */
+const toStreamResponse = (reply: StreamReply, began: number): StreamResponse =>
   reply.kind === "stream-records"
     ? { ...reply, came: (reply.came ?? []).map((came) => began + toMs(came)) }
     : reply;

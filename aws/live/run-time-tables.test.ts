@@ -1,11 +1,11 @@
 import test from "ava";
-import { newAccount } from "../operations/account.ts";
-import { type Answer, call } from "../operations/call.ts";
+import { createAccount } from "../operations/account.ts";
+import { type ApiResponse, call } from "../operations/call.ts";
 import { openRegion } from "./open-region.ts";
 
 type Ask = (operation: string, input?: object) => Promise<Record<string, unknown>>;
 
-/** A program of one process on a Region without tables, for an hour at most. */
+/** Runs a single-process program on a Region with no tables, for at most one hour. */
 async function run(program: (ask: Ask, wait: (ms: number) => Promise<void>) => Promise<void>) {
   const region = openRegion({
     seed: 1,
@@ -14,10 +14,10 @@ async function run(program: (ask: Ask, wait: (ms: number) => Promise<void>) => P
     system: { tables: [] },
   });
   const front = region.front(region.processes.get("app")!);
-  const account = newAccount();
+  const account = createAccount();
   const ask: Ask = async (operation, input = {}) => {
     const request = { TableName: "orders", ...input };
-    const { status, body }: Answer = await call(operation, request, front, account);
+    const { status, body }: ApiResponse = await call(operation, request, front, account);
     if (status !== 200) throw new Error(`${operation}: ${JSON.stringify(body)}`);
     return body as Record<string, unknown>;
   };
@@ -49,7 +49,7 @@ const byOwner = {
   ],
 };
 
-test("a table gets an index, is deleted, and begins anew under its name", async (t) => {
+test("a table can gain an index, be deleted, and be recreated under the same name", async (t) => {
   await run(async (ask, wait) => {
     const until = async (isSo: (described: string) => boolean): Promise<void> => {
       const described = async () => JSON.stringify(await ask("DescribeTable"));

@@ -1,8 +1,4 @@
-/**
- * Tables that the API creates, changes and deletes while the simulation runs. The control plane is told, and
- * told again until it says that an order counts. A name that comes again is another table inside the
- * Region, so that nobody takes its items for the old one's.
- */
+/** The interval at which an unacknowledged command is resent. */
 
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
@@ -14,19 +10,19 @@ import {
   isGlobal,
   type TableSpec,
 } from "../../sim/systems/dynamodb/tables.ts";
-import type { Wanted } from "../operations/wanted.ts";
+import type { RegionRequest } from "../operations/region-request.ts";
 
-const patience = seconds(1);
+const resendInterval = seconds(1);
 const controlPlane = "control-plane" as Address;
 
-type Tell = (to: Address, order: SetTable) => void;
+type SendCommand = (to: Address, order: SetTable) => void;
 
-interface Known {
-  /** Inside the Region. */
+interface TableRecord {
+  /** The table's internal name in the Region. */
   readonly name: string;
-  /** Undefined: it has been deleted. */
+  /** Undefined if the table has been deleted. */
   readonly spec: TableSpec | undefined;
-  /** How many have had the name. */
+  /** The number of tables that have had this name. */
   readonly count: number;
 }
 
@@ -39,20 +35,20 @@ export class RunTimeTables {
       this.last = undefined;
     },
   };
-  private readonly tell: Tell;
-  private readonly known = new Map<string, Known>();
-  /** Orders that do not count yet. The control plane takes them one by one. */
+  private readonly tell: SendCommand;
+  private readonly known = new Map<string, TableRecord>();
+  /** The unacknowledged commands. The control plane processes them one at a time. */
   private open: readonly SetTable[] = [];
-  /** When the first of them was given last; undefined: it has not been. */
+  /** When the first open command was last sent, or undefined if it has not been sent. */
   private last: SimTime | undefined;
   private orders = 0;
-  /** How many global indexes have had a name, by table and name. */
+  /** The number of GSIs that have had each name, keyed by table and index name. */
   private readonly indexes = new Map<string, number>();
 
-  /** Unix seconds at which the simulation began. */
+  /** The start time of the simulation in Unix seconds. */
   private readonly began: number;
 
-  constructor(tables: readonly TableSpec[], began: number, tell: Tell) {
+  constructor(tables: readonly TableSpec[], began: number, tell: SendCommand) {
     this.tell = tell;
     this.began = began;
     for (const spec of tables) {
@@ -63,33 +59,38 @@ export class RunTimeTables {
     }
   }
 
-  /** @param spec undefined: it is deleted */
+  /** @param spec the new definition, or undefined to delete the table */
   set(name: string, spec: TableSpec | undefined): void {
     const before = this.known.get(name);
     const isNew = spec !== undefined && before?.spec === undefined;
     const count = (before?.count ?? 0) + (isNew ? 1 : 0);
     const table = isNew && count > 1 ? `${name}~${count}` : (before?.name ?? name);
     this.known.set(name, { name: table, spec, count });
-    const had = isNew ? [] : (before?.spec?.indexes ?? []);
+    const previousIndexes = isNew ? [] : (before?.spec?.indexes ?? []);
     for (const index of (spec?.indexes ?? []).filter(isGlobal)) {
-      if (had.some((one) => one.name === index.name)) continue;
+      if (previousIndexes.some((one) => one.name === index.name)) continue;
       const key = indexTable(table, index.name);
       this.indexes.set(key, (this.indexes.get(key) ?? 0) + 1);
     }
     this.orders += 1;
-    const own = spec && { ...spec, ...this.expiryOf(spec), name: table };
-    this.open = [...this.open, { kind: "set-table", number: this.orders, table, spec: own }];
+    const internalSpec = spec && { ...spec, ...this.expiryOf(spec), name: table };
+    this.open = [
+      ...this.open,
+      { kind: "set-table", number: this.orders, table, spec: internalSpec },
+    ];
   }
 
   private expiryOf({ expiry }: TableSpec): Pick<TableSpec, "expiry"> {
     return expiry === undefined ? {} : { expiry: { ...expiry, began: this.began } };
   }
 
-  /** Between events: gives the next order, or again the one that nobody has heard. */
+  /**
+   * Sends the next command, or resends one that is still unacknowledged. Call this between events.
+   */
   insist(now: SimTime): void {
     const [first] = this.open;
     if (first === undefined) return;
-    if (this.last !== undefined && between(this.last, now) < patience) return;
+    if (this.last !== undefined && between(this.last, now) < resendInterval) return;
     this.last = now;
     this.tell(controlPlane, first);
   }
@@ -101,40 +102,45 @@ export class RunTimeTables {
     return indexes.find((one) => one.name === index && !isGlobal(one));
   }
 
-  /** The table that a global index is inside: one that comes again has a new one, as the control plane says. */
+  /**
+   * Returns the internal table that stores a GSI. A recreated index gets a new table, matching the
+   * control plane's naming.
+   */
   indexTableOf(name: string, index: string): string {
     const table = this.nameOf(name);
     const count = this.indexes.get(indexTable(table, index)) ?? 1;
     return indexTable(table, count > 1 ? `${index}~${count}` : index);
   }
 
-  /** The same, with the names that tables have inside. */
-  inside(wanted: Wanted): Wanted {
-    const named = <Place extends { readonly table?: string }>(place: Place): Place => {
-      const name = place.table === undefined ? undefined : this.nameOf(place.table);
-      return name === place.table ? place : { ...place, table: name };
+  /** Rewrites a request to use internal table names. */
+  inside(request: RegionRequest): RegionRequest {
+    const withInternalName = <Target extends { readonly table?: string }>(
+      target: Target,
+    ): Target => {
+      const name = target.table === undefined ? undefined : this.nameOf(target.table);
+      return name === target.table ? target : { ...target, table: name };
     };
-    switch (wanted.kind) {
+    switch (request.kind) {
       case "transact-write":
-        return { ...wanted, actions: wanted.actions.map(named) };
+        return { ...request, actions: request.actions.map(withInternalName) };
       case "transact-get":
-        return { ...wanted, items: wanted.items.map(named) };
+        return { ...request, items: request.items.map(withInternalName) };
       default:
-        return named(wanted);
+        return withInternalName(request);
     }
   }
 
   /**
-   * As a calm Region is asked: every read is strong. A global index has no strong reads, but the table that it
-   * is inside has.
+   * Rewrites a read as strongly consistent, for the `calm` option. A GSI does not support strong
+   * reads, but the internal table that stores it does.
    */
-  calmed(wanted: Wanted): Wanted {
-    if (!("consistency" in wanted) || wanted.consistency === "strong") return wanted;
-    if (!("index" in wanted) || wanted.index === undefined) {
-      return { ...wanted, consistency: "strong" };
+  calmed(request: RegionRequest): RegionRequest {
+    if (!("consistency" in request) || request.consistency === "strong") return request;
+    if (!("index" in request) || request.index === undefined) {
+      return { ...request, consistency: "strong" };
     }
-    const { index, table = "", ...page } = wanted;
-    if (this.localIndex(table, index) !== undefined) return { ...wanted, consistency: "strong" };
+    const { index, table = "", ...page } = request;
+    if (this.localIndex(table, index) !== undefined) return { ...request, consistency: "strong" };
     return { ...page, table: this.indexTableOf(table, index), consistency: "strong" };
   }
 }

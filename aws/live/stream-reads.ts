@@ -1,48 +1,59 @@
-/** Asks the servers of streams: all of them for shards, the shard's own for what is in it. */
+/**
+ * A response from a stream server. Shard listings are requested from all servers, and records from
+ * the shard's own server.
+ */
 
 import type { Address, Effects } from "../../sim/kernel/role.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { homeOf, partitionOf } from "../../sim/systems/dynamodb/streams/homes.ts";
 import type {
-  IteratorGiven,
+  IteratorResponse,
   ShardInfo,
   Shards,
+  StreamReadRejected,
   StreamRecords,
-  StreamRefused,
 } from "../../sim/systems/dynamodb/streams/messages.ts";
-import type { StreamQuestion } from "../region.ts";
+import {
+  findShardServer as homeOf,
+  parseShardPartition,
+} from "../../sim/systems/dynamodb/streams/shard-placement.ts";
+import type { StreamRequest } from "../region.ts";
 
-export type StreamReply = Shards | IteratorGiven | StreamRecords | StreamRefused;
+export type StreamReply = Shards | IteratorResponse | StreamRecords | StreamReadRejected;
 
-/** By call: how many servers have not answered yet, and what the others said. */
+/**
+ * For each call, the number of servers that have not responded yet and the shards received so far.
+ */
 export type StreamReads = Map<number, { left: number; readonly shards: ShardInfo[] }>;
 
-type ReadEffects = Effects<StreamQuestion, never>;
+type ReadEffects = Effects<StreamRequest, never>;
 
-const timer = (call: number): string => `stream-${call}`;
+const timerName = (call: number): string => `stream-${call}`;
 
 export function readStream(
   reads: StreamReads,
   servers: readonly Address[],
-  question: StreamQuestion & { readonly call: number },
-  patience: Duration,
+  request: StreamRequest & { readonly call: number },
+  timeout: Duration,
   effects: ReadEffects,
 ): void {
-  const asked = question.kind === "list-shards" ? servers : [homeFor(question, servers)];
-  reads.set(question.call, { left: asked.length, shards: [] });
-  effects.setTimer(timer(question.call), patience, patience);
-  for (const server of asked) effects.send(server, question);
+  const targets = request.kind === "list-shards" ? servers : [findShardServer(request, servers)];
+  reads.set(request.call, { left: targets.length, shards: [] });
+  effects.setTimer(timerName(request.call), timeout, timeout);
+  for (const server of targets) effects.send(server, request);
 }
 
-function homeFor(
-  question: Exclude<StreamQuestion, { readonly kind: "list-shards" }>,
+function findShardServer(
+  request: Exclude<StreamRequest, { readonly kind: "list-shards" }>,
   servers: readonly Address[],
 ): Address {
-  const shard = question.kind === "get-records" ? question.iterator.shard : question.shard;
-  return homeOf(partitionOf(shard), servers);
+  const shard = request.kind === "get-records" ? request.iterator.shard : request.shard;
+  return homeOf(parseShardPartition(shard), servers);
 }
 
-/** The whole answer, once it is; undefined: more is to come, or it was given up. */
+/**
+ * Returns the complete response, or undefined if more replies are expected or the call has timed
+ * out.
+ */
 export function onReply(
   reads: StreamReads,
   reply: StreamReply,
@@ -55,12 +66,12 @@ export function onReply(
   if (reply.kind === "shards") read.shards.push(...reply.shards);
   if (read.left > 0) return undefined;
   reads.delete(call);
-  effects.cancelTimer(timer(call));
+  effects.cancelTimer(timerName(call));
   return { call, reply: reply.kind === "shards" ? { kind: "shards", shards: read.shards } : reply };
 }
 
-/** The call that has waited for too long; undefined: the timer is another's. */
-export function givenUp(reads: StreamReads, name: string): number | undefined {
+/** Returns the call that timed out, or undefined if the timer is not a stream read's. */
+export function expireStreamRead(reads: StreamReads, name: string): number | undefined {
   const call = Number(name.slice("stream-".length));
   return name.startsWith("stream-") && reads.delete(call) ? call : undefined;
 }

@@ -1,23 +1,33 @@
-/** Tables that are there when a Region opens, as `CreateTable` takes them. */
+/** The account state and table specifications for the tables that exist when a Region opens. */
 
-import type { Part } from "../../scenarios/inputs/parsing.ts";
+import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
 import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
-import { type Account, atOnce, newAccount } from "../operations/account.ts";
+import { type Account, createAccount, noDelays } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
 import type { Region } from "../region.ts";
 
-export interface LaidOut {
+export interface InitialTables {
   readonly account: Account;
   readonly specs: readonly TableSpec[];
 }
 
-/** Throws a RangeError with AWS's words for a table that it would refuse. */
-export async function layOut(tables: readonly object[], began: number): Promise<LaidOut> {
-  const made = newAccount({ delays: atOnce });
+/**
+ * Creates the initial tables from definitions in `CreateTable` format.
+ *
+ * @throws RangeError with AWS's message for a table that DynamoDB would reject
+ */
+export async function createInitialTables(
+  tables: readonly object[],
+  began: number,
+): Promise<InitialTables> {
+  const setupAccount = createAccount({ delays: noDelays });
   const specs = new Map<string, TableSpec>();
   const region: Region<never> = {
     now: () => began,
-    ask: () => Promise.reject(new Error("there are no items yet")),
+    ask: () =>
+      Promise.reject(
+        new Error("items cannot be accessed while the initial tables are being created"),
+      ),
     readStream: async () => undefined,
     wait: async () => {},
     pick: () => 0,
@@ -27,41 +37,44 @@ export async function layOut(tables: readonly object[], began: number): Promise<
     figures: () => ({ items: 0, bytes: 0 }),
     isFilled: () => true,
   };
-  for (const table of tables.map(asRequest)) {
-    const { status, body } = await call("CreateTable", table, region, made);
+  for (const table of tables.map(toCreateTableRequest)) {
+    const { status, body } = await call("CreateTable", table, region, setupAccount);
     if (status === 200) continue;
-    const { TableName: name = "without a name" } = table as { readonly TableName?: string };
+    const { TableName: name = "(unnamed)" } = table as { readonly TableName?: string };
     const { message } = body as { readonly message?: string };
     throw new RangeError(`table ${name}: ${message}`);
   }
-  return { account: { ...newAccount(), tables: made.tables }, specs: [...specs.values()] };
+  return {
+    account: { ...createAccount(), tables: setupAccount.tables },
+    specs: [...specs.values()],
+  };
 }
 
-/** Also what `DescribeTable` answers, and what a template has, as a request. */
-function asRequest(table: object): Part {
-  const { BillingModeSummary, ...asked } = table as Part;
-  const summary = BillingModeSummary as Part | undefined;
-  const mode = asked.BillingMode ?? summary?.BillingMode;
+/** Converts a `DescribeTable` response or a template resource to a `CreateTable` request. */
+function toCreateTableRequest(table: object): JsonObject {
+  const { BillingModeSummary, ...definition } = table as JsonObject;
+  const summary = BillingModeSummary as JsonObject | undefined;
+  const mode = definition.BillingMode ?? summary?.BillingMode;
   const isProvisioned =
-    mode === "PROVISIONED" || (mode === undefined && asked.ProvisionedThroughput);
-  const paid = (one: Part): Part => {
-    const { ProvisionedThroughput, ...rest } = one;
+    mode === "PROVISIONED" || (mode === undefined && definition.ProvisionedThroughput);
+  const normalizeThroughput = (resource: JsonObject): JsonObject => {
+    const { ProvisionedThroughput, ...rest } = resource;
     return isProvisioned && ProvisionedThroughput !== undefined
-      ? { ...rest, ProvisionedThroughput: unitsOf(ProvisionedThroughput as Part) }
+      ? { ...rest, ProvisionedThroughput: parseThroughput(ProvisionedThroughput as JsonObject) }
       : rest;
   };
-  const stream = asked.StreamSpecification as Part | undefined;
-  const indexes = asked.GlobalSecondaryIndexes as readonly Part[] | undefined;
+  const stream = definition.StreamSpecification as JsonObject | undefined;
+  const indexes = definition.GlobalSecondaryIndexes as readonly JsonObject[] | undefined;
   return {
-    ...paid(asked),
+    ...normalizeThroughput(definition),
     BillingMode: isProvisioned ? "PROVISIONED" : "PAY_PER_REQUEST",
     ...(stream && { StreamSpecification: { StreamEnabled: true, ...stream } }),
-    ...(indexes && { GlobalSecondaryIndexes: indexes.map(paid) }),
+    ...(indexes && { GlobalSecondaryIndexes: indexes.map(normalizeThroughput) }),
   };
 }
 
-/** Templates write numbers as texts, too. */
-const unitsOf = ({ ReadCapacityUnits, WriteCapacityUnits }: Part): Part => ({
+/** Templates may write numbers as strings. */
+const parseThroughput = ({ ReadCapacityUnits, WriteCapacityUnits }: JsonObject): JsonObject => ({
   ReadCapacityUnits: Number(ReadCapacityUnits),
   WriteCapacityUnits: Number(WriteCapacityUnits),
 });

@@ -1,6 +1,6 @@
 /**
- * What the API knows of an account's tables beside their items, as plain data: it changes only within
- * `call`, is shared by all who call, and follows from what was asked and when.
+ * The API's metadata about an account's tables, as plain data. It is shared by all callers, changes
+ * only within `call`, and is determined by the requests and their times.
  */
 
 import type { Table } from "./tables/table.ts";
@@ -9,23 +9,28 @@ export interface Account {
   readonly id: string;
   readonly region: string;
   readonly tables: Map<string, Table>;
-  readonly delays: Delays;
-  /** How many there have been: numbers make them unique. */
+  readonly delays: ControlPlaneDelays;
+  /** The number of resources created so far, which is used to make identifiers unique. */
   created: number;
 }
 
-/** How long the control plane is at work, in ms. */
-export interface Delays {
+/** The durations of control plane operations, in milliseconds. */
+export interface ControlPlaneDelays {
   readonly create: number;
   readonly update: number;
   readonly delete: number;
-  /** The least that it takes to add a global index: it is not active before it holds its table. */
+  /**
+   * The minimum time to add a GSI. It also does not become active until its backfill is complete.
+   */
   readonly createIndex: number;
-  /** Between counts of what tables hold (API reference, TableDescription: about six hours). */
+  /**
+   * The interval between updates of item counts and sizes (about six hours, per TableDescription in
+   * the API reference).
+   */
   readonly count: number;
 }
 
-const usual: Delays = {
+const defaultDelays: ControlPlaneDelays = {
   create: 2_000,
   update: 1_000,
   delete: 1_000,
@@ -33,14 +38,20 @@ const usual: Delays = {
   count: 21_600_000,
 };
 
-export const atOnce: Delays = { create: 0, update: 0, delete: 0, createIndex: 0, count: 0 };
+export const noDelays: ControlPlaneDelays = {
+  create: 0,
+  update: 0,
+  delete: 0,
+  createIndex: 0,
+  count: 0,
+};
 
-export const newAccount = ({
+export const createAccount = ({
   id = "000000000000",
   region = "us-east-1",
-  delays = usual,
+  delays = defaultDelays,
 }: {
   readonly id?: string;
   readonly region?: string;
-  readonly delays?: Delays;
+  readonly delays?: ControlPlaneDelays;
 } = {}): Account => ({ id, region, tables: new Map(), delays, created: 0 });

@@ -1,20 +1,20 @@
-/** Errors as DynamoDB answers them: a type with its namespace, a text, and an HTTP status. */
+/** Errors in DynamoDB's format: a namespaced type, a message and an HTTP status. */
 
 import type { Document } from "../../sim/systems/dynamodb/documents/document.ts";
 
-/** Thrown by an operation; `call.ts` makes the answer of it. */
+/** An error that an operation throws. `call.ts` converts it to a response. */
 export class ApiError extends Error {
   readonly status: number;
   readonly body: Readonly<Record<string, unknown>>;
 
-  constructor(type: string, message: string, more: Readonly<Record<string, unknown>> = {}) {
+  constructor(type: string, message: string, extraFields: Readonly<Record<string, unknown>> = {}) {
     super(message);
     this.name = "ApiError";
     this.status = type === "InternalServerError" ? 500 : 400;
     const namespace = namespaces[type] ?? "com.amazonaws.dynamodb.v20120810";
-    // The one namespace that spells the field in capitals.
+    // This is the only error type whose message field is capitalized.
     const field = type === "SerializationException" ? "Message" : "message";
-    this.body = { __type: `${namespace}#${type}`, [field]: message, ...more };
+    this.body = { __type: `${namespace}#${type}`, [field]: message, ...extraFields };
   }
 }
 
@@ -28,7 +28,7 @@ const namespaces: Readonly<Record<string, string>> = {
 
 export const invalid = (message: string): ApiError => new ApiError("ValidationException", message);
 
-/** Most texts about one parameter begin so. */
+/** Adds the prefix that most of AWS's messages about a single parameter have. */
 export const invalidValue = (message: string): ApiError =>
   invalid(`One or more parameter values were invalid: ${message}`);
 
@@ -40,10 +40,10 @@ export const inUse = (message: string): ApiError => new ApiError("ResourceInUseE
 export const limitExceeded = (message: string): ApiError =>
   new ApiError("LimitExceededException", message);
 
-/** `found` only where the caller asked for it. */
-export const conditionFailed = (found?: Document): ApiError =>
+/** Pass `oldItem` only if the caller requested it. */
+export const conditionFailed = (oldItem?: Document): ApiError =>
   new ApiError(
     "ConditionalCheckFailedException",
     "The conditional request failed",
-    found === undefined ? {} : { Item: found },
+    oldItem === undefined ? {} : { Item: oldItem },
   );

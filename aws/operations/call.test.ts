@@ -1,7 +1,7 @@
 import test from "ava";
 import { withTable } from "./region.test-helper.ts";
 
-test("a table is there for items once the control plane has created it", async (t) => {
+test("a table accepts items only after the control plane has created it", async (t) => {
   const { ask, region, account } = await withTable();
   const key = { pk: { S: "a" }, sk: { N: "1" } };
   const describe = async (): Promise<unknown> => {
@@ -18,7 +18,7 @@ test("a table is there for items once the control plane has created it", async (
   t.is(await describe(), "ACTIVE");
 });
 
-test("what was put is given back, numbers in their one spelling and names as they are", async (t) => {
+test("an item is returned as it was put, with numbers normalized and names unchanged", async (t) => {
   const { ask, region } = await withTable();
   await region.wait(60_000);
   const Item = JSON.parse(
@@ -33,7 +33,7 @@ test("what was put is given back, numbers in their one spelling and names as the
   );
 });
 
-test("several broken constraints are told together, a bad table name alone", async (t) => {
+test("several constraint violations are reported together, but an invalid table name alone", async (t) => {
   const { ask } = await withTable();
   const item = { pk: { S: "a" }, sk: { N: "1" } };
   const bad = { ReturnConsumedCapacity: "SOME", ReturnValues: "ANY" };
@@ -53,7 +53,7 @@ test("several broken constraints are told together, a bad table name alone", asy
   });
 });
 
-test("JSON of the wrong type is told as such, and nesting ends at 32 levels", async (t) => {
+test("JSON of the wrong type is reported as such, and nesting is limited to 32 levels", async (t) => {
   const { ask, region } = await withTable();
   await region.wait(60_000);
   const wrong = await ask("PutItem", { TableName: 3 });
@@ -74,7 +74,7 @@ test("JSON of the wrong type is told as such, and nesting ends at 32 levels", as
   }
 });
 
-test("a request of many megabytes that is all wrong is refused in a few words", async (t) => {
+test("a multi-megabyte request that is entirely invalid gets a short error", async (t) => {
   const { ask } = await withTable();
   const writes = Array.from({ length: 26 }, () => ({ DeleteRequest: { Key: { pk: { S: "a" } } } }));
   const tables = Array.from({ length: 500 }, (_, index) => [`table-${index}`, writes]);

@@ -1,7 +1,4 @@
-/**
- * DynamoDB's API: an operation by its name, its request as JSON, and the answer as JSON, or the error as
- * AWS words it. What an operation may be asked stands in `shapes/requests.ts`.
- */
+/** The JSON response of a DynamoDB API call, or its error in AWS's wording. */
 
 import {
   SerializationError,
@@ -22,9 +19,10 @@ import { executeStatement } from "./partiql/execute-statement.ts";
 import { executeTransaction } from "./partiql/execute-transaction.ts";
 import { query } from "./reading/query.ts";
 import { scan } from "./reading/scan.ts";
-import { Unanswered } from "./refusals.ts";
-import { holdToConstraints } from "./shapes/constraints.ts";
-import { readRequest, unreadable } from "./shapes/read.ts";
+import type { RegionRequest } from "./region-request.ts";
+import { NoResponseError } from "./response-errors.ts";
+import { validateConstraints } from "./shapes/constraints.ts";
+import { readRequest, serializationError } from "./shapes/read.ts";
 import { type Operation, requests } from "./shapes/requests.ts";
 import { describeStream } from "./streams/describe-stream.ts";
 import { getRecords } from "./streams/get-records.ts";
@@ -32,7 +30,7 @@ import { getShardIterator } from "./streams/get-shard-iterator.ts";
 import { listStreams } from "./streams/list-streams.ts";
 import { createTable } from "./tables/create-table.ts";
 import { deleteTable } from "./tables/delete-table.ts";
-import { describe } from "./tables/describe-table.ts";
+import { handleDescribeTable } from "./tables/describe-table.ts";
 import { listTables } from "./tables/list-tables.ts";
 import { describeContinuousBackups, describeEndpoints, describeLimits } from "./tables/quotas.ts";
 import { listTagsOfResource, tagResource, untagResource } from "./tables/tag-resource.ts";
@@ -40,12 +38,11 @@ import { describeTimeToLive, updateTimeToLive } from "./tables/time-to-live.ts";
 import { updateTable } from "./tables/update-table.ts";
 import { transactGetItems } from "./transactions/transact-get-items.ts";
 import { transactWriteItems } from "./transactions/transact-write-items.ts";
-import type { Wanted } from "./wanted.ts";
 
-export interface Answer {
+export interface ApiResponse {
   readonly status: number;
   readonly body: object;
-  /** Nothing came back in time: to a client this is a connection that says nothing. */
+  /** Set if the request timed out. The client sees a connection that never responds. */
   readonly isUnanswered?: true;
 }
 
@@ -60,7 +57,7 @@ const handlers: { readonly [Name in Operation]: Handler<Name> } = {
   DescribeEndpoints: describeEndpoints,
   DescribeLimits: describeLimits,
   DescribeStream: describeStream,
-  DescribeTable: describe,
+  DescribeTable: handleDescribeTable,
   DescribeTimeToLive: describeTimeToLive,
   ExecuteStatement: executeStatement,
   ExecuteTransaction: executeTransaction,
@@ -85,28 +82,29 @@ const handlers: { readonly [Name in Operation]: Handler<Name> } = {
 export async function call(
   operation: string,
   input: unknown,
-  region: Region<Wanted>,
+  region: Region<RegionRequest>,
   account: Account,
-): Promise<Answer> {
+): Promise<ApiResponse> {
   try {
-    return { status: 200, body: await answer(operation, input, { region, account }) };
+    return { status: 200, body: await dispatch(operation, input, { region, account }) };
   } catch (error) {
-    if (error instanceof ValidationError) return refused(invalid(error.message));
-    if (error instanceof SerializationError) return refused(unreadable(error.message));
-    if (error instanceof ApiError) return refused(error);
-    if (!(error instanceof Unanswered)) throw error;
+    if (error instanceof ValidationError) return toErrorResponse(invalid(error.message));
+    if (error instanceof SerializationError)
+      return toErrorResponse(serializationError(error.message));
+    if (error instanceof ApiError) return toErrorResponse(error);
+    if (!(error instanceof NoResponseError)) throw error;
     const internal = new ApiError("InternalServerError", "Internal server error");
-    return { ...refused(internal), isUnanswered: true };
+    return { ...toErrorResponse(internal), isUnanswered: true };
   }
 }
 
-const refused = ({ status, body }: ApiError): Answer => ({ status, body });
+const toErrorResponse = ({ status, body }: ApiError): ApiResponse => ({ status, body });
 
-function answer(operation: string, input: unknown, context: Context): object | Promise<object> {
+function dispatch(operation: string, input: unknown, context: Context): object | Promise<object> {
   const handler = Object.hasOwn(handlers, operation) ? handlers[operation as Operation] : undefined;
   if (handler === undefined) throw new ApiError("UnknownOperationException", "");
   const shape = requests[operation as Operation];
   const request = readRequest(shape, input);
-  holdToConstraints(shape, request);
+  validateConstraints(shape, request);
   return (handler as (request: unknown, context: Context) => object)(request, context);
 }

@@ -1,17 +1,22 @@
-/** What an operation has before it: its caller's way to the Region, and what is known of the account. */
+/**
+ * The context of an operation: the caller's interface to the Region, and the account's metadata.
+ */
 
 import type { Region } from "../region.ts";
 import type { Account } from "./account.ts";
-import type { Asked, Operation } from "./shapes/requests.ts";
-import type { Wanted } from "./wanted.ts";
+import type { RegionRequest } from "./region-request.ts";
+import type { ApiRequest, Operation } from "./shapes/requests.ts";
 
 export interface Context {
-  readonly region: Region<Wanted>;
+  readonly region: Region<RegionRequest>;
   readonly account: Account;
 }
 
-/** What it answers is sent as JSON; what it refuses, it throws as an `ApiError`. */
+/**
+ * Handles one operation. The return value is sent as JSON, and a rejection is thrown as an
+ * `ApiError`.
+ */
 export type Handler<Name extends Operation> = (
-  request: Asked<Name>,
+  request: ApiRequest<Name>,
   context: Context,
 ) => object | Promise<object>;

@@ -1,33 +1,33 @@
-/** A Region in memory, where all is as new as can be: for tests of the API's own work. */
+/** An in-memory Region with no replication lag, for testing the API layer on its own. */
 
 import type { Query, Response, Scan } from "../../sim/client/operation.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import { contains, inKeyOrder, pointAt, wholeRange } from "../../sim/parts/key-range.ts";
-import { boundsOf, entryKey, itemKey } from "../../sim/parts/primary-key.ts";
+import { computeQueryBounds, entryKey, itemKey } from "../../sim/parts/primary-key.ts";
 import type { Lsn } from "../../sim/parts/replicated-log.ts";
-import { sortRange } from "../../sim/parts/sort-range.ts";
+import { toSortRange } from "../../sim/parts/sort-range.ts";
 import { changeDocument } from "../../sim/systems/dynamodb/documents/change.ts";
 import type { Document } from "../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../sim/systems/dynamodb/documents/item-size.ts";
-import { keyTexts } from "../../sim/systems/dynamodb/documents/key-text.ts";
-import type { Image, StreamRecord } from "../../sim/systems/dynamodb/streams/messages.ts";
+import { encodeKeyAttributes } from "../../sim/systems/dynamodb/documents/key-text.ts";
+import type { StreamImage, StreamRecord } from "../../sim/systems/dynamodb/streams/messages.ts";
 import type { IndexSpec, TableSpec } from "../../sim/systems/dynamodb/tables.ts";
-import type { Region, StreamAnswer, StreamQuestion } from "../region.ts";
-import { type Account, newAccount } from "./account.ts";
-import { type Answer, call } from "./call.ts";
-import type { Wanted } from "./wanted.ts";
+import type { Region, StreamRequest, StreamResponse } from "../region.ts";
+import { type Account, createAccount } from "./account.ts";
+import { type ApiResponse, call } from "./call.ts";
+import type { RegionRequest } from "./region-request.ts";
 
 export interface Api {
-  ask(operation: string, input: object): Promise<Answer>;
+  ask(operation: string, input: object): Promise<ApiResponse>;
   readonly account: Account;
-  readonly region: Region<Wanted>;
-  /** Whether indexes that are added hold all of their tables by now. Default true. */
+  readonly region: Region<RegionRequest>;
+  /** Whether added indexes have finished backfilling. Defaults to true. */
   isFilled: boolean;
 }
 
 export function apiInMemory(): Api {
-  const account = newAccount();
-  const region: Region<Wanted> = { ...regionInMemory(), isFilled: () => api.isFilled };
+  const account = createAccount();
+  const region: Region<RegionRequest> = { ...regionInMemory(), isFilled: () => api.isFilled };
   const api: Api = {
     account,
     region,
@@ -37,8 +37,11 @@ export function apiInMemory(): Api {
   return api;
 }
 
-/** With a table "orders" that the control plane has only begun to create: keys "pk", a text, and "sk", a number. */
-export async function withTable(more: object = {}): Promise<Api> {
+/**
+ * Creates an API with a table "orders" that is still being created. Its keys are "pk" (a string)
+ * and "sk" (a number).
+ */
+export async function withTable(overrides: object = {}): Promise<Api> {
   const api = apiInMemory();
   const { status, body } = await api.ask("CreateTable", {
     TableName: "orders",
@@ -51,13 +54,13 @@ export async function withTable(more: object = {}): Promise<Api> {
       { AttributeName: "sk", KeyType: "RANGE" },
     ],
     BillingMode: "PAY_PER_REQUEST",
-    ...more,
+    ...overrides,
   });
   if (status !== 200) throw new Error(JSON.stringify(body));
   return api;
 }
 
-/** What tests look at in answers and errors. */
+/** The fields of responses and errors that tests inspect. */
 interface Body {
   readonly __type?: string;
   readonly message?: string;
@@ -74,9 +77,9 @@ interface Body {
 
 export type Ask = (operation: string, input?: object) => Promise<Body>;
 
-/** The same table, in use. */
-export async function askOrders(more?: object): Promise<Ask> {
-  const { ask, region } = await withTable(more);
+/** Creates the same table and waits until it is active. */
+export async function askOrders(overrides?: object): Promise<Ask> {
+  const { ask, region } = await withTable(overrides);
   await region.wait(60_000);
   return async (operation, input = {}) => {
     const { body } = await ask(operation, { TableName: "orders", ...input });
@@ -90,7 +93,7 @@ interface Held {
   readonly records: StreamRecord[];
 }
 
-function regionInMemory(): Region<Wanted> {
+function regionInMemory(): Region<RegionRequest> {
   const tables: Map<string, Held> & Tables = new Map();
   let now = 1_767_225_600_000;
   let picks = 0;
@@ -117,7 +120,7 @@ function regionInMemory(): Region<Wanted> {
   };
 }
 
-function answer(tables: Tables, wanted: Wanted): object {
+function answer(tables: Tables, wanted: RegionRequest): object {
   if (wanted.kind === "transact-write") return transacted(tables, wanted);
   if (wanted.kind === "transact-get") {
     const parts = wanted.items.map(({ table, key, sort }) => ({
@@ -142,7 +145,10 @@ function answer(tables: Tables, wanted: Wanted): object {
 
 type Tables = ReadonlyMap<string, Held> & { tokens?: Map<string, string> };
 
-function transacted(tables: Tables, wanted: Extract<Wanted, { kind: "transact-write" }>): object {
+function transacted(
+  tables: Tables,
+  wanted: Extract<RegionRequest, { kind: "transact-write" }>,
+): object {
   const { actions, token = "" } = wanted;
   tables.tokens ??= new Map();
   const known = token === "" ? undefined : tables.tokens.get(token);
@@ -170,7 +176,7 @@ function transacted(tables: Tables, wanted: Extract<Wanted, { kind: "transact-wr
 
 function changed(
   { items, records }: Held,
-  { key, sort, change }: Extract<Wanted, { kind: "change-document" }>,
+  { key, sort, change }: Extract<RegionRequest, { kind: "change-document" }>,
 ): object {
   const place = itemKey(key, sort);
   const found = items.get(place);
@@ -197,7 +203,9 @@ function pageOf(
 ): object {
   const index = indexes.find(({ name }) => name === wanted.index);
   const range =
-    wanted.kind === "query" ? boundsOf(wanted.key, sortRange(wanted.wanted)) : partOf(wanted);
+    wanted.kind === "query"
+      ? computeQueryBounds(wanted.key, toSortRange(wanted.wanted))
+      : partOf(wanted);
   const isBackwards = wanted.kind === "query" && wanted.backwards;
   const held = [...items]
     .flatMap(([place, item]) => entryOf(index, place, item))
@@ -239,7 +247,8 @@ function entryOf(
   const { partition, sort, shows } = index.documents;
   const names = [...partition, ...sort].map(({ name }) => name);
   if (names.some((name) => item[name] === undefined)) return [];
-  const text = (half: typeof sort): string => keyTexts(half.map(({ name }) => item[name]!));
+  const text = (half: typeof sort): string =>
+    encodeKeyAttributes(half.map(({ name }) => item[name]!));
   const key = entryKey({
     partition: text(partition),
     sort: sort.length === 0 ? undefined : text(sort),
@@ -249,11 +258,11 @@ function entryOf(
   return [[key, Object.fromEntries(Object.entries(item).filter(([name]) => shows.includes(name)))]];
 }
 
-const imageOf = (item: Document | undefined): Image | undefined =>
+const imageOf = (item: Document | undefined): StreamImage | undefined =>
   item && { value: JSON.stringify(item), bytes: documentSize(item) };
 
-/** One shard for a table. */
-function readStream(tables: Tables, question: StreamQuestion, now: number): StreamAnswer {
+/** Each table has one shard. */
+function readStream(tables: Tables, question: StreamRequest, now: number): StreamResponse {
   if (question.kind === "list-shards") {
     const { table } = question;
     return { kind: "shards", shards: [{ id: `${table}:0`, partition: table }] };

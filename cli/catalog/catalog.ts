@@ -4,10 +4,10 @@ import { resolveScenarioAlias } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../scenarios/systems/databases.ts";
-import { nearest } from "../../sim/parts/nearest.ts";
+import { findNearestName } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
 import { UsageError } from "../usage-error.ts";
-import { loadOwn } from "./user-scenario/load.ts";
+import { loadUserScenario } from "./user-scenario/load.ts";
 import { isFile } from "./user-scenario/path.ts";
 
 /**
@@ -15,7 +15,7 @@ import { isFile } from "./user-scenario/path.ts";
  *
  * @throws Error if a scenario's name differs from its file name
  */
-export async function allScenarios(io: Pick<Io, "scenarios">): Promise<readonly Scenario[]> {
+export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<readonly Scenario[]> {
   const found: Scenario[] = [];
   for (const [name, file] of listScenarioFiles(io.scenarios)) {
     const scenario = await load(file, name);
@@ -25,9 +25,10 @@ export async function allScenarios(io: Pick<Io, "scenarios">): Promise<readonly 
 }
 
 /**
- * The scenario of this name, or in this file of the user's, where a directory says which.
+ * Finds a scenario by name. If `io.directory` is set, the name may also be the path of a user's
+ * file.
  *
- * @throws UsageError with the nearest name when there is none
+ * @throws UsageError with the nearest name if the scenario does not exist
  */
 export async function findScenario(
   io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined },
@@ -37,27 +38,29 @@ export async function findScenario(
     const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
     return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
   }
-  if (isFile(name) && io.directory !== undefined) return loadOwn(io.directory, name);
+  if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
   const scenario = file && (await load(file, currentName));
   // An alias stays the run's name, because output folders, JSON fields and config hashes contain it.
   if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
   if (/[/\\]/.test(name)) {
-    throw new UsageError(`the file is "${name}": expected a name that ends in .mjs, .js or .ts`);
+    throw new UsageError(
+      `unsupported scenario file "${name}": expected a name that ends in .mjs, .js or .ts`,
+    );
   }
   if (databaseNames.some((database) => database === name)) {
     throw new UsageError(
       `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
     );
   }
-  const all = (await allScenarios(io)).map((each) => each.name);
-  const near = nearest(name, all);
-  const instead =
+  const all = (await loadAllScenarios(io)).map((each) => each.name);
+  const near = findNearestName(name, all);
+  const hint =
     near === undefined
-      ? `expected one of the ${all.length} that \`quorate list\` shows`
+      ? `expected one of the ${all.length} scenarios that \`quorate list\` shows`
       : `did you mean ${near}? \`quorate list\` shows all ${all.length}`;
-  throw new UsageError(`unknown scenario "${name}": ${instead}`);
+  throw new UsageError(`unknown scenario "${name}": ${hint}`);
 }
 
 /** The files that may export a scenario, by name and in order of name. */
@@ -75,7 +78,9 @@ async function load(file: URL, name: string): Promise<Scenario | undefined> {
   const { default: exported } = (await import(file.href)) as { default?: Scenario };
   if (exported === undefined) return undefined;
   if (exported.name !== name) {
-    throw new Error(`the scenario in ${name} calls itself "${exported.name}"`);
+    throw new Error(
+      `the scenario in file ${name} is named "${exported.name}": expected the same name as the file`,
+    );
   }
   return exported;
 }

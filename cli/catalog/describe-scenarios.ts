@@ -1,16 +1,19 @@
-import { whyNotCompared } from "../../scenarios/comparison/comparable.ts";
+import { explainNotComparable } from "../../scenarios/comparison/comparable.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
 import type { Case, Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Io } from "../io.ts";
-import { allScenarios } from "./catalog.ts";
+import { loadAllScenarios } from "./catalog.ts";
 import type { ListedScenario } from "./listed-scenario.ts";
 
-/** Loads every scenario, and with them every system. */
+/**
+ * Builds the list entry of every scenario. This is slow, because it loads every scenario and every
+ * system.
+ */
 export const describeScenarios = async (
   io: Pick<Io, "scenarios">,
-): Promise<readonly ListedScenario[]> => (await allScenarios(io)).map(described);
+): Promise<readonly ListedScenario[]> => (await loadAllScenarios(io)).map(describeScenario);
 
-function described(scenario: Scenario): ListedScenario {
+function describeScenario(scenario: Scenario): ListedScenario {
   const { name, topic = null, question, claims, figures = {}, seeds, source } = scenario;
   const cases = prepare(scenario, { changes: {}, seed: seeds.first });
   return {
@@ -20,13 +23,13 @@ function described(scenario: Scenario): ListedScenario {
     claims,
     figures,
     cases: cases.map((each) => each.name),
-    counterRuns: cases.flatMap((each) => controlRunsOf(each.name, each.chosen)),
+    counterRuns: cases.flatMap((each) => listControlRuns(each.name, each.chosen)),
     source,
-    comparable: whyNotCompared(scenario) === undefined,
+    comparable: explainNotComparable(scenario) === undefined,
   };
 }
 
-function controlRunsOf(
+function listControlRuns(
   name: string,
   { expect, breaksInvariants = {} }: Case,
 ): ListedScenario["counterRuns"] {

@@ -1,6 +1,6 @@
 import type { Topic } from "../../scenarios/catalog/topics.ts";
 
-/** What `quorate list` says of a scenario. */
+/** The information that `quorate list` shows about a scenario. */
 export interface ListedScenario {
   readonly name: string;
   readonly topic: Topic | null;
@@ -8,13 +8,13 @@ export interface ListedScenario {
   readonly claims: readonly string[];
   readonly figures: Readonly<Record<string, readonly string[]>>;
   readonly cases: readonly string[];
-  /** What must break, in which case, and why. */
+  /** The control runs: which check is expected to fail, in which case, and why. */
   readonly counterRuns: readonly {
     readonly case: string;
     readonly property: string;
     readonly because: string | null;
   }[];
   readonly source: string;
-  /** Whether `quorate compare` runs it on several databases. */
+  /** True if `quorate compare` can run the scenario on several databases. */
   readonly comparable: boolean;
 }

@@ -1,12 +1,13 @@
-/** The last step of the build: writes the index of the compiled scenarios, and lets the command be run. */
+/** The last build step: writes the index of the compiled scenarios and makes the CLI executable. */
 
 import { chmodSync, rmSync, writeFileSync } from "node:fs";
 import { describeScenarios } from "./describe-scenarios.ts";
-import { indexOf } from "./scenario-index.ts";
+import { scenarioIndexUrl } from "./scenario-index.ts";
 
 const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
-rmSync(indexOf(scenarios), { force: true });
-writeFileSync(indexOf(scenarios), JSON.stringify(await describeScenarios({ scenarios })));
+rmSync(scenarioIndexUrl(scenarios), { force: true });
+writeFileSync(scenarioIndexUrl(scenarios), JSON.stringify(await describeScenarios({ scenarios })));
 
-// npx does so only the first time that it sees this folder: after a new build it was refused.
+// npx sets the executable bit only on first use, so a rebuilt file would fail with "permission
+// denied".
 chmodSync(new URL("../main.js", import.meta.url), 0o755);

@@ -1,8 +1,8 @@
 import test from "ava";
 import { claimGroups, claims } from "../../scenarios/catalog/claims.ts";
-import { groupOf, readClaimIds } from "./claim-ids.ts";
+import { claimGroupLetter, readClaimIds } from "./claim-ids.ts";
 
-test("an id asks for one claim, a letter for all of its group", (t) => {
+test("an ID selects one claim, and a letter selects its whole group", (t) => {
   t.deepEqual(readClaimIds(["W2"]), [{ id: "W2", byId: true }]);
   t.deepEqual(
     readClaimIds(["R"]).map(({ id, byId }) => [id, byId]),
@@ -14,14 +14,14 @@ test("an id asks for one claim, a letter for all of its group", (t) => {
   );
 });
 
-test('"all" asks for every claim', (t) => {
+test('"all" selects every claim', (t) => {
   t.deepEqual(
     readClaimIds(["all"]).map(({ id }) => id),
     Object.keys(claims),
   );
 });
 
-test("claims come once each and in the order of the table, however they were asked for", (t) => {
+test("each claim is returned once and in table order, however it was selected", (t) => {
   t.deepEqual(readClaimIds([" r2 ,R", "W7"]), [
     { id: "W7", byId: true },
     { id: "R1", byId: false },
@@ -36,7 +36,7 @@ for (const [given, near] of [
   ["WW2", "W2"],
   ["2", "W2"],
 ] as const) {
-  test(`${given} is nearest to ${near}`, (t) => {
+  test(`the suggestion for ${given} is ${near}`, (t) => {
     t.throws(() => readClaimIds([given]), {
       name: "UsageError",
       message: `unknown claim "${given}": did you mean ${near}? \`quorate list --claims\` shows all 50`,
@@ -44,17 +44,17 @@ for (const [given, near] of [
   });
 }
 
-test("every claim is one sentence, in a group that has a name", (t) => {
+test("every claim is one sentence and belongs to a named group", (t) => {
   for (const [id, statement] of Object.entries(claims)) {
     t.regex(id, /^[A-Z][1-9]$/);
-    t.truthy(claimGroups[groupOf(id)], id);
+    t.truthy(claimGroups[claimGroupLetter(id)], id);
     t.regex(statement, /^[A-Z].{20,99}[^.]\.$/, id);
   }
 });
 
-test("the claims of a group are numbered from 1, without a gap", (t) => {
+test("the claims of a group are numbered consecutively from 1", (t) => {
   for (const letter of Object.keys(claimGroups)) {
-    const ids = Object.keys(claims).filter((id) => groupOf(id) === letter);
+    const ids = Object.keys(claims).filter((id) => claimGroupLetter(id) === letter);
     t.deepEqual(
       ids,
       [...ids.keys()].map((index) => `${letter}${index + 1}`),

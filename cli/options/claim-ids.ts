@@ -1,10 +1,13 @@
 import { claimGroups, claims } from "../../scenarios/catalog/claims.ts";
-import { nearest } from "../../sim/parts/nearest.ts";
+import { findNearestName } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
-export interface AskedClaim {
+export interface SelectedClaim {
   readonly id: string;
-  /** By its own id, not by the letter of its group: then it must be answered for. */
+  /**
+   * True if the claim was selected by its own ID instead of its group's letter. Such a claim must
+   * have a scenario.
+   */
   readonly byId: boolean;
 }
 
@@ -12,12 +15,12 @@ const ids = Object.keys(claims);
 const letters = Object.keys(claimGroups);
 
 /**
- * What `--claims W2,F`, given so often, asks for: every claim once, in the order of the table. "all" is
- * every one there is.
+ * Parses the values of `--claims`, such as "W2,F" or "all". Returns each selected claim once, in
+ * table order.
  *
- * @throws UsageError for an id that does not exist, with the nearest that does
+ * @throws UsageError with the nearest ID for an unknown claim
  */
-export function readClaimIds(texts: readonly string[]): readonly AskedClaim[] {
+export function readClaimIds(texts: readonly string[]): readonly SelectedClaim[] {
   const typed = texts.flatMap((text) => text.split(",")).map((word) => word.trim());
   const words = typed.flatMap((word) =>
     word.toUpperCase() === "ALL" ? letters : [word.toUpperCase()],
@@ -25,27 +28,27 @@ export function readClaimIds(texts: readonly string[]): readonly AskedClaim[] {
   for (const word of typed) {
     const upper = word.toUpperCase();
     if (upper === "ALL" || ids.includes(upper) || letters.includes(upper)) continue;
-    throw new UsageError(`unknown claim "${word}": ${instead(upper)}`);
+    throw new UsageError(`unknown claim "${word}": ${suggestClaim(upper)}`);
   }
   return ids
-    .filter((id) => words.includes(id) || words.includes(groupOf(id)))
+    .filter((id) => words.includes(id) || words.includes(claimGroupLetter(id)))
     .map((id) => ({ id, byId: words.includes(id) }));
 }
 
-/** The letter of its group. */
-export const groupOf = (id: string): string => id.charAt(0);
+/** Returns the letter of a claim's group. */
+export const claimGroupLetter = (id: string): string => id.charAt(0);
 
-/** In a group that there is, the nearest number; else what differs least. */
-function instead(word: string): string {
-  const group = ids.filter((id) => groupOf(id) === groupOf(word));
+/** Suggests the nearest number if the group exists, and otherwise the most similar ID. */
+function suggestClaim(word: string): string {
+  const group = ids.filter((id) => claimGroupLetter(id) === claimGroupLetter(word));
   const number = /^[A-Z](\d+)$/.exec(word)?.[1];
   const near =
     group.length > 0 && number !== undefined
       ? group[Math.min(Math.max(Number(number), 1), group.length) - 1]
       : word === ""
         ? undefined
-        : nearest(word, [...ids, ...letters]);
+        : findNearestName(word, [...ids, ...letters]);
   return near === undefined
-    ? `expected an id such as ${ids[0]}, a group (${letters.join(", ")}) or all`
+    ? `expected an ID such as ${ids[0]}, a group (${letters.join(", ")}) or all`
     : `did you mean ${near}? \`quorate list --claims\` shows all ${ids.length}`;
 }

@@ -1,4 +1,7 @@
-/** `--sdk`: short for the setting of clients that has every figure of one AWS SDK. */
+/**
+ * `--sdk` is shorthand for the setting `client.sdk`, which selects the retry and timeout behavior
+ * of an AWS SDK.
+ */
 
 import { Option } from "commander";
 
@@ -9,9 +12,9 @@ export interface SdkFlag {
 export const sdkOption = (): Option =>
   new Option(
     "--sdk <name>",
-    "whose retries clients of DynamoDB have: javascript (the default), java or botocore-1.43",
+    "the AWS SDK whose retry policy DynamoDB clients use: javascript (default), java or botocore-1.43",
   );
 
-/** As `--set` would have it. */
+/** Converts the flag to the equivalent `--set` argument. */
 export const sdkSetting = ({ sdk }: SdkFlag): readonly string[] =>
   sdk === undefined ? [] : [`client.sdk=${sdk}`];

@@ -2,13 +2,13 @@ import type { Io } from "../io.ts";
 import { UsageError } from "../usage-error.ts";
 
 const expected =
-  "a whole number from 0 to 9007199254740991, in decimal or as 0x…, or a commit hash of 40 or 64 hexadecimal digits";
+  "an integer from 0 to 9007199254740991, in decimal or as 0x…, or a commit hash of 40 or 64 hexadecimal digits";
 
 /**
- * A seed from a command line. A commit hash is reduced to its remainder modulo 2^53, so that a
- * pipeline can seed its runs with the commit it tests.
+ * Parses a seed. A commit hash is reduced modulo 2^53, so that a CI pipeline can seed its runs with
+ * the commit under test.
  *
- * @param from where it was given, for the message: "--seed"
+ * @param from the source of the value for error messages, such as "--seed"
  */
 export function parseSeed(text: string, from: string): number {
   const trimmed = text.trim();
@@ -28,9 +28,9 @@ export interface ChosenSeed {
   readonly seedFrom: "given" | "drawn" | "QUORATE_SEED";
 }
 
-/** The seed of the command line, else that of the environment, else one drawn. */
-export function chooseSeed(io: Io, given: string | undefined): ChosenSeed {
-  if (given !== undefined) return { seed: parseSeed(given, "--seed"), seedFrom: "given" };
+/** Returns the seed from the command line, else from the environment, else a random one. */
+export function chooseSeed(io: Io, seedFlag: string | undefined): ChosenSeed {
+  if (seedFlag !== undefined) return { seed: parseSeed(seedFlag, "--seed"), seedFrom: "given" };
   const { QUORATE_SEED: text } = io.environment;
   if (text === undefined || text === "") return { seed: io.drawSeed(), seedFrom: "drawn" };
   return { seed: parseSeed(text, "QUORATE_SEED"), seedFrom: "QUORATE_SEED" };
@@ -41,24 +41,26 @@ export interface SeedRange {
   readonly last: number;
 }
 
-/** A day's work for many machines; what each came to has to fit into memory. */
-const mostSeeds = 10_000_000;
+/** About a day's work for many machines. The results of all seeds must fit in memory. */
+const maxSeeds = 10_000_000;
 
-/** "1..1000", both ends included. */
+/** Parses an inclusive range such as "1..1000". */
 export function parseSeedRange(text: string): SeedRange {
   const ends = /^([^.]+)\.\.([^.]+)$/.exec(text);
   if (ends === null) {
-    throw new UsageError(`--seeds is "${text}": expected a first and a last seed such as 1..1000`);
-  }
-  const first = parseSeed(ends[1]!, "the first of --seeds");
-  const last = parseSeed(ends[2]!, "the last of --seeds");
-  if (last < first) {
     throw new UsageError(
-      `--seeds is "${text}": expected the smaller seed first, as in ${last}..${first}`,
+      `invalid --seeds "${text}": expected a first and a last seed, such as 1..1000`,
     );
   }
-  if (last - first < mostSeeds) return { first, last };
+  const first = parseSeed(ends[1]!, "the first seed of --seeds");
+  const last = parseSeed(ends[2]!, "the last seed of --seeds");
+  if (last < first) {
+    throw new UsageError(
+      `invalid --seeds "${text}": expected the smaller seed first, as in ${last}..${first}`,
+    );
+  }
+  if (last - first < maxSeeds) return { first, last };
   throw new UsageError(
-    `--seeds is "${text}": expected at most ${mostSeeds} seeds at a time, as in ${first}..${first + mostSeeds - 1}`,
+    `invalid --seeds "${text}": expected at most ${maxSeeds} seeds at a time, as in ${first}..${first + maxSeeds - 1}`,
   );
 }

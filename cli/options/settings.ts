@@ -1,31 +1,36 @@
-import { shownClientSettings } from "../../scenarios/engine/runner/client-settings.ts";
+import { describeClientSettings } from "../../scenarios/engine/runner/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
-import type { SettingShown } from "../../sim/parts/setting.ts";
+import type { DisplayedSetting } from "../../sim/parts/setting.ts";
 import { UsageError } from "../usage-error.ts";
 
-/** Texts by the name of the setting; a client's setting is named "client.timeout". */
+/**
+ * Setting values as text, keyed by setting name. Client settings have a prefix, as in
+ * "client.timeout".
+ */
 export type Changes = Readonly<Record<string, string>>;
 
-/** For commander: gathers an option that may be given several times. */
+/** A Commander parser that collects the values of a repeatable option. */
 export const collect = (
   value: string,
-  before: readonly string[] | undefined,
-): readonly string[] => [...(before ?? []), value];
+  previous: readonly string[] | undefined,
+): readonly string[] => [...(previous ?? []), value];
 
-/** What `--set name=value`, given so often, asks for. */
+/** Parses the values of `--set name=value`. */
 export function parseChanges(texts: readonly string[] = []): Changes {
   const changes = new Map<string, string>();
   for (const text of texts) {
     const [, name, value] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(text) ?? [];
     if (name === undefined || value === undefined) {
-      throw new UsageError(`--set is "${text}": expected name=value such as client.timeout=2s`);
+      throw new UsageError(
+        `invalid --set "${text}": expected name=value, such as client.timeout=2s`,
+      );
     }
     if (changes.has(name)) {
-      throw new UsageError(`--set gives ${name} twice: expected one value for each setting`);
+      throw new UsageError(`--set specifies ${name} twice: expected one value for each setting`);
     }
     changes.set(name, value.trim());
   }
@@ -33,12 +38,15 @@ export function parseChanges(texts: readonly string[] = []): Changes {
 }
 
 /**
- * Throws a UsageError for a name or value that a case of the scenario does not know, or for a load
- * that cannot replace its own. Returns when the longest load ends.
+ * Validates the setting changes and the workload against every case. Returns the time at which the
+ * longest workload ends.
+ *
+ * @throws UsageError for an unknown setting, an invalid value, or a workload that cannot replace
+ * the scenario's own
  */
 export function checkChanges(scenario: Scenario, changes: Changes, workload?: Workload): SimTime {
   try {
-    refuseUnknown(scenario, changes);
+    rejectUnknownSettings(scenario, changes);
     const cases = prepare(scenario, {
       changes,
       seed: scenario.seeds.first,
@@ -46,14 +54,15 @@ export function checkChanges(scenario: Scenario, changes: Changes, workload?: Wo
     });
     return Math.max(...cases.map(({ assembled }) => assembled.phases.loadEnds)) as SimTime;
   } catch (error) {
-    // The sentence is that of the setting which does not take its value, of the load, or of a fault.
+    // A RangeError already describes the invalid setting, workload or fault.
     throw error instanceof RangeError ? new UsageError(error.message) : error;
   }
 }
 
-function refuseUnknown(scenario: Scenario, changes: Changes): void {
+function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
   if (Object.keys(changes).every((name) => name === "bug")) return;
-  // Generated runs differ in their deployments, and so in the settings that they have.
+  // Generated runs have different deployments and therefore different settings, so several are
+  // sampled.
   const { generate } = scenario;
   const samples =
     generate === undefined
@@ -61,16 +70,16 @@ function refuseUnknown(scenario: Scenario, changes: Changes): void {
       : Array.from({ length: 20 }, (_, seed) => generate(seed, {}));
   const known = new Set(
     samples
-      .flatMap((each) => settingsInForce(each, {}))
-      .flatMap(({ settings }) => settings.map(nameOf)),
+      .flatMap((each) => listEffectiveSettings(each, {}))
+      .flatMap(({ settings }) => settings.map(getName)),
   );
-  // A switch for injected bugs: among the settings only while it is on.
+  // The `bug` setting is listed only while a bug is enabled, so it must be added here.
   known.add("bug");
   for (const name of Object.keys(changes)) {
     if (known.has(name)) continue;
     if (name === "client.sdk")
       throw new UsageError(
-        `--sdk (client.sdk) selects an AWS SDK, and ${scenario.name} has no DynamoDB clients`,
+        `--sdk (client.sdk) selects an AWS SDK, but ${scenario.name} has no DynamoDB clients`,
       );
     throw new UsageError(`unknown setting "${name}"${didYouMean(name, [...known])}`);
   }
@@ -78,18 +87,21 @@ function refuseUnknown(scenario: Scenario, changes: Changes): void {
 
 export interface CaseSettings {
   readonly name: string;
-  readonly settings: readonly SettingShown[];
+  readonly settings: readonly DisplayedSetting[];
 }
 
-/** Every setting of every case, its system's and its clients', as the run will use it. */
-export function settingsInForce(scenario: Scenario, changes: Changes): readonly CaseSettings[] {
+/** Returns the effective system and client settings of every case. */
+export function listEffectiveSettings(
+  scenario: Scenario,
+  changes: Changes,
+): readonly CaseSettings[] {
   return prepare(scenario, { changes, seed: scenario.seeds.first }).map(({ name, assembled }) => ({
     name,
     settings: [
       ...assembled.system.settings,
-      ...shownClientSettings(assembled.system, assembled.clientSettings),
+      ...describeClientSettings(assembled.system, assembled.clientSettings),
     ],
   }));
 }
 
-const nameOf = ({ name }: SettingShown): string => name;
+const getName = ({ name }: DisplayedSetting): string => name;

@@ -1,63 +1,67 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { type FileKind, kindOf } from "../../scenarios/inputs/file-kind.ts";
+import { detectFileKind, type FileKind } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
 import { looksLikeMetrics, readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
 import { readLogText } from "../../scenarios/inputs/request-log/read-log.ts";
-import { flagOf, type LoadTexts, readTold } from "../../scenarios/inputs/workload/told-load.ts";
-import type { ColumnTaken, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
+import {
+  parseWorkloadFlags,
+  toFlagName,
+  type WorkloadFlagValues,
+} from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import type { ColumnMapping, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
-import { readAsSuits } from "../reading/text-file.ts";
+import { readInDetectedMode } from "../reading/text-file.ts";
 import type { WorkloadSource } from "../run-store/run-file.ts";
 import { scratchFile } from "../run-store/scratch-file.ts";
-import { systemReason, UsageError, withUsageErrors } from "../usage-error.ts";
+import { describeSystemError, UsageError, withUsageErrors } from "../usage-error.ts";
 
-/** The load that was asked for in place of the scenario's own. */
+/** A workload from `--workload`, which replaces the scenario's own. */
 export interface WorkloadInput {
   readonly source: WorkloadSource;
   readonly workload: Workload;
-  /** The log it was read from; absent for a preset. */
+  /** The request log that it was read from. Absent for a preset. */
   readonly log?: RecordedLog;
 }
 
-/** What became of a log's lines, for `--json`. */
-export interface WorkloadReading {
+/** Statistics on parsing a request log, for `--json`. */
+export interface LogParseStats {
   readonly lines: number;
   readonly good: number;
   readonly rejected: number;
-  /** The first of them, in the order of the log. */
+  /** The first few rejected lines, in log order. */
   readonly rejectedLines: readonly { readonly line: number; readonly why: string }[];
-  /** Which of its names were taken for what. */
-  readonly columns: readonly ColumnTaken[];
-  /** What else was taken for granted. */
+  /** How the log's columns were interpreted. */
+  readonly columns: readonly ColumnMapping[];
+  /** Other assumptions that were made while reading the log. */
   readonly remarks: readonly string[];
 }
 
 const presetPrefix = "preset:";
 
-/** Beyond it a run takes days. */
-const mostScale = 1_000;
+/** With a larger scale, a run would take days. */
+const maxScale = 1_000;
 
 /**
- * A workload that comes with quorate ("preset:ycsb-a"), or a request log in a file.
+ * Loads a built-in workload, such as "preset:ycsb-a", or a request log file.
  *
- * @throws UsageError for a preset that does not exist, or a file without requests
+ * @throws UsageError for an unknown preset or a file without requests
  */
 export function chooseWorkload(
   io: Io,
   from: string,
   scale: number,
-  told: LoadTexts = {},
+  flags: WorkloadFlagValues = {},
 ): WorkloadInput {
-  if (!from.startsWith(presetPrefix)) return readWorkload(io, from, scale, told);
-  refuseTold(told, `${from} has keys and sizes of its own`);
+  if (!from.startsWith(presetPrefix)) return readWorkload(io, from, scale, flags);
+  rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
   const name = from.slice(presetPrefix.length);
-  if (scale > mostScale) {
+  if (scale > maxScale) {
     throw new UsageError(
-      `--scale is "${scale}": expected at most ${mostScale} for a preset, which has thousands of requests a second`,
+      `--scale ${scale} is too large: expected at most ${maxScale} for a preset, which already sends thousands of requests per second`,
     );
   }
   const chosen = presets.find((preset) => preset.name === name);
@@ -67,34 +71,44 @@ export function chooseWorkload(
   throw new UsageError(`unknown workload preset "${name}"${didYouMean(name, names)}`);
 }
 
-function readWorkload(io: Io, from: string, scale: number, told: LoadTexts): WorkloadInput {
+function readWorkload(
+  io: Io,
+  from: string,
+  scale: number,
+  flags: WorkloadFlagValues,
+): WorkloadInput {
   const hash = createHash("sha256");
-  const { log, kind } = readLog(io, from, told, (bytes) => hash.update(bytes));
+  const { log, kind } = readLog(io, from, flags, (bytes) => hash.update(bytes));
   if (log.times.length === 0) {
     if (kind !== undefined) throw new UsageError(`${from} is ${kind.is}: expected ${kind.instead}`);
     const [first] = log.rejected;
-    const nothing = log.columns?.length ? "there is nothing below the header" : "the file is empty";
-    const reason = first === undefined ? nothing : `in line ${first.line}, ${first.why}`;
-    throw new UsageError(`no line of ${from} is a request: ${reason}`);
+    const emptyReason = log.columns?.length
+      ? "the file contains only a header"
+      : "the file is empty";
+    const reason = first === undefined ? emptyReason : `in line ${first.line}, ${first.why}`;
+    throw new UsageError(`${from} contains no valid requests: ${reason}`);
   }
-  refuseEndless(log, from, scale);
+  rejectLongLog(log, from, scale);
   const source = { from, sha256: hash.digest("hex"), scale };
   return { source, workload: recorded({ log, scale, reads: "eventual" }), log };
 }
 
-const mostDays = 31;
+const maxDays = 31;
 
-/** Idle time costs time, too: a year takes more than an hour. */
-function refuseEndless({ times }: RecordedLog, from: string, scale: number): void {
+/**
+ * The duration is capped because idle time is also slow to simulate: a year takes more than an
+ * hour.
+ */
+function rejectLongLog({ times }: RecordedLog, from: string, scale: number): void {
   const days = (times.at(-1) ?? 0) / scale / 86_400_000_000;
-  if (days <= mostDays) return;
+  if (days <= maxDays) return;
   throw new UsageError(
-    `${from} goes on for ${Math.ceil(days)} days: expected at most ${mostDays}; --scale makes it shorter`,
+    `${from} spans ${Math.ceil(days)} days: expected at most ${maxDays}; use --scale to replay it faster`,
   );
 }
 
-/** Undefined for a preset, which has no lines. */
-export const readingOf = ({ log }: WorkloadInput): WorkloadReading | undefined =>
+/** Returns undefined for a preset, which has no log to parse. */
+export const getLogParseStats = ({ log }: WorkloadInput): LogParseStats | undefined =>
   log && {
     lines: log.times.length + log.rejectedCount,
     good: log.times.length,
@@ -104,44 +118,52 @@ export const readingOf = ({ log }: WorkloadInput): WorkloadReading | undefined =
     remarks: log.remarks ?? [],
   };
 
-/** Only what metrics leave open can be told beside a file. */
-function refuseTold(told: LoadTexts, why: string): void {
-  const [name] = Object.keys(withUsageErrors(() => readTold(told)).load);
+/**
+ * Rejects workload flags. With `--workload`, they are allowed only for CloudWatch metrics, which
+ * lack keys and item sizes.
+ */
+function rejectWorkloadFlags(flags: WorkloadFlagValues, why: string): void {
+  const [name] = Object.keys(withUsageErrors(() => parseWorkloadFlags(flags)).load);
   if (name === undefined) return;
-  throw new UsageError(`${flagOf(name)} goes with CloudWatch metrics, and ${why}`);
+  throw new UsageError(
+    `${toFlagName(name)} can be combined with --workload only for CloudWatch metrics; ${why}`,
+  );
 }
 
-interface ReadLog {
+interface ParsedLog {
   readonly log: RecordedLog;
-  /** What else the file looks like. */
+  /** The detected file type, if the file looks like something other than a log. */
   readonly kind: FileKind | undefined;
 }
 
 function readLog(
   io: Io,
   from: string,
-  told: LoadTexts,
+  flags: WorkloadFlagValues,
   onBytes: (bytes: Uint8Array) => void,
-): ReadLog {
+): ParsedLog {
   const remarks: string[] = [];
   const onRemark = (sentence: string): number => remarks.push(sentence);
   let kind: FileKind | undefined;
   try {
-    const text = readAsSuits(
+    const text = readInDetectedMode(
       resolve(io.directory, from),
       { isForPieces: (beginning) => !looksLikeMetrics(beginning) },
       { onBytes, onRemark },
     );
     let pieces = typeof text === "string" ? [text] : (text as Iterable<string>);
     if (typeof text === "string" && looksLikeMetrics(text)) {
-      const metrics = metricsAsLog(readMetrics(text), withUsageErrors(() => readTold(told)).load);
+      const metrics = metricsAsLog(
+        readMetrics(text),
+        withUsageErrors(() => parseWorkloadFlags(flags)).load,
+      );
       remarks.push(metrics.remark);
       pieces = metrics.pieces;
-    } else refuseTold(told, `${from} has keys and sizes of its own`);
+    } else rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
     const log = readLogText(
-      seen(pieces, (beginning) => {
-        const found = kindOf(beginning);
-        // A log that is damaged has sentences of its own.
+      peekFirstChunk(pieces, (beginning) => {
+        const found = detectFileKind(beginning);
+        // The log reader reports its own errors for a file that is a valid kind of workload.
         if (found?.flag !== "--workload") kind = found;
       }),
       { scratch: scratchFile() },
@@ -152,19 +174,22 @@ function readLog(
     if (error instanceof RangeError && kind !== undefined) {
       throw new UsageError(`${from} is ${kind.is}: expected ${kind.instead}`);
     }
-    // A RangeError is the reader's own sentence about the header.
+    // A RangeError is the log reader's description of an invalid header.
     if (error instanceof RangeError || (error instanceof Error && "code" in error)) {
-      throw new UsageError(`cannot read the workload ${from}: ${systemReason(error)}`);
+      throw new UsageError(`cannot read the workload ${from}: ${describeSystemError(error)}`);
     }
     throw error;
   }
 }
 
-/** The same pieces; the first is shown on its way. */
-function* seen(pieces: Iterable<string>, show: (beginning: string) => void): Generator<string> {
+/** Yields the chunks unchanged, and passes the first one to `inspect`. */
+function* peekFirstChunk(
+  pieces: Iterable<string>,
+  inspect: (beginning: string) => void,
+): Generator<string> {
   let isFirst = true;
   for (const piece of pieces) {
-    if (isFirst) show(piece);
+    if (isFirst) inspect(piece);
     isFirst = false;
     yield piece;
   }

@@ -3,13 +3,13 @@ import { join } from "node:path";
 import test from "ava";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
 import { looksLikeMetrics, readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
-import { desk } from "../commands.test-helper.ts";
+import { createTestCli } from "../commands.test-helper.ts";
 
 const minute = 60_000_000;
 
 const at = (minutes: number): string => `2026-05-04T10:0${minutes}:00+00:00`;
 
-test("get-metric-statistics has one metric, its values in any order", (t) => {
+test("get-metric-statistics output has one metric, with values in any order", (t) => {
   const text = JSON.stringify({
     Label: "ConsumedWriteCapacityUnits",
     Datapoints: [
@@ -26,14 +26,14 @@ test("get-metric-statistics has one metric, its values in any order", (t) => {
       [90, 30],
     ],
   );
-  // Three units a request are items of 3 KB: 20 and 30 of them.
+  // Three units per request imply 3 KB items, so there are 20 and 30 requests.
   const lines = [...metricsAsLog(metrics, {}).pieces].slice(1).map((line) => line.split(","));
   t.is(lines.length, 50);
   t.is(lines.filter(([time]) => Number(time) < minute).length, 20);
   t.true(lines.every(([, operation, , bytes]) => operation === "put" && bytes === "3072\n"));
 });
 
-test("get-metric-data and the console's CSV have several side by side", (t) => {
+test("get-metric-data output and the console's CSV can contain several metrics", (t) => {
   const data = {
     MetricDataResults: [
       { Id: "r", Label: "orders ConsumedReadCapacityUnits", Timestamps: [at(0)], Values: [10] },
@@ -53,15 +53,15 @@ test("get-metric-data and the console's CSV have several side by side", (t) => {
     [second.read.map(({ units }) => units), second.write.map(({ units }) => units)],
     [[10], [6, 7]],
   );
-  // An eventual read of 1 KB is half a unit.
+  // An eventually consistent read of 1 KB consumes half a unit.
   const lines = [...metricsAsLog(first, { itemBytes: 1_000 }).pieces];
   t.is(lines.filter((line) => line.includes(",get,")).length, 20);
   t.is(lines.filter((line) => line.includes(",put,")).length, 6);
 });
 
-test("a run replays what metrics stand for, over keys that are told [long]", async (t) => {
+test("a run replays the requests derived from metrics, over the configured keys [long]", async (t) => {
   const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
-  const { type, directory } = desk(t).with({ scenarios });
+  const { type, directory } = createTestCli(t).with({ scenarios });
   const rows = ["Label,ConsumedWriteCapacityUnits", "2026-05-04 10:00,300", "2026-05-04 10:01,0"];
   writeFileSync(join(directory, "metrics.csv"), rows.join("\n"));
   const words = [

@@ -2,12 +2,12 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
-import { desk } from "../commands.test-helper.ts";
+import { createTestCli } from "../commands.test-helper.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { readTable } from "./read-table.ts";
 
 function read(t: ExecutionContext, content: unknown, which = ""): DescribedTable {
-  const { directory } = desk(t);
+  const { directory } = createTestCli(t);
   const text = typeof content === "string" ? content : JSON.stringify(content);
   writeFileSync(join(directory, "given"), text);
   return readTable(memoryIo({ directory }), `given${which}`);
@@ -15,7 +15,7 @@ function read(t: ExecutionContext, content: unknown, which = ""): DescribedTable
 
 const hash = (AttributeName: string) => [{ AttributeName, KeyType: "HASH" }];
 
-test("what describe-table prints has size, limits, indexes and Regions", (t) => {
+test("describe-table output provides the size, limits, indexes and Regions", (t) => {
   const described = read(t, {
     Table: {
       TableName: "carts",
@@ -79,7 +79,7 @@ Resources:
     Type: AWS::Serverless::SimpleTable
 `;
 
-test("a template is read as its defaults have it", (t) => {
+test("a template is resolved with its parameter defaults", (t) => {
   t.deepEqual(read(t, template, "#Orders"), {
     name: "orders-prod",
     partitionKey: "pk",
@@ -95,7 +95,7 @@ test("a template is read as its defaults have it", (t) => {
   });
 });
 
-test("of several tables one has to be named", (t) => {
+test("a file with several tables requires a table name", (t) => {
   t.throws(() => read(t, template), {
     message: "given describes 2 tables: expected one of them, as in --table given#orders-prod",
   });
@@ -104,7 +104,7 @@ test("of several tables one has to be named", (t) => {
   });
 });
 
-test("a template that does not say a number says what it depends on", (t) => {
+test("the error for an unresolved number in a template shows what it depends on", (t) => {
   const open = template.replace(", Default: 25", "");
   t.throws(() => read(t, open, "#Orders"), {
     message:
@@ -112,7 +112,7 @@ test("a template that does not say a number says what it depends on", (t) => {
   });
 });
 
-test("names and Regions that only a stack knows are filled in, or left out", (t) => {
+test("names and Regions that depend on the stack are filled in or omitted", (t) => {
   const described = read(
     t,
     `
@@ -130,7 +130,7 @@ Resources:
   t.deepEqual(described.regions, ["this-region", "us-west-2"]);
 });
 
-test("a plan of Terraform has its tables in modules", (t) => {
+test("tables are found in the modules of a Terraform plan", (t) => {
   const values = {
     name: "orders",
     billing_mode: "PROVISIONED",
@@ -174,7 +174,7 @@ test("a plan of Terraform has its tables in modules", (t) => {
   });
 });
 
-test("a model of NoSQL Workbench gives its indexes the table's units", (t) => {
+test("indexes in a NoSQL Workbench model inherit the table's capacity", (t) => {
   const KeyAttributes = { PartitionKey: { AttributeName: "pk" }, SortKey: { AttributeName: "sk" } };
   const units = { ReadCapacityUnits: 3, WriteCapacityUnits: 4 };
   const model = {
@@ -201,7 +201,7 @@ test("a model of NoSQL Workbench gives its indexes the table's units", (t) => {
   t.deepEqual(indexes[0]?.capacity, capacity);
 });
 
-test("a file that describes no table is named by its kind", (t) => {
+test("the error for a file without a table names the file's type", (t) => {
   for (const [content, message] of [
     [
       'resource "aws_dynamodb_table" "orders" {\n}',
@@ -217,9 +217,9 @@ test("a file that describes no table is named by its kind", (t) => {
   }
 });
 
-test("a run keeps its table, and can be repeated without the file [long]", async (t) => {
+test("a run stores its table and replays without the table file [long]", async (t) => {
   const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
-  const { type, directory } = desk(t).with({ scenarios });
+  const { type, directory } = createTestCli(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);
   const words = ["--table", "orders.yaml#Orders", "--rate", "20/s", "--length", "2s"];
   const first = await type("run", "my-table", "--seed", "1", ...words, "--out", "here");
@@ -234,9 +234,9 @@ test("a run keeps its table, and can be repeated without the file [long]", async
   t.regex(err, /orders.yaml describes no table/);
 });
 
-test("a failure of a described table shrinks to a file that has the table [long]", async (t) => {
+test("a failure with a user's table shrinks to a file that includes the table [long]", async (t) => {
   const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
-  const { type, directory } = desk(t).with({ scenarios });
+  const { type, directory } = createTestCli(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);
   const asked = [
     "--table",

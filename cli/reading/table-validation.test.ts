@@ -1,14 +1,14 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { layOut } from "../../aws/live/tables.ts";
-import { desk } from "../commands.test-helper.ts";
+import { createInitialTables } from "../../aws/live/tables.ts";
+import { createTestCli } from "../commands.test-helper.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { main } from "../program.ts";
 import { readTable, readTableShapes } from "./read-table.ts";
 
 function withFile(t: ExecutionContext, content: object) {
-  const { directory } = desk(t);
+  const { directory } = createTestCli(t);
   writeFileSync(join(directory, "table.json"), JSON.stringify(content));
   return memoryIo({ directory, askedToEnd: async () => {} });
 }
@@ -80,7 +80,7 @@ for (const [format, content] of Object.entries({
   test(`run and serve both accept a ${format} table`, async (t) => {
     const io = withFile(t, content);
     t.is(readTable(io, "table.json").partitionKey, "id");
-    const { account } = await layOut(readTableShapes(io, "table.json"), 0);
+    const { account } = await createInitialTables(readTableShapes(io, "table.json"), 0);
     t.deepEqual(account.tables.get("orders")?.definitions, [id]);
   });
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import test from "ava";
 import iconv from "iconv-lite";
-import { readText, textPieces } from "./text-file.ts";
+import { readText, readTextChunks } from "./text-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-text-"));
 test.after.always(() => rmSync(folder, { recursive: true }));
@@ -19,7 +19,7 @@ const fileOf = (content: Uint8Array | string): string => {
 
 const text = "time,key\n1,Müller\n2,שלום\n3,日本\n";
 
-/** The text, and what was remarked on the way. */
+/** Returns the decoded text and any remarks about it. */
 const read = (content: Uint8Array | string) => {
   const remarks: string[] = [];
   const found = readText(fileOf(content), { onRemark: (sentence) => remarks.push(sentence) });
@@ -27,25 +27,25 @@ const read = (content: Uint8Array | string) => {
 };
 
 for (const encoding of ["utf-8", "utf-16le", "utf-16be", "utf-32le"]) {
-  test(`${encoding} is read with its mark`, (t) => {
+  test(`${encoding} is read with a byte order mark`, (t) => {
     t.deepEqual(read(iconv.encode(text, encoding, { addBOM: true })), { text, remarks: [] });
   });
 }
 
 for (const encoding of ["utf-8", "utf-16le", "utf-16be"]) {
-  test(`${encoding} is read without a mark`, (t) => {
+  test(`${encoding} is read without a byte order mark`, (t) => {
     t.deepEqual(read(iconv.encode(text, encoding, { addBOM: false })), { text, remarks: [] });
   });
 }
 
-test("a character may lie across two pieces of a file", (t) => {
+test("a character can span two chunks of a file", (t) => {
   for (const before of [65_533, 65_534, 65_535]) {
     const long = `${"a".repeat(before)}日本\n`;
     t.is(read(long).text, long);
   }
 });
 
-test("a code page is recognised, and told", (t) => {
+test("a code page is detected and reported", (t) => {
   const russian = "время,ключ\n1,привет как дела\n2,до свидания и спасибо за всё\n".repeat(5);
   const found = read(iconv.encode(russian, "windows-1251"));
   t.is(found.text, russian);
@@ -54,7 +54,7 @@ test("a code page is recognised, and told", (t) => {
   ]);
 });
 
-test("the one foreign character may come late", (t) => {
+test("the only non-ASCII character can appear late in the file", (t) => {
   const late = `${"1,key\n".repeat(30_000)}2,Müller\n`;
   t.is(read(late).text, late);
   const { text: found, remarks } = read(iconv.encode(late, "windows-1252"));
@@ -62,23 +62,23 @@ test("the one foreign character may come late", (t) => {
   t.is(remarks.length, 1);
 });
 
-test("line ends of all kinds end lines", (t) => {
+test("all kinds of line endings are recognized", (t) => {
   t.is(read(text.replaceAll("\n", "\r\n")).text, text);
   t.is(read(text.replaceAll("\n", "\r")).text, text);
 });
 
-test("what gzip packed is unpacked, in one go or several", (t) => {
+test("gzip files with one or several members are decompressed", (t) => {
   t.is(read(gzipSync(text)).text, text);
   t.is(read(Buffer.concat([gzipSync(text), gzipSync(text)])).text, text + text);
   t.is(read(gzipSync(iconv.encode(text, "utf-16le", { addBOM: true }))).text, text);
-  // The first of two ends exactly where a piece of the file does.
+  // The first of the two members ends exactly at a chunk boundary.
   const stored = gzipSync("a".repeat(65_536 - 23), { level: 0 });
   const padded = Buffer.concat([stored, gzipSync(text)]);
   t.is(stored.length, 65_536);
   t.true(read(padded).text.endsWith(text));
 });
 
-test("what is no text is refused by its kind", (t) => {
+test("a binary file is rejected with its type", (t) => {
   const refusal = (content: Uint8Array | string) => t.throws(() => read(content)).message;
   t.is(refusal("PK\u0003\u0004…"), "it is a ZIP archive or a workbook; expected text, such as CSV");
   const packed = gzipSync(text);
@@ -87,8 +87,10 @@ test("what is no text is refused by its kind", (t) => {
   t.regex(refusal(packed), /^it is packed with gzip and damaged: /);
 });
 
-test("a file is never in memory as a whole", (t) => {
-  const lengths = [...textPieces(fileOf("a line\n".repeat(100_000)))].map((piece) => piece.length);
+test("a file is streamed instead of being loaded whole", (t) => {
+  const lengths = [...readTextChunks(fileOf("a line\n".repeat(100_000)))].map(
+    (piece) => piece.length,
+  );
   t.true(lengths.length > 5);
   t.true(Math.max(...lengths) <= 1 << 16);
 });

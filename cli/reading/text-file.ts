@@ -1,94 +1,104 @@
 /**
- * How every command reads a text that a user gives it: packed with gzip or not, in any usual
- * encoding, with any line ends.
+ * Options for reading a user's text file. Every command accepts gzip compression, the common
+ * encodings and any line endings.
  */
 
 import { closeSync, openSync, readSync } from "node:fs";
-import { decoded } from "./decoded.ts";
-import { unpacked } from "./unpacked.ts";
+import { decompress } from "./decompression.ts";
+import { decodeText } from "./text-decoding.ts";
 
 export interface TextFileOptions {
-  /** Sees the bytes as they lie in the file. */
+  /** Receives the raw bytes of the file. */
   readonly onBytes?: (bytes: Uint8Array) => void;
-  /** Is told what was taken for granted, such as a code page, in words that fit behind "FILE: ". */
+  /** Receives any assumption, such as a guessed code page, phrased to follow "FILE: ". */
   readonly onRemark?: (sentence: string) => void;
 }
 
 /**
- * A file's text, piece by piece, line ends as they are: `linesIn` makes lines of it.
+ * Reads a file's text in chunks, with line endings unchanged.
  *
- * @throws Error (a RangeError if the file holds no text) whose `systemReason` fits behind "cannot read FILE: "
+ * @throws Error (a RangeError if the file is not text) whose `describeSystemError` text can follow
+ * "cannot read FILE: "
  */
-export function textPieces(path: string, options: TextFileOptions = {}): Generator<string> {
+export function readTextChunks(path: string, options: TextFileOptions = {}): Generator<string> {
   const { onBytes = () => {}, onRemark = () => {} } = options;
-  return decoded(gathered(unpacked(gathered(bytesOf(path, onBytes)))), onRemark);
+  return decodeText(
+    coalesceFirstChunk(decompress(coalesceFirstChunk(readByteChunks(path, onBytes)))),
+    onRemark,
+  );
 }
 
-/** A whole file's text, for what has to be in memory anyway. Every line ends in "\n". */
+/** Reads a whole file into memory and converts all line endings to line feeds. */
 export function readText(path: string, options: TextFileOptions = {}): string {
-  return withLineFeeds(textPieces(path, options));
+  return joinWithLineFeeds(readTextChunks(path, options));
 }
 
-interface Ways {
-  /** Whether these are no text; the file's bytes are then given, unpacked. */
+interface ReadModeDetectors {
+  /**
+   * True if a file that starts with these bytes is binary. Its decompressed bytes are then
+   * returned.
+   */
   isBinary?(beginning: Uint8Array): boolean;
-  /** Whether a text that begins like this is read piece by piece, line ends as they are. */
+  /** True if a text that starts like this should be read in chunks, with line endings unchanged. */
   isForPieces(beginning: string): boolean;
 }
 
-/** A file in the way that suits it, as its beginning shows: else its whole text. */
-export function readAsSuits(
+/** Reads a file as bytes, as text chunks or as one string, depending on how it starts. */
+export function readInDetectedMode(
   path: string,
-  { isBinary = () => false, isForPieces }: Ways,
+  { isBinary = () => false, isForPieces }: ReadModeDetectors,
   { onBytes = () => {}, onRemark = () => {} }: TextFileOptions = {},
 ): string | Uint8Array | Iterable<string> {
-  const pieces = gathered(unpacked(gathered(bytesOf(path, onBytes))));
-  const first = pieces.next();
+  const chunks = coalesceFirstChunk(decompress(coalesceFirstChunk(readByteChunks(path, onBytes))));
+  const first = chunks.next();
   if (first.done) return "";
-  if (isBinary(first.value)) return Buffer.concat([first.value, ...pieces]);
+  if (isBinary(first.value)) return Buffer.concat([first.value, ...chunks]);
   const all = (function* () {
     yield first.value;
-    yield* pieces;
+    yield* chunks;
   })();
-  const text = decoded(all, onRemark);
+  const text = decodeText(all, onRemark);
   let beginning = "";
   for (let next = text.next(); !next.done; next = text.next()) {
     beginning += next.value;
-    if (beginning.length >= telling) break;
+    if (beginning.length >= detectionLength) break;
   }
   const whole = (function* () {
     yield beginning;
     yield* text;
   })();
-  return isForPieces(beginning) ? whole : withLineFeeds(whole);
+  return isForPieces(beginning) ? whole : joinWithLineFeeds(whole);
 }
 
-/** Characters by which any format can be told. */
-const telling = 20_000;
+/** The number of characters that is enough to detect any format. */
+const detectionLength = 20_000;
 
-/** What is read as a whole takes more than three times as much memory while it is judged. */
-const mostCharacters = 400_000_000;
+/** A file that is read whole needs more than three times its size in memory while it is checked. */
+const maxCharacters = 400_000_000;
 
-function withLineFeeds(pieces: Iterable<string>): string {
+function joinWithLineFeeds(chunks: Iterable<string>): string {
   const all: string[] = [];
   let length = 0;
-  for (const piece of pieces) {
-    length += piece.length;
-    if (length > mostCharacters) {
-      throw new RangeError("it has more than 400 million characters, which is the most");
+  for (const chunk of chunks) {
+    length += chunk.length;
+    if (length > maxCharacters) {
+      throw new RangeError("it exceeds the limit of 400 million characters");
     }
-    all.push(piece);
+    all.push(chunk);
   }
   return all.join("").replace(/\r\n?/g, "\n");
 }
 
-const pieceSize = 1 << 16;
+const chunkSize = 1 << 16;
 
-function* bytesOf(path: string, onBytes: (bytes: Uint8Array) => void): Generator<Uint8Array> {
+function* readByteChunks(
+  path: string,
+  onBytes: (bytes: Uint8Array) => void,
+): Generator<Uint8Array> {
   const file = openSync(path, "r");
   try {
     for (;;) {
-      const buffer = Buffer.allocUnsafe(pieceSize);
+      const buffer = Buffer.allocUnsafe(chunkSize);
       const length = readSync(file, buffer);
       if (length === 0) return;
       const bytes = buffer.subarray(0, length);
@@ -100,17 +110,20 @@ function* bytesOf(path: string, onBytes: (bytes: Uint8Array) => void): Generator
   }
 }
 
-/** The same bytes, but a first piece that is large enough to tell by it what they are: pipes drip. */
-function* gathered(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
+/**
+ * Yields the same bytes, but makes the first chunk large enough for format detection. A pipe may
+ * deliver very small chunks.
+ */
+function* coalesceFirstChunk(chunks: Iterable<Uint8Array>): Generator<Uint8Array> {
   let first: Uint8Array[] | undefined = [];
   let length = 0;
-  for (const piece of pieces) {
-    if (first === undefined) yield piece;
+  for (const chunk of chunks) {
+    if (first === undefined) yield chunk;
     else {
-      first.push(piece);
-      length += piece.length;
+      first.push(chunk);
+      length += chunk.length;
       if (length < 4_096) continue;
-      yield first.length === 1 ? piece : Buffer.concat(first);
+      yield first.length === 1 ? chunk : Buffer.concat(first);
       first = undefined;
     }
   }

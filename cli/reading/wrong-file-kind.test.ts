@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../commands.test-helper.ts";
+import { createTestCli } from "../commands.test-helper.ts";
 
-/** Files that people have at hand, as short as they can be told by, and what is said of them. */
+/** Minimal samples of files that users may supply, with the expected error for each. */
 const files: readonly (readonly [name: string, text: string, said: RegExp])[] = [
   [
     "insights.json",
@@ -73,8 +73,8 @@ const files: readonly (readonly [name: string, text: string, said: RegExp])[] = 
   ],
 ];
 
-test("a file that is no request log is named by its kind, with what would do", async (t) => {
-  const { type, directory } = desk(t);
+test("the error for a file that is not a request log names its type and what to use instead", async (t) => {
+  const { type, directory } = createTestCli(t);
   for (const [name, text, said] of files) {
     writeFileSync(join(directory, name), text);
     const { code, err } = await type("run", "all-well", "--workload", name);

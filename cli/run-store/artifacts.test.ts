@@ -1,13 +1,13 @@
 import test from "ava";
 import { sampleDrift } from "../../reports/sample-recording.ts";
-import { noCause, noIndex, Trace, traced } from "../../sim/kernel/trace/trace.ts";
-import { artefactsOf } from "./artifacts.ts";
+import { noCause, noIndex, Trace, traceCodes } from "../../sim/kernel/trace/trace.ts";
+import { createRunArtifacts } from "./artifacts.ts";
 import type { RunFile } from "./run-file.ts";
 
 const recording = sampleDrift("holds");
 const traces = recording.cases.map(({ result }) => {
   const trace = new Trace(["storage-a"], [result.name]);
-  trace.append(10, traced.timer, 0, noIndex, 0, noCause);
+  trace.append(10, traceCodes.timer, 0, noIndex, 0, noCause);
   return trace;
 });
 const run: RunFile = {
@@ -24,13 +24,13 @@ const run: RunFile = {
 
 const files = (): ReadonlyMap<string, string> =>
   new Map(
-    artefactsOf(recording, traces, run, false).map(({ name, contents }) => [
+    createRunArtifacts(recording, traces, run, false).map(({ name, contents }) => [
       name,
       Buffer.concat([...contents].map((piece) => Buffer.from(piece))).toString("latin1"),
     ]),
   );
 
-test("a run's folder has these files, the one that seals it last", (t) => {
+test("a run's folder has the expected files, with config.json written last", (t) => {
   t.deepEqual(
     [...files().keys()],
     [
@@ -45,7 +45,7 @@ test("a run's folder has these files, the one that seals it last", (t) => {
   );
 });
 
-test("the same run gives the same bytes in every file", (t) => {
+test("the same run produces identical bytes in every file", (t) => {
   t.deepEqual(files(), files());
 });
 
@@ -53,7 +53,7 @@ test("the verdict comes first in the results", (t) => {
   t.true(files().get("results.json")!.startsWith('{\n  "verdict": "broken",\n  "sentence": '));
 });
 
-test("the histories of all cases are in one file, each under its name", (t) => {
+test("the histories of all cases are in one file, each labeled with its case", (t) => {
   const lines = files().get("history.jsonl")!.trimEnd().split("\n");
   const names = new Set(lines.map((line) => (JSON.parse(line) as { case: string }).case));
   t.deepEqual(

@@ -4,25 +4,27 @@ import { renderReport } from "../../reports/page.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { historyTable } from "./history-table.ts";
 import { formatRunFile, type RunFile } from "./run-file.ts";
-import type { Artefact } from "./store.ts";
+import type { RunArtifact } from "./store.ts";
 import { encodeTraceFile } from "./trace-file.ts";
-import { mostRecords, traceLines } from "./trace-lines.ts";
-
-/** Records that `trace.bin` may have: it is made in memory, six bytes a record. */
-const mostEncoded = 10_000_000;
+import { maxTraceRecords, traceLines } from "./trace-lines.ts";
 
 /**
- * The files of a run's folder. Nothing in them knows the wall clock: the same run gives the same
- * bytes.
- *
- * @param traces one for each case, in their order
+ * The maximum number of records in `trace.bin`, which is built in memory at six bytes per record.
  */
-export function artefactsOf(
+const maxEncodedRecords = 10_000_000;
+
+/**
+ * Returns the files of a run's folder. They contain no wall-clock times, so the same run produces
+ * identical bytes.
+ *
+ * @param traces one trace per case, in case order
+ */
+export function createRunArtifacts(
   recording: RunRecording,
   traces: readonly Trace[],
   run: RunFile,
   traceAll: boolean,
-): readonly Artefact[] {
+): readonly RunArtifact[] {
   const cases = recording.cases.map(({ result, operations, windows }, index) => {
     const { name, virtualTime } = result;
     return { name, operations, windows, virtualTime, trace: traces[index]! };
@@ -32,20 +34,22 @@ export function artefactsOf(
       yield* format(name, operations, virtualTime);
   }
   const records = cases.reduce((sum, { trace }) => sum + trace.length, 0);
-  const most = traceAll ? Number.POSITIVE_INFINITY : mostRecords;
+  const recordLimit = traceAll ? Number.POSITIVE_INFINITY : maxTraceRecords;
   return [
     { name: "report.html", contents: [renderReport(recording)] },
-    { name: "results.json", contents: [resultsText(recording)] },
+    { name: "results.json", contents: [formatResults(recording)] },
     { name: "history.jsonl", contents: histories(historyLines) },
     { name: "history.txt", contents: histories(historyTable) },
-    { name: "trace.jsonl", contents: traceLines(cases, most) },
-    ...(records > mostEncoded ? [] : [{ name: "trace.bin", contents: encodeTraceFile(cases) }]),
+    { name: "trace.jsonl", contents: traceLines(cases, recordLimit) },
+    ...(records > maxEncodedRecords
+      ? []
+      : [{ name: "trace.bin", contents: encodeTraceFile(cases) }]),
     { name: "config.json", contents: [formatRunFile(run)] },
   ];
 }
 
-/** The verdict first: it is what most who open the file are looking for. */
-function resultsText({ result }: RunRecording): string {
+/** Puts the verdict first, because that is what most readers of the file look for. */
+function formatResults({ result }: RunRecording): string {
   const { verdict, sentence, ...rest } = result;
   return `${JSON.stringify({ verdict, sentence, ...rest }, undefined, 2)}\n`;
 }

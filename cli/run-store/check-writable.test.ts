@@ -1,4 +1,7 @@
-/** What cannot be kept is refused before anything runs: these scenarios would fail if they did. */
+/**
+ * An unwritable output path is rejected before anything runs. These scenarios would fail if they
+ * ran.
+ */
 
 import { execFile } from "node:child_process";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
@@ -6,7 +9,7 @@ import { join } from "node:path";
 import { platform } from "node:process";
 import test from "ava";
 import { cliArguments } from "../../scripts/node-arguments.ts";
-import { desk } from "../commands.test-helper.ts";
+import { createTestCli } from "../commands.test-helper.ts";
 
 const notAFolder = "a part of the path is a file, not a folder";
 
@@ -18,8 +21,8 @@ for (const [line, sentence] of [
   ["shrink crashes --seed 1 --out file/below", `cannot write file/below: ${notAFolder}`],
   ["shrink crashes --seed 1 --out folder", "cannot write folder: it is a folder"],
 ] as const) {
-  test(`nothing runs for a place that cannot be written: ${line}`, async (t) => {
-    const { directory, type } = desk(t);
+  test(`nothing runs if the output path is not writable: ${line}`, async (t) => {
+    const { directory, type } = createTestCli(t);
     writeFileSync(join(directory, "file"), "mine");
     mkdirSync(join(directory, "folder"));
     const { code, out, err } = await type(...line.split(" "));
@@ -31,10 +34,10 @@ for (const [line, sentence] of [
 const testOnLinux = platform === "linux" ? test : test.skip;
 
 testOnLinux("nothing runs where there is no room for a file [needs sh]", async (t) => {
-  const { directory } = desk(t);
+  const { directory } = createTestCli(t);
   const quorate = [process.execPath, ...cliArguments];
   const words = ["run", "leader-crash", "--seed", "1", "--out", "kept"];
-  // Files of at most a few KB, as if the disk were full behind them.
+  // Limit files to a few KB to simulate a full disk.
   const shell = ["-c", 'ulimit -f 8 && exec "$@"', "sh", ...quorate, ...words];
   const said = await new Promise((resolve) => {
     execFile("sh", shell, { cwd: directory }, (error, out, err) =>

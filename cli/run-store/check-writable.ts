@@ -1,31 +1,32 @@
 /**
- * Tried before a command works, as nobody should wait for what cannot be kept. Each throws the system's
- * error where it refuses, and leaves no trace.
+ * Checks that output paths are writable before a command starts, so that the user does not wait for
+ * results that cannot be saved. Each check throws the operating system's error on failure and
+ * leaves no files behind.
  */
 
 import { closeSync, existsSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { hiddenPlace } from "./temp-paths.ts";
-import { writePieces } from "./write-file.ts";
+import { createTempPath } from "./temp-paths.ts";
+import { writeChunks } from "./write-file.ts";
 
-/** Less than any run takes: a disk without it is full. */
-const least = 1 << 16;
+/** Every run needs more space than this, so a disk with less is considered full. */
+const probeBytes = 1 << 16;
 
-/** Whether files can be written into a folder that is there or will be made. */
-export function tryFolder(folder: string): void {
+/** Checks that files can be written to a folder, which need not exist yet. */
+export function assertFolderWritable(folder: string): void {
   let existing = folder;
   while (!existsSync(existing)) existing = dirname(existing);
-  const hidden = hiddenPlace(existing);
-  mkdirSync(hidden);
+  const tempPath = createTempPath(existing);
+  mkdirSync(tempPath);
   try {
-    writePieces(join(hidden, "room"), [new Uint8Array(least)], { flag: "wx" });
+    writeChunks(join(tempPath, "room"), [new Uint8Array(probeBytes)], { flag: "wx" });
   } finally {
-    rmSync(hidden, { recursive: true, force: true });
+    rmSync(tempPath, { recursive: true, force: true });
   }
 }
 
-/** Whether this file can be written, or written over. */
-export function tryFile(path: string): void {
+/** Checks that a file can be created or overwritten. */
+export function assertFileWritable(path: string): void {
   if (existsSync(path)) closeSync(openSync(path, "r+"));
-  else tryFolder(dirname(path));
+  else assertFolderWritable(dirname(path));
 }

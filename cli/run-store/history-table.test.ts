@@ -4,7 +4,7 @@ import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { historyTable } from "./history-table.ts";
 
-test("a history is a table that one can read aloud", (t) => {
+test("a history is formatted as a readable table", (t) => {
   const refused: Operation = {
     request: 21 as RequestId,
     client: 0,

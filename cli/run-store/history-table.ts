@@ -3,13 +3,13 @@ import { countOf } from "../../properties/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { printable } from "../terminal/printable.ts";
 
-/** `history.txt`: the same history for people, in columns under the name of its case. */
+/** Formats `history.txt`, a human-readable table of the history under the name of its case. */
 export function* historyTable(
   caseName: string,
   operations: readonly Operation[],
   end: number,
 ): Generator<string> {
-  yield `# ${printable(caseName)}: time in s, client, what, operation, key, value, request\n`;
+  yield `# ${printable(caseName)}: time in s, client, type, operation, key, value, request\n`;
   let width = 0;
   for (const { process } of operations) width = Math.max(width, process.length);
   for (const entry of historyEntries(caseName, operations, end)) {
@@ -21,7 +21,7 @@ export function* historyTable(
       type.padEnd(6),
       f.padEnd(6),
       printable(key),
-      page === undefined ? (value === null ? "nil" : JSON.stringify(value)) : pageText(page),
+      page === undefined ? (value === null ? "nil" : JSON.stringify(value)) : formatPage(page),
       `r${request}`,
       ...(consistency === undefined ? [] : [consistency]),
       ...(error === undefined ? [] : [error]),
@@ -31,6 +31,6 @@ export function* historyTable(
   }
 }
 
-/** How many items, and whether there are more behind them. */
-const pageText = ({ items, last }: NonNullable<Operation["page"]>): string =>
+/** Formats the number of items in a page, with "+" if more pages follow. */
+const formatPage = ({ items, last }: NonNullable<Operation["page"]>): string =>
   `${countOf(items.length, "item")}${last === undefined ? "" : "+"}`;

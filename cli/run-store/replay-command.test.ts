@@ -3,11 +3,11 @@ import { replayCommand } from "./replay-command.ts";
 
 const least = { scenario: "leader-crash", seed: 7, mode: "fast", changes: {} } as const;
 
-test("the shortest replay names scenario and seed", (t) => {
+test("the shortest replay command has only the scenario and seed", (t) => {
   t.is(replayCommand(least), "npx quorate run leader-crash --seed 7");
 });
 
-test("all that decides a run is in its replay", (t) => {
+test("the replay command includes every parameter that affects the run", (t) => {
   t.is(
     replayCommand({
       ...least,
@@ -21,7 +21,7 @@ test("all that decides a run is in its replay", (t) => {
   );
 });
 
-test("what a shell would take apart is quoted", (t) => {
+test("arguments with shell metacharacters are quoted", (t) => {
   t.is(
     replayCommand({ ...least, workload: { from: "it's; here.csv", scale: 1 } }),
     "npx quorate run leader-crash --seed 7 --workload 'it'\\''s; here.csv'",

@@ -1,9 +1,9 @@
 import type { SeedRange } from "../options/seed.ts";
-import { loadWords } from "../options/workload/load-flags.ts";
+import { formatWorkloadArgs } from "../options/workload/load-flags.ts";
 import type { RunFile } from "./run-file.ts";
 
-/** What of a run decides what happens in it. */
-export type Asked = Pick<
+/** The parameters that determine what happens in a run. */
+export type RunParameters = Pick<
   RunFile,
   | "scenario"
   | "seed"
@@ -20,28 +20,38 @@ export type Asked = Pick<
   | "maxEvents"
 >;
 
-type ReplayOptions = Omit<Asked, "scenario" | "seed" | "mode" | "workload">;
+type ReplayOptions = Omit<RunParameters, "scenario" | "seed" | "mode" | "workload">;
 
-/** The one line that runs this run again, for a POSIX shell. */
-export const replayCommand = ({ scenario, seed, ...options }: Asked): string =>
-  ["npx quorate run", quoted(scenario), "--seed", String(seed), ...textsOf(options)].join(" ");
+/** Returns the POSIX shell command that reproduces a run. */
+export const replayCommand = ({ scenario, seed, ...options }: RunParameters): string =>
+  [
+    "npx quorate run",
+    shellQuote(scenario),
+    "--seed",
+    String(seed),
+    ...listQuotedOptions(options),
+  ].join(" ");
 
-/** What stands behind the seed in that line: all that was asked for beside the scenario. */
-export const optionText = (options: RunOptions): string => textsOf(options).join(" ");
+/** Returns the options that follow the seed in a replay command. */
+export const formatRunOptions = (options: RunOptions): string =>
+  listQuotedOptions(options).join(" ");
 
-type RunOptions = ReplayOptions & Partial<Pick<Asked, "mode" | "workload">>;
+type RunOptions = ReplayOptions & Partial<Pick<RunParameters, "mode" | "workload">>;
 
-function textsOf({ mode, workload, ...options }: RunOptions): readonly string[] {
-  const words = [...settingWords(options)];
+function listQuotedOptions({ mode, workload, ...options }: RunOptions): readonly string[] {
+  const words = [...settingArgs(options)];
   if (workload !== undefined) words.push("--workload", workload.from);
   if (workload !== undefined && workload.scale !== 1) words.push("--scale", String(workload.scale));
-  words.push(...optionWords(options));
+  words.push(...optionArgs(options));
   if (mode === "check") words.push("--check");
-  return words.map(quoted);
+  return words.map(shellQuote);
 }
 
-/** The one line that searches these seeds again: what it does on the last follows from the others. */
-export function searchCommand(
+/**
+ * Returns the command that repeats a guided search. The whole range is needed, because the last
+ * run's faults depend on the earlier runs.
+ */
+export function formatSearchCommand(
   scenarios: readonly string[],
   { first, last }: SeedRange,
   options: ReplayOptions,
@@ -55,11 +65,11 @@ export function searchCommand(
     "--seeds",
     `${first}..${last}`,
   ];
-  return [...words, ...settingWords(options), ...optionWords(options)].map(quoted).join(" ");
+  return [...words, ...settingArgs(options), ...optionArgs(options)].map(shellQuote).join(" ");
 }
 
-/** What a sweep was asked for, but for where it puts its results and how many runs it does at a time. */
-interface AskedSweep {
+/** The parameters of a sweep, excluding its output folder and number of jobs. */
+interface SweepParameters {
   readonly scenarios: readonly string[];
   readonly seeds: SeedRange;
   readonly manner: ReplayOptions;
@@ -69,8 +79,8 @@ interface AskedSweep {
   readonly shard?: { readonly index: number; readonly of: number };
 }
 
-/** The one line that judges the same runs again. */
-export function sweepCommand({ scenarios, seeds, manner, ...plan }: AskedSweep): string {
+/** Returns the command that repeats a sweep. */
+export function formatSweepCommand({ scenarios, seeds, manner, ...plan }: SweepParameters): string {
   const { coverage, untilPlateau, guided, shard } = plan;
   const words = [
     "npx",
@@ -84,13 +94,13 @@ export function sweepCommand({ scenarios, seeds, manner, ...plan }: AskedSweep):
   else if (untilPlateau === undefined && coverage) words.push("--coverage");
   if (untilPlateau !== undefined) words.push("--until-plateau", String(untilPlateau));
   if (shard !== undefined) words.push("--shard", `${shard.index}/${shard.of}`);
-  return [...words, ...settingWords(manner), ...optionWords(manner)].map(quoted).join(" ");
+  return [...words, ...settingArgs(manner), ...optionArgs(manner)].map(shellQuote).join(" ");
 }
 
-const settingWords = ({ changes }: ReplayOptions): readonly string[] =>
+const settingArgs = ({ changes }: ReplayOptions): readonly string[] =>
   Object.entries(changes).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
 
-function optionWords({
+function optionArgs({
   table,
   load,
   weather,
@@ -100,7 +110,10 @@ function optionWords({
   mainOnly,
   maxEvents,
 }: ReplayOptions): readonly string[] {
-  const words = [...(table === undefined ? [] : ["--table", table.from]), ...loadWords(load)];
+  const words = [
+    ...(table === undefined ? [] : ["--table", table.from]),
+    ...formatWorkloadArgs(load),
+  ];
   if (schedule !== undefined) words.push("--faults", schedule.from);
   if (weather !== undefined) words.push("--weather", String(weather));
   if (pct !== undefined) words.push("--pct", String(pct));
@@ -110,6 +123,6 @@ function optionWords({
   return words;
 }
 
-/** A word for a POSIX shell. */
-export const quoted = (word: string): string =>
+/** Quotes an argument for a POSIX shell, if necessary. */
+export const shellQuote = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;

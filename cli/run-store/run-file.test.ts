@@ -17,17 +17,17 @@ const run: RunFile = {
   cases: [{ name: "dynamodb", fingerprint: "f1", events: 12 }],
 };
 
-test("a run file is read as it was written", (t) => {
+test("a run file survives a round trip", (t) => {
   t.deepEqual(parseRunFile(formatRunFile(run), "config.json"), { run, edited: false });
 });
 
-test("absent parts stay absent", (t) => {
+test("absent fields stay absent", (t) => {
   const { commit: _, workload: __, maxEvents: ___, ...least } = run;
   const read = parseRunFile(formatRunFile(least), "config.json");
   t.deepEqual(read, { run: least, edited: false });
 });
 
-test("an edited file is noticed, a reordered one is the same", (t) => {
+test("an edited file is detected, but reordered fields are not an edit", (t) => {
   const text = formatRunFile(run);
   t.true(parseRunFile(text.replace('"seed": 7', '"seed": 8'), "config.json").edited);
   const document = JSON.parse(text) as Record<string, unknown>;
@@ -59,7 +59,7 @@ const damaged: readonly (readonly [string, string])[] = [
 ];
 
 for (const [text, message] of damaged) {
-  test(`refused: ${message}, from ${text.length} characters`, (t) => {
+  test(`rejected: ${message}, from ${text.length} characters`, (t) => {
     const error = t.throws(() => parseRunFile(text, "config.json"), { instanceOf: UsageError });
     t.true(error!.message.startsWith(message), error!.message);
   });

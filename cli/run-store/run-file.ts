@@ -1,40 +1,43 @@
-/** `config.json`: everything it takes to run a run again, and what it came to. */
+/**
+ * Reads and writes `config.json`, which holds everything needed to repeat a run, and its
+ * fingerprints.
+ */
 
 import { createHash } from "node:crypto";
 import * as v from "valibot";
 import type { FingerprintParts } from "../../scenarios/engine/runner/case-fingerprint.ts";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
-import type { LoadTexts } from "../../scenarios/inputs/workload/told-load.ts";
+import type { WorkloadFlagValues } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import {
   between,
   count,
+  integerInRange,
   listOf,
+  objectSchema,
   oneOfThese,
-  onlyOf,
   parseJson,
-  partsOf,
+  parseWithSchema,
   positive,
   text,
   texts,
-  wholeFrom,
-} from "../reading/stored-parts.ts";
+} from "../reading/file-schemas.ts";
 import { UsageError } from "../usage-error.ts";
-import { type GivenTable, givenTable } from "./stored-table.ts";
+import { type UserTable, userTableSchema } from "./stored-table.ts";
 
-/** The load a run read from a file, or the name of one that comes with quorate. */
+/** The source of a run's workload: a file or a built-in preset. */
 export interface WorkloadSource {
-  /** As given: a path, or "preset:NAME". */
+  /** The value of `--workload`: a path or "preset:NAME". */
   readonly from: string;
-  /** Of the file's bytes, in hexadecimal; absent for a preset. */
+  /** The hexadecimal hash of the file's bytes. Absent for a preset. */
   readonly sha256?: string;
   readonly scale: number;
 }
 
 /** A fault schedule that a run read from a file. */
-export interface GivenSchedule {
+export interface UserFaultSchedule {
   readonly from: string;
   readonly faults: readonly FaultSpec[];
 }
@@ -48,28 +51,31 @@ export interface RunFile {
   readonly mode: "fast" | "check";
   readonly changes: Readonly<Record<string, string>>;
   readonly workload?: WorkloadSource;
-  /** Intensity of the faults drawn on top of the scenario's own; absent: none. */
+  /** The intensity of the random faults added to the scenario's own. Absent if there are none. */
   readonly weather?: number;
-  /** Faults in place of the scenario's own, as they were in the file; absent: its own. */
-  readonly schedule?: GivenSchedule;
-  /** How many orders of urgency were drawn for the servers; absent: none. */
+  /** The faults from a schedule file, which replace the scenario's own. */
+  readonly schedule?: UserFaultSchedule;
+  /** The number of random priority orders for the servers (`--pct`), if any. */
   readonly pct?: number;
-  /** In place of the scenario's own; absent: its own. */
-  readonly table?: GivenTable;
-  /** What was told of the load, by the flags' names, as it was typed; absent: it is the scenario's. */
-  readonly load?: LoadTexts;
-  /** The load is cut to this virtual length: "5s"; absent: whole. */
+  /** The table that replaces the scenario's own, if any. */
+  readonly table?: UserTable;
+  /**
+   * The table and workload flags as typed, keyed by name. Absent if the scenario's workload is
+   * unchanged.
+   */
+  readonly load?: WorkloadFlagValues;
+  /** The simulated duration to which the workload is shortened, such as "5s". */
   readonly for?: string;
-  /** Control runs were left out. */
+  /** Set if control runs were skipped. */
   readonly mainOnly?: true;
   readonly maxEvents?: number;
   readonly configHash: string;
   readonly fingerprint: string;
-  readonly cases: readonly CaseMark[];
+  readonly cases: readonly StoredCase[];
 }
 
-/** What one case came to. */
-export interface CaseMark {
+/** The recorded fingerprint and event count of one case. */
+export interface StoredCase {
   readonly name: string;
   readonly fingerprint: string;
   readonly events: number;
@@ -77,8 +83,8 @@ export interface CaseMark {
   readonly parts?: FingerprintParts;
 }
 
-/** A run file as read, and whether it is as it was written. */
-export interface ReadRunFile {
+/** A parsed run file, and whether it was edited after it was written. */
+export interface ParsedRunFile {
   readonly run: RunFile;
   readonly edited: boolean;
 }
@@ -87,70 +93,79 @@ export function formatRunFile(run: RunFile): string {
   return `${JSON.stringify({ ...run, checksum: checksum(run) }, undefined, 2)}\n`;
 }
 
-/** Options of a run that have parts of their own; a sweep's plan has them too. */
-export const runOptionParts = {
+/** The schemas of the run options, which a sweep's plan shares. */
+export const runOptionSchemas = {
   changes: texts,
   weather: v.exactOptional(between(0.01, 100)),
   schedule: v.exactOptional(
-    onlyOf({ from: text, faults: v.custom<readonly FaultSpec[]>(isSchedule, "a list of faults") }),
+    objectSchema({
+      from: text,
+      faults: v.custom<readonly FaultSpec[]>(isSchedule, "a list of faults"),
+    }),
   ),
-  pct: v.exactOptional(wholeFrom(1, 999)),
-  table: v.exactOptional(givenTable),
+  pct: v.exactOptional(integerInRange(1, 999)),
+  table: v.exactOptional(userTableSchema),
   load: v.exactOptional(texts),
-  for: v.exactOptional(v.custom<string>(isLength, 'a length such as "5s"')),
+  for: v.exactOptional(v.custom<string>(isDuration, 'a duration such as "5s"')),
   mainOnly: v.exactOptional(v.literal(true, "true")),
-  maxEvents: v.exactOptional(wholeFrom(1)),
+  maxEvents: v.exactOptional(integerInRange(1)),
 };
 
-/** Others beside them are left out: the checksum is over these. */
-const runParts = onlyOf({
+/** Unknown fields are dropped, because the checksum covers only these fields. */
+const runFileSchema = objectSchema({
   tool: v.literal("quorate"),
   version: text,
   commit: v.exactOptional(text),
   scenario: text,
   seed: count,
   mode: oneOfThese(["fast", "check"]),
-  ...runOptionParts,
-  workload: v.exactOptional(onlyOf({ from: text, sha256: v.exactOptional(text), scale: positive })),
+  ...runOptionSchemas,
+  workload: v.exactOptional(
+    objectSchema({ from: text, sha256: v.exactOptional(text), scale: positive }),
+  ),
   configHash: text,
   fingerprint: text,
   cases: listOf(
-    onlyOf({
+    objectSchema({
       name: text,
       fingerprint: text,
       events: count,
-      parts: v.exactOptional(onlyOf({ events: text, history: text, storage: text })),
+      parts: v.exactOptional(objectSchema({ events: text, history: text, storage: text })),
     }),
   ),
 });
 
 /**
- * @param name the file's, for messages
- * @throws UsageError for a text that is no run file, saying which part of it is wrong
+ * Parses and validates a run file.
+ *
+ * @param name the file name, for error messages
+ * @throws UsageError that names the invalid field
  */
-export function parseRunFile(content: string, name: string): ReadRunFile {
+export function parseRunFile(content: string, name: string): ParsedRunFile {
   const document = parseJson(content, name);
   if (!isObject(document)) {
-    throw new UsageError(`${name} is not a run of quorate: expected a JSON object`);
+    throw new UsageError(`${name} is not a Quorate run file: expected a JSON object`);
   }
   if (document.tool !== "quorate") {
-    throw new UsageError(`${name} is not a run of quorate: expected "tool" to be "quorate"`);
+    throw new UsageError(`${name} is not a Quorate run file: expected "tool" to be "quorate"`);
   }
   if ("comparison" in document) {
     throw new UsageError(
-      `${name} is a comparison: expected \`${document.replay}\` to see it again`,
+      `${name} describes a comparison, not a run: repeat it with \`${document.replay}\``,
     );
   }
-  const run: RunFile = partsOf(runParts, document, name);
+  const run: RunFile = parseWithSchema(runFileSchema, document, name);
   return { run, edited: document.checksum !== checksum(run) };
 }
 
-/** Tells an edited file from a changed program. No secret: it guards against nothing else. */
+/** Distinguishes an edited file from a changed program. It is not a security measure. */
 const checksum = (run: RunFile): string =>
-  createHash("sha256").update(JSON.stringify(run, inOrderOfName)).digest("hex").slice(0, 16);
+  createHash("sha256").update(JSON.stringify(run, sortKeys)).digest("hex").slice(0, 16);
 
-/** For `JSON.stringify`: the order in which an object's parts were written down means nothing. */
-const inOrderOfName = (_: string, value: unknown): unknown =>
+/**
+ * A `JSON.stringify` replacer that sorts keys, so that the checksum does not depend on their order.
+ */
+const sortKeys = (_: string, value: unknown): unknown =>
   isObject(value)
     ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
     : value;
@@ -163,6 +178,6 @@ function isSchedule(value: unknown): boolean {
   }
 }
 
-function isLength(value: unknown): boolean {
+function isDuration(value: unknown): boolean {
   return typeof value === "string" && (parseDuration(value) ?? 0) > 0;
 }

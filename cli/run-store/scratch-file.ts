@@ -4,21 +4,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
-import { systemReason, UsageError } from "../usage-error.ts";
+import { describeSystemError, UsageError } from "../usage-error.ts";
 
-/** Room in a temporary file, made when it is first of use. */
+/** Scratch space in a temporary file, which is created on first use. */
 export interface ScratchFile extends Scratch {
-  /** Gives the room back. */
+  /** Releases the disk space. */
   close(): void;
 }
 
-/** About 12 MB of operations. Many more would fragment the heap. */
+/** The number of operations to keep in memory, about 12 MB. Many more would fragment the heap. */
 const held = 1 << 15;
 
 /**
- * The file has no name from the start, so that nothing of it is left however the program ends.
- *
- * @throws UsageError when the disk refuses
+ * The file is unlinked as soon as it is created, so that nothing remains however the program exits.
+ * `append` throws a UsageError if the file cannot be written.
  */
 export function scratchFile(): ScratchFile {
   let file: number | undefined;
@@ -28,13 +27,13 @@ export function scratchFile(): ScratchFile {
     append(bytes) {
       const start = end;
       try {
-        file ??= openNameless();
+        file ??= openUnlinkedFile();
         for (let done = 0; done < bytes.length; ) {
           done += writeSync(file, bytes, done, bytes.length - done, start + done);
         }
       } catch (error) {
         throw new UsageError(
-          `cannot put what a long run leaves into ${tmpdir()}: ${systemReason(error)}; expected room there, or TMPDIR to name a folder that has it`,
+          `cannot write temporary data for a long run to ${tmpdir()}: ${describeSystemError(error)}; free up space there, or set TMPDIR to another folder`,
         );
       }
       end += bytes.length;
@@ -53,13 +52,14 @@ export function scratchFile(): ScratchFile {
 }
 
 /**
- * V8 lets its heap grow to a multiple of what is in use before it clears up, and fragments it. A run so
- * long that it needs this file would take twice the memory for that, and hardly less time.
+ * By default, V8 lets the heap grow to a multiple of the live data before collecting, which also
+ * fragments it. A run long enough to need this file would use twice the memory and be only slightly
+ * faster.
  */
-const clearUpEarly = (): void => setFlagsFromString("--optimize-for-size");
+const optimizeForMemory = (): void => setFlagsFromString("--optimize-for-size");
 
-function openNameless(): number {
-  clearUpEarly();
+function openUnlinkedFile(): number {
+  optimizeForMemory();
   const path = join(tmpdir(), `quorate-${randomBytes(8).toString("hex")}`);
   const file = openSync(path, "wx+", 0o600);
   unlinkSync(path);

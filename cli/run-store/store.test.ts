@@ -13,8 +13,8 @@ import { join } from "node:path";
 import test from "ava";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { UsageError } from "../usage-error.ts";
-import { type Artefact, chooseFolder, linkLatest, shown, writeFolder } from "./store.ts";
-import { self } from "./temp-paths.ts";
+import { chooseFolder, displayPath, linkLatest, type RunArtifact, writeFolder } from "./store.ts";
+import { currentProcess } from "./temp-paths.ts";
 
 const made: string[] = [];
 const emptyFolder = (): string => {
@@ -26,16 +26,16 @@ test.after.always(() => {
   for (const folder of made) rmSync(folder, { recursive: true, force: true });
 });
 
-const run = (report: string): readonly Artefact[] => [
+const run = (report: string): readonly RunArtifact[] => [
   { name: "report.html", contents: [report] },
   { name: "trace.bin", contents: [new Uint8Array([1, 2]), new Uint8Array([3])] },
   { name: "config.json", contents: ['{"tool":"quorate"}'] },
 ];
 
-test("a run gets a folder of its own, named after the instant in UTC", (t) => {
+test("a run gets its own folder, named after the time in UTC", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   const folder = chooseFolder(io, "leader-crash", undefined);
-  t.is(shown(io, folder), join("store", "leader-crash", "20260101T000000.000Z"));
+  t.is(displayPath(io, folder), join("store", "leader-crash", "20260101T000000.000Z"));
   t.deepEqual(readdirSync(io.directory), [], "choosing leaves no trace");
 
   writeFolder(io, folder, run("one"));
@@ -45,7 +45,7 @@ test("a run gets a folder of its own, named after the instant in UTC", (t) => {
   t.deepEqual(readdirSync(join(folder, "..")).sort(), ["20260101T000000.000Z", "latest"]);
 });
 
-test("a second run of the same instant goes beside the first, and latest moves on", (t) => {
+test("a second run at the same time gets a separate folder, and latest points to it", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   for (const report of ["one", "two"]) {
     const folder = chooseFolder(io, "leader-crash", undefined);
@@ -58,7 +58,7 @@ test("a second run of the same instant goes beside the first, and latest moves o
   t.is(readFileSync(join(store, "20260101T000000.000Z", "report.html"), "utf8"), "one");
 });
 
-test("a chosen folder is used as it is, and a run in it is replaced", (t) => {
+test("a specified folder is used directly, and a run in it is replaced", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   for (const report of ["one", "two"]) {
     const folder = chooseFolder(io, "leader-crash", "deep/below");
@@ -70,7 +70,7 @@ test("a chosen folder is used as it is, and a run in it is replaced", (t) => {
   t.deepEqual(readdirSync(folder).sort(), ["config.json", "report.html", "trace.bin"]);
 });
 
-test("a folder with other things in it keeps them", (t) => {
+test("unrelated files in the folder are kept", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   writeFileSync(join(io.directory, "notes.txt"), "mine");
   writeFolder(io, chooseFolder(io, "leader-crash", "."), run("one"));
@@ -78,7 +78,7 @@ test("a folder with other things in it keeps them", (t) => {
   t.is(readFileSync(join(io.directory, "report.html"), "utf8"), "one");
 });
 
-test("a file of the same name that is no run's is never replaced", (t) => {
+test("a file with the same name that no run wrote is never replaced", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   writeFileSync(join(io.directory, "config.json"), "{}");
   t.throws(() => chooseFolder(io, "leader-crash", "."), {
@@ -87,11 +87,11 @@ test("a file of the same name that is no run's is never replaced", (t) => {
   });
 });
 
-test("a run that was killed on its way into place is replaced, and nothing of it stays", (t) => {
+test("a run that was killed while being moved into place is replaced completely", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   const folder = join(io.directory, "standing");
   const { pid } = spawnSync(process.execPath, ["--version"]);
-  const hidden = join(folder, `.quorate-${self.host}-${pid}-0123456789ab`);
+  const hidden = join(folder, `.quorate-${currentProcess.host}-${pid}-0123456789ab`);
   mkdirSync(hidden, { recursive: true });
   writeFileSync(join(folder, "report.html"), "half");
   writeFileSync(join(hidden, "config.json"), '{"tool":"quorate"}');
@@ -100,7 +100,7 @@ test("a run that was killed on its way into place is replaced, and nothing of it
   t.is(readFileSync(join(folder, "report.html"), "utf8"), "one");
 });
 
-test("a folder that cannot be is refused before anything is run", (t) => {
+test("a folder that cannot be created is rejected before anything runs", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   writeFileSync(join(io.directory, "file"), "");
   t.throws(() => chooseFolder(io, "leader-crash", "file/below"), {
@@ -110,7 +110,7 @@ test("a folder that cannot be is refused before anything is run", (t) => {
   t.deepEqual(readdirSync(io.directory), ["file"]);
 });
 
-test("a run that fails to be written leaves nothing", (t) => {
+test("a run that fails to be written leaves no files", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   const folder = join(io.directory, "store", "run");
   function* failing(): Generator<string> {
@@ -122,7 +122,7 @@ test("a run that fails to be written leaves nothing", (t) => {
   t.deepEqual(readdirSync(join(io.directory, "store")), []);
 });
 
-test("a run written into a standing folder appears whole or not at all", (t) => {
+test("a run written to an existing folder appears completely or not at all", (t) => {
   const io = memoryIo({ directory: emptyFolder() });
   mkdirSync(join(io.directory, "standing"));
   const folder = join(io.directory, "standing");

@@ -9,111 +9,121 @@ import {
   symlinkSync,
 } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { inFileNames } from "../catalog/user-scenario/path.ts";
+import { toFileNamePart } from "../catalog/user-scenario/path.ts";
 import type { Io } from "../io.ts";
-import { isSystemError, systemReason, UsageError } from "../usage-error.ts";
-import { tryFolder } from "./check-writable.ts";
-import { clearLeftovers, hiddenPlace, leftoversIn } from "./temp-paths.ts";
-import { type Pieces, writePieces } from "./write-file.ts";
+import { describeSystemError, isSystemError, UsageError } from "../usage-error.ts";
+import { assertFolderWritable } from "./check-writable.ts";
+import { clearLeftovers, createTempPath, findLeftovers } from "./temp-paths.ts";
+import { type FileChunks, writeChunks } from "./write-file.ts";
 
-/** One file to be: its name, and its contents in pieces. */
-export interface Artefact {
+/** A file to write: its name and its contents in chunks. */
+export interface RunArtifact {
   readonly name: string;
-  readonly contents: Pieces;
+  readonly contents: FileChunks;
 }
 
-/** Written last and removed first: a folder that holds one holds a whole run. */
-const seal = "config.json";
+/**
+ * This file is written last and removed first, so a folder that contains it contains a complete
+ * run.
+ */
+const completionMarker = "config.json";
 
 /**
- * The folder a run will be written into: `out` if given, else `store/<scenario>/<stamp>`. Made sure
- * of before the run starts, so that nobody waits for a run that cannot be kept; leaves no trace.
+ * Returns the output folder for a run: `out` if given, else `store/<scenario>/<timestamp>`. The
+ * folder is checked before the run starts, so that the user does not wait for results that cannot
+ * be saved. Nothing is created.
  *
- * @throws UsageError when it cannot be written, or holds files of the same names that are no run's
+ * @throws UsageError if the folder is not writable or has conflicting files that no run wrote
  */
 export function chooseFolder(io: Io, scenario: string, out: string | undefined): string {
-  const stamp = io.now().toISOString().replaceAll(/[-:]/g, "");
-  const folder = resolve(io.directory, out ?? join("store", inFileNames(scenario), stamp));
+  const timestamp = io.now().toISOString().replaceAll(/[-:]/g, "");
+  const folder = resolve(io.directory, out ?? join("store", toFileNamePart(scenario), timestamp));
   checkFolder(io, folder);
-  if (existsSync(folder)) refuseOthersFiles(io, folder);
-  return out === undefined ? untaken(folder) : folder;
+  if (existsSync(folder)) rejectForeignFiles(io, folder);
+  return out === undefined ? findUnusedPath(folder) : folder;
 }
 
-/** @throws UsageError when nothing can be written into a folder that is there or will be */
+/** @throws UsageError if the folder, which need not exist yet, is not writable */
 export const checkFolder = (io: Io, folder: string): void =>
-  writingInto(io, folder, () => tryFolder(folder));
+  withFolderWriteError(io, folder, () => assertFolderWritable(folder));
 
 /**
- * Writes a run's files: first whole into a hidden folder beside, then into place in one step. A
- * folder that exists already gets them one by one, the seal last.
+ * Writes a run's files to a temporary folder and then renames it atomically. If the target folder
+ * already exists, the files are moved one by one, with config.json last.
  *
- * @throws UsageError when the disk refuses; nothing of the run is left then
+ * @throws UsageError if writing fails, in which case no files of the run remain
  */
-export function writeFolder(io: Io, folder: string, artefacts: readonly Artefact[]): void {
+export function writeFolder(io: Io, folder: string, artifacts: readonly RunArtifact[]): void {
   const inPlace = existsSync(folder);
   const parent = inPlace ? folder : dirname(folder);
-  let hidden: string | undefined;
+  let tempFolder: string | undefined;
   try {
     mkdirSync(parent, { recursive: true });
-    hidden = makeHidden(parent);
-    for (const { name, contents } of artefacts)
-      writePieces(join(hidden, name), contents, { flag: "wx" });
-    if (inPlace) replaceFiles(hidden, folder);
-    else renameSync(hidden, folder);
+    tempFolder = createTempFolder(parent);
+    for (const { name, contents } of artifacts)
+      writeChunks(join(tempFolder, name), contents, { flag: "wx" });
+    if (inPlace) replaceFiles(tempFolder, folder);
+    else renameSync(tempFolder, folder);
     clearLeftovers(parent);
   } catch (error) {
-    if (hidden !== undefined) rmSync(hidden, { recursive: true, force: true });
+    if (tempFolder !== undefined) rmSync(tempFolder, { recursive: true, force: true });
     if (!isSystemError(error)) throw error;
     throw cannotWrite(io, folder, error);
   }
 }
 
-/** A fresh folder with ordinary permissions, which the system's own temporary ones have not. */
-function makeHidden(parent: string): string {
-  const hidden = hiddenPlace(parent);
-  mkdirSync(hidden);
-  return hidden;
+/** Creates a temporary folder with normal permissions, unlike `mkdtemp`. */
+function createTempFolder(parent: string): string {
+  const tempFolder = createTempPath(parent);
+  mkdirSync(tempFolder);
+  return tempFolder;
 }
 
 const cannotWrite = (io: Io, folder: string, error: unknown): UsageError => {
-  // The parent is there: the system just makes no files in it.
+  // The parent exists, so ENOENT means that its file system does not allow new files.
   const isMissing = error instanceof Error && "code" in error && error.code === "ENOENT";
-  const why = isMissing ? "no folder can be made there" : systemReason(error);
-  return new UsageError(`cannot write into ${shown(io, folder)}: ${why}`);
+  const reason = isMissing
+    ? "the file system does not allow creating a folder there"
+    : describeSystemError(error);
+  return new UsageError(`cannot write to ${displayPath(io, folder)}: ${reason}`);
 };
 
-/** Points `latest`, beside the folder, to it. A system without links goes without. */
+/**
+ * Points the sibling link `latest` to the folder. Does nothing on systems without symbolic links.
+ */
 export function linkLatest(folder: string): void {
-  const fresh = join(dirname(folder), `.latest-${basename(folder)}`);
+  const tempLink = join(dirname(folder), `.latest-${basename(folder)}`);
   try {
-    symlinkSync(basename(folder), fresh, "dir");
-    renameSync(fresh, join(dirname(folder), "latest"));
+    symlinkSync(basename(folder), tempLink, "dir");
+    renameSync(tempLink, join(dirname(folder), "latest"));
   } catch {
-    rmSync(fresh, { force: true });
+    rmSync(tempLink, { force: true });
   }
 }
 
-/** A path as a user would type it: relative when it is below the directory they are in. */
-export function shown(io: Io, path: string): string {
+/** Formats a path for display, relative to the working directory if it is inside it. */
+export function displayPath(io: Io, path: string): string {
   const short = relative(io.directory, path);
   return short === "" ? "." : short.startsWith("..") ? path : short;
 }
 
-function replaceFiles(hidden: string, folder: string): void {
-  rmSync(join(folder, seal), { force: true });
-  const files = readdirSync(hidden).filter((name) => name !== seal);
-  for (const name of [...files, seal]) renameSync(join(hidden, name), join(folder, name));
-  rmdirSync(hidden);
+function replaceFiles(tempFolder: string, folder: string): void {
+  rmSync(join(folder, completionMarker), { force: true });
+  const files = readdirSync(tempFolder).filter((name) => name !== completionMarker);
+  for (const name of [...files, completionMarker])
+    renameSync(join(tempFolder, name), join(folder, name));
+  rmdirSync(tempFolder);
 }
 
-/** Files of an earlier run may be replaced; anybody else's may not. */
-function refuseOthersFiles(io: Io, folder: string): void {
+/** Files from an earlier run may be replaced, but other files must not be. */
+function rejectForeignFiles(io: Io, folder: string): void {
   const clash = readdirSync(folder).find((name) => fileNames.has(name));
-  if (clash === undefined || isRun(join(folder, seal))) return;
-  // A program that was killed while it put a run into place has left the seal hidden.
-  if (leftoversIn(folder).some((hidden) => isRun(join(hidden, seal)))) return;
+  if (clash === undefined || isRun(join(folder, completionMarker))) return;
+  // A process that was killed while moving a run into place leaves config.json in its temporary
+  // folder.
+  if (findLeftovers(folder).some((tempFolder) => isRun(join(tempFolder, completionMarker)))) return;
   throw new UsageError(
-    `${shown(io, folder)} holds a ${clash} that is no run's: expected an empty or new folder`,
+    `${displayPath(io, folder)} contains a ${clash} that was not written by a run: expected an empty or new folder`,
   );
 }
 
@@ -124,7 +134,7 @@ const fileNames: ReadonlySet<string> = new Set([
   "history.txt",
   "trace.jsonl",
   "trace.bin",
-  seal,
+  completionMarker,
 ]);
 
 function isRun(file: string): boolean {
@@ -135,16 +145,18 @@ function isRun(file: string): boolean {
   }
 }
 
-/** Two runs may start within one millisecond. */
-function untaken(folder: string): string {
+/**
+ * Adds a numeric suffix if the folder exists, because two runs may start in the same millisecond.
+ */
+function findUnusedPath(folder: string): string {
   for (let count = 2, free = folder; ; count += 1) {
     if (!existsSync(free)) return free;
     free = `${folder}-${count}`;
   }
 }
 
-/** @throws UsageError where the system refuses what `work` writes into the folder */
-export function writingInto<T>(io: Io, folder: string, work: () => T): T {
+/** Runs `work` and converts an operating system error into a UsageError about the folder. */
+export function withFolderWriteError<T>(io: Io, folder: string, work: () => T): T {
   try {
     return work();
   } catch (error) {

@@ -1,27 +1,30 @@
-/** A described table as a run's file keeps it, so that the run can be repeated without the file it came from. */
+/**
+ * The schema of a table definition in a run file. The run stores it so that a replay does not need
+ * the original table file.
+ */
 
 import * as v from "valibot";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
-import { listOf, oneOfThese, onlyOf, positive, text } from "../reading/stored-parts.ts";
+import { listOf, objectSchema, oneOfThese, positive, text } from "../reading/file-schemas.ts";
 
 const units = v.exactOptional(positive);
 
 const policy = v.exactOptional(
-  onlyOf({ least: positive, most: positive, target: v.exactOptional(positive) }),
+  objectSchema({ least: positive, most: positive, target: v.exactOptional(positive) }),
 );
 
-const capacity = onlyOf({
+const capacity = objectSchema({
   mode: oneOfThese(["provisioned", "on-demand"]),
   read: units,
   write: units,
-  scaling: v.exactOptional(onlyOf({ read: policy, write: policy })),
+  scaling: v.exactOptional(objectSchema({ read: policy, write: policy })),
   warmRead: units,
   warmWrite: units,
   maxRead: units,
   maxWrite: units,
 });
 
-const index = onlyOf({
+const index = objectSchema({
   name: text,
   kind: oneOfThese(["global", "local"]),
   partitionKey: v.exactOptional(text),
@@ -33,7 +36,7 @@ const index = onlyOf({
   capacity: v.exactOptional(capacity),
 });
 
-const described = onlyOf({
+const described = objectSchema({
   name: text,
   partitionKey: text,
   sortKey: v.exactOptional(text),
@@ -45,13 +48,13 @@ const described = onlyOf({
   ),
   expiry: v.exactOptional(text),
   regions: v.exactOptional(listOf(text)),
-  strong: v.exactOptional(onlyOf({ witness: v.exactOptional(text) })),
+  strong: v.exactOptional(objectSchema({ witness: v.exactOptional(text) })),
 });
 
-/** A table that a run was given. */
-export interface GivenTable {
+/** A table from `--table`, with the path that it was read from. */
+export interface UserTable {
   readonly from: string;
   readonly described: DescribedTable;
 }
 
-export const givenTable = onlyOf({ from: text, described });
+export const userTableSchema = objectSchema({ from: text, described });

@@ -1,6 +1,7 @@
 /**
- * Files and folders are written in a hidden place beside their own, and appear when they are whole. The
- * place's name says whose it is: what a killed program left there, the next one clears away.
+ * Identifies the process that writes a temporary path. Files and folders are written under a hidden
+ * temporary name and renamed when complete. That name includes the writer, so a later process can
+ * remove what a killed one left behind.
  */
 
 import { randomBytes } from "node:crypto";
@@ -9,42 +10,45 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { kill, pid } from "node:process";
 
-export interface Writer {
+export interface WriterProcess {
   readonly host: string;
   readonly pid: number;
 }
 
-/** This process. */
-export const self: Writer = { host: hostname().replaceAll(/[^\w.]/g, "_"), pid };
+/** The current process. */
+export const currentProcess: WriterProcess = { host: hostname().replaceAll(/[^\w.]/g, "_"), pid };
 
-const form = /^\.quorate-(?:(\w[\w.]*)-(\d+)-)?[0-9a-f]{12}$/;
+const tempNamePattern = /^\.quorate-(?:(\w[\w.]*)-(\d+)-)?[0-9a-f]{12}$/;
 
-/** A path in this folder that nobody else uses. */
-export const hiddenPlace = (folder: string): string =>
-  join(folder, `.quorate-${self.host}-${self.pid}-${randomBytes(6).toString("hex")}`);
+/** Returns a unique temporary path in the folder. */
+export const createTempPath = (folder: string): string =>
+  join(
+    folder,
+    `.quorate-${currentProcess.host}-${currentProcess.pid}-${randomBytes(6).toString("hex")}`,
+  );
 
-/** Takes away what killed writers left in this folder. */
+/** Removes the temporary files that killed processes left in the folder. */
 export function clearLeftovers(folder: string): void {
-  for (const path of leftoversIn(folder)) {
+  for (const path of findLeftovers(folder)) {
     try {
       rmSync(path, { recursive: true, force: true });
     } catch {
-      // Somebody else's: they may do it.
+      // The file may belong to another user, whose next run can remove it.
     }
   }
 }
 
-export const leftoversIn = (folder: string): readonly string[] =>
-  namesIn(folder).flatMap((name) => {
-    const [whole, host, id] = form.exec(name) ?? [];
+export const findLeftovers = (folder: string): readonly string[] =>
+  listFolder(folder).flatMap((name) => {
+    const [whole, host, id] = tempNamePattern.exec(name) ?? [];
     if (whole === undefined) return [];
     const path = join(folder, name);
     const isDead = host !== undefined && hasEnded({ host, pid: Number(id) });
     return isDead || isOld(path) ? [path] : [];
   });
 
-/** None in a folder that may be written but not read. */
-function namesIn(folder: string): readonly string[] {
+/** Returns no names for a folder that is writable but not readable. */
+function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch {
@@ -52,9 +56,9 @@ function namesIn(folder: string): readonly string[] {
   }
 }
 
-/** False also for processes of other machines, of which nothing is known. */
-export function hasEnded({ host, pid: id }: Writer): boolean {
-  if (host !== self.host) return false;
+/** Always false for a process on another host, because its state is unknown. */
+export function hasEnded({ host, pid: id }: WriterProcess): boolean {
+  if (host !== currentProcess.host) return false;
   try {
     return !kill(id, 0);
   } catch (error) {

@@ -1,11 +1,11 @@
 import test from "ava";
-import { noCause, noIndex, Trace, traced } from "../../sim/kernel/trace/trace.ts";
-import { firstDifference } from "../../sim/kernel/trace/trace-text.ts";
+import { noCause, noIndex, Trace, traceCodes } from "../../sim/kernel/trace/trace.ts";
+import { findFirstDifference } from "../../sim/kernel/trace/trace-text.ts";
 import { decodeTraceFile, encodeTraceFile } from "./trace-file.ts";
 
 function traceOf(label: string): Trace {
   const trace = new Trace(["storage-a"], [label]);
-  trace.append(10, traced.timer, 0, noIndex, 0, noCause);
+  trace.append(10, traceCodes.timer, 0, noIndex, 0, noCause);
   return trace;
 }
 
@@ -16,17 +16,17 @@ const bytesOf = (...names: readonly string[]): Buffer =>
     ),
   );
 
-test("traces are read as they were written, under the names of their cases", (t) => {
+test("traces survive a round trip with their case names", (t) => {
   const read = decodeTraceFile(bytesOf("one", "two\n"));
   t.deepEqual(
     read.map(({ name }) => name),
     ["one", "two\n"],
   );
-  t.is(firstDifference(read[0]!.trace, traceOf("one")), undefined);
-  t.not(firstDifference(read[0]!.trace, traceOf("two")), undefined);
+  t.is(findFirstDifference(read[0]!.trace, traceOf("one")), undefined);
+  t.not(findFirstDifference(read[0]!.trace, traceOf("two")), undefined);
 });
 
-test("a file cut short, lengthened or altered is refused", (t) => {
+test("a truncated, extended or modified file is rejected", (t) => {
   const whole = bytesOf("one", "two");
   const altered = Buffer.from(whole);
   altered[altered.length - 12]! ^= 1;

@@ -1,28 +1,31 @@
-/** `trace.bin`: the trace of every case of a run, one after the other, under a line of JSON. */
+/**
+ * The header of `trace.bin`. The file has this one line of JSON, followed by the binary trace of
+ * each case.
+ */
 
 import { countOf } from "../../properties/number-text.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { decodeTrace, encodeTrace } from "../../sim/kernel/trace/trace-codec.ts";
 
-interface Head {
+interface TraceFileHeader {
   readonly tool: "quorate";
   readonly cases: readonly { readonly name: string; readonly bytes: number }[];
 }
 
-/** Traces by the names of their cases, in the order of the file. */
+/** The traces with their case names, in file order. */
 export type NamedTraces = readonly { readonly name: string; readonly trace: Trace }[];
 
 export function* encodeTraceFile(traces: NamedTraces): Generator<string | Uint8Array> {
   const encoded = traces.map(({ name, trace }) => ({ name, bytes: encodeTrace(trace) }));
   const cases = encoded.map(({ name, bytes }) => ({ name, bytes: bytes.length }));
-  yield `${JSON.stringify({ tool: "quorate", cases } satisfies Head)}\n`;
+  yield `${JSON.stringify({ tool: "quorate", cases } satisfies TraceFileHeader)}\n`;
   for (const { bytes } of encoded) yield bytes;
 }
 
-/** Throws a RangeError whose message is a sentence, when the bytes are not whole traces. */
+/** @throws RangeError if the bytes are not a complete trace file */
 export function decodeTraceFile(bytes: Uint8Array): NamedTraces {
   const end = bytes.indexOf("\n".charCodeAt(0));
-  const { cases } = headOf(new TextDecoder().decode(bytes.subarray(0, Math.max(end, 0))));
+  const { cases } = parseHeader(new TextDecoder().decode(bytes.subarray(0, Math.max(end, 0))));
   let start = end + 1;
   const traces = cases.map(({ name, bytes: length }) => {
     const part = bytes.subarray(start, start + length);
@@ -33,15 +36,16 @@ export function decodeTraceFile(bytes: Uint8Array): NamedTraces {
   throw new RangeError(`the file has ${countOf(bytes.length, "byte")}, expected ${start}`);
 }
 
-function headOf(text: string): Head {
+function parseHeader(text: string): TraceFileHeader {
   try {
-    const head = JSON.parse(text) as Partial<Head>;
-    if (head.tool === "quorate" && head.cases?.every(isPart) === true) return head as Head;
+    const head = JSON.parse(text) as Partial<TraceFileHeader>;
+    if (head.tool === "quorate" && head.cases?.every(isCaseEntry) === true)
+      return head as TraceFileHeader;
   } catch {
-    // No JSON at all: the same to whoever reads the message.
+    // Invalid JSON gets the same error as an invalid header.
   }
   throw new RangeError('the file does not begin with a line such as {"tool":"quorate","cases":[]}');
 }
 
-const isPart = ({ name, bytes }: Head["cases"][number]): boolean =>
+const isCaseEntry = ({ name, bytes }: TraceFileHeader["cases"][number]): boolean =>
   typeof name === "string" && Number.isSafeInteger(bytes) && bytes >= 0;

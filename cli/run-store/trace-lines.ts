@@ -1,26 +1,26 @@
-/** `trace.jsonl`: what happened, one record a line, in the order in which it happened. */
+/** Formats `trace.jsonl`, which has one trace record per line, in time order. */
 
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 
-/** The trace of one case, and the intervals of it that must not be left out. */
+/** The trace of one case, with the time windows whose records take priority. */
 export interface CaseTrace {
   readonly name: string;
   readonly trace: Trace;
-  /** µs, both ends included. */
+  /** Times in microseconds. Both ends are inclusive. */
   readonly windows: readonly { readonly from: number; readonly until: number }[];
 }
 
-/** Records a case may have in the file, unless all are asked for. */
-export const mostRecords = 100_000;
+/** The maximum number of records per case, unless `--trace-all` is given. */
+export const maxTraceRecords = 100_000;
 
 /**
- * The first line counts the records, and those left out. Kept are all within a window, such as
- * around a violation, and from the beginning as many as there is room for.
+ * The first line counts all records and the omitted ones. Records inside a window, such as around a
+ * violation, are kept first. The remaining space goes to the earliest records.
  *
- * @param most how many records of one case to keep
+ * @param limit the maximum number of records per case
  */
-export function* traceLines(cases: readonly CaseTrace[], most: number): Generator<string> {
-  const plans = cases.map((each) => ({ ...each, ...planOf(each, most) }));
+export function* traceLines(cases: readonly CaseTrace[], limit: number): Generator<string> {
+  const plans = cases.map((each) => ({ ...each, ...selectRecords(each, limit) }));
   const records = sum(plans.map(({ trace }) => trace.length));
   const shown = sum(plans.map((plan) => plan.shown));
   yield line({
@@ -33,33 +33,36 @@ export function* traceLines(cases: readonly CaseTrace[], most: number): Generato
       shown: plan.shown,
     })),
   });
-  for (const plan of plans) yield* linesOf(plan);
+  for (const plan of plans) yield* formatRecords(plan);
 }
 
-interface Plan extends CaseTrace {
+interface TraceSelection extends CaseTrace {
   readonly shown: number;
-  /** How many records outside every window are kept, from the beginning. */
+  /** The number of records to keep outside the windows, counting from the start. */
   readonly early: number;
-  /** How many within windows. */
+  /** The number of records to keep inside the windows. */
   readonly close: number;
 }
 
-function planOf({ trace, windows }: CaseTrace, most: number): Omit<Plan, keyof CaseTrace> {
+function selectRecords(
+  { trace, windows }: CaseTrace,
+  limit: number,
+): Omit<TraceSelection, keyof CaseTrace> {
   let within = 0;
   for (let index = 0; index < trace.length; index += 1) {
     if (isWithin(windows, trace.row(index)[0])) within += 1;
   }
-  const close = Math.min(within, most);
-  const early = Math.min(trace.length - within, most - close);
+  const close = Math.min(within, limit);
+  const early = Math.min(trace.length - within, limit - close);
   return { shown: close + early, early, close };
 }
 
-function* linesOf({ name, trace, windows, early, close }: Plan): Generator<string> {
-  const left = { early, close };
+function* formatRecords({ name, trace, windows, early, close }: TraceSelection): Generator<string> {
+  const remaining = { early, close };
   for (const { event, time, kind, role, peer, label, cause } of trace.records()) {
-    const place = isWithin(windows, time) ? "close" : "early";
-    if (left[place] === 0) continue;
-    left[place] -= 1;
+    const category = isWithin(windows, time) ? "close" : "early";
+    if (remaining[category] === 0) continue;
+    remaining[category] -= 1;
     yield line({ case: name, event, time, kind, role, from: peer, label, cause });
   }
 }

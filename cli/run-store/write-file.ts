@@ -14,22 +14,26 @@ import {
 } from "node:fs";
 import { dirname } from "node:path";
 import { isSystemError } from "../usage-error.ts";
-import { clearLeftovers, hiddenPlace } from "./temp-paths.ts";
+import { clearLeftovers, createTempPath } from "./temp-paths.ts";
 
-export type Pieces = Iterable<string | Uint8Array>;
+export type FileChunks = Iterable<string | Uint8Array>;
 
 interface WriteOptions {
-  /** "wx": there must be none yet. */
+  /** With "wx", the file must not exist yet. */
   readonly flag: "wx" | "w";
-  /** Whether it must outlast a power cut from now on. */
+  /** Whether to fsync the file, so that it survives a power failure. */
   readonly synced?: true;
 }
 
-export function writePieces(path: string, pieces: Pieces, { flag, synced }: WriteOptions): void {
+export function writeChunks(
+  path: string,
+  chunks: FileChunks,
+  { flag, synced }: WriteOptions,
+): void {
   const file = openSync(path, flag);
   try {
-    for (const bytes of gathered(pieces)) {
-      // One call may write less than all it is given.
+    for (const bytes of bufferChunks(chunks)) {
+      // A single write call may write only part of the buffer.
       for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
     }
     if (synced) fsyncSync(file);
@@ -39,24 +43,25 @@ export function writePieces(path: string, pieces: Pieces, { flag, synced }: Writ
 }
 
 /**
- * Puts a file into place in one step: one of this name is whole, the earlier or the new one.
+ * Replaces a file atomically, so that readers see either the old or the new contents.
  *
- * @throws Error of the system when the disk refuses; nothing has changed then
+ * @throws the operating system's error if writing fails, in which case the file is unchanged
  */
-export function replaceFile(path: string, pieces: Pieces): void {
+export function replaceFile(path: string, chunks: FileChunks): void {
   const target = existsSync(path) ? realpathSync(path) : path;
   const folder = dirname(target);
-  // Devices and pipes are written into; so is a file in a folder that takes no others.
+  // Devices, pipes and files in a read-only folder cannot be replaced, so they are written in
+  // place.
   if (existsSync(target) && !(statSync(target).isFile() && isWritable(folder))) {
-    return writePieces(target, pieces, { flag: "w" });
+    return writeChunks(target, chunks, { flag: "w" });
   }
-  const hidden = hiddenPlace(folder);
+  const tempPath = createTempPath(folder);
   try {
     clearLeftovers(folder);
-    writePieces(hidden, pieces, { flag: "wx", synced: true });
-    moveOver(hidden, target);
+    writeChunks(tempPath, chunks, { flag: "wx", synced: true });
+    moveOver(tempPath, target);
   } finally {
-    rmSync(hidden, { force: true });
+    rmSync(tempPath, { force: true });
   }
 }
 
@@ -69,26 +74,26 @@ function isWritable(folder: string): boolean {
   }
 }
 
-function moveOver(hidden: string, target: string): void {
+function moveOver(tempPath: string, target: string): void {
   try {
-    renameSync(hidden, target);
+    renameSync(tempPath, target);
   } catch (error) {
-    // A single file that was lent to a container cannot be exchanged for another.
+    // A file that is bind-mounted into a container cannot be replaced by a rename.
     if (!isSystemError(error) || error.code !== "EBUSY") throw error;
-    copyFileSync(hidden, target);
+    copyFileSync(tempPath, target);
   }
 }
 
-/** Lines gathered into pieces that are worth a call to the system. */
-function* gathered(contents: Pieces): Generator<Uint8Array> {
+/** Buffers small strings into chunks that are large enough to justify a system call. */
+function* bufferChunks(contents: FileChunks): Generator<Uint8Array> {
   let text = "";
-  for (const piece of contents) {
-    if (typeof piece === "string") text += piece;
-    if (text !== "" && (typeof piece !== "string" || text.length > 1 << 16)) {
+  for (const chunk of contents) {
+    if (typeof chunk === "string") text += chunk;
+    if (text !== "" && (typeof chunk !== "string" || text.length > 1 << 16)) {
       yield Buffer.from(text);
       text = "";
     }
-    if (typeof piece !== "string") yield piece;
+    if (typeof chunk !== "string") yield chunk;
   }
   if (text !== "") yield Buffer.from(text);
 }

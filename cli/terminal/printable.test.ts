@@ -1,27 +1,27 @@
 import test from "ava";
 import { printable, printableJson } from "./printable.ts";
 
-test("nothing in a shown text moves the cursor or changes colours", (t) => {
+test("printed text cannot move the cursor or change colors", (t) => {
   t.is(printable("a\u001b[2Jb\u009b31mc\u0007\u007fd"), "a[2Jb31mcd");
 });
 
-test("a shown text stays on one line", (t) => {
+test("printed text stays on one line", (t) => {
   t.is(printable("one\r\ntwo\tthree\u2028four"), "one two threefour");
 });
 
-test("a shown number is searched for with the space bar", (t) => {
+test("printed numbers use ordinary spaces", (t) => {
   t.is(printable("1\u202f284 events, 2\u00a0s"), "1 284 events, 2 s");
 });
 
-test("text is not reordered by marks within it", (t) => {
+test("bidirectional formatting characters are removed", (t) => {
   t.is(printable("user\u202egnp.exe\u2066"), "usergnp.exe");
 });
 
-test("letters of any script are left alone", (t) => {
+test("letters of any script are unchanged", (t) => {
   t.is(printable("Größe 数据 é 🚀"), "Größe 数据 é 🚀");
 });
 
-test("shown JSON is ASCII where it could harm, and the same value", (t) => {
+test("printed JSON escapes unsafe characters and keeps its value", (t) => {
   const value = { key: "a\u009b31m\u2028\u0000\u202e" };
   const text = printableJson(value);
   t.is(text, '{"key":"a\\u009b31m\\u2028\\u0000\\u202e"}');

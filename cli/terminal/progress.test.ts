@@ -1,6 +1,6 @@
 import test from "ava";
 import { memoryIo } from "../memory-io.test-helper.ts";
-import { progressOn } from "./progress.ts";
+import { createProgress } from "./progress.ts";
 
 const ticking = (step: number): (() => Date) => {
   let time = 0;
@@ -10,9 +10,9 @@ const ticking = (step: number): (() => Date) => {
   };
 };
 
-test("a progress line is drawn over itself and taken away", (t) => {
+test("a progress line overwrites itself and is erased at the end", (t) => {
   const io = memoryIo({ directory: "/", terminal: true, now: ticking(150) });
-  const progress = progressOn(io, true);
+  const progress = createProgress(io, true);
   progress.show(() => "one");
   progress.show(() => "two\u001b[2J");
   progress.done();
@@ -20,9 +20,9 @@ test("a progress line is drawn over itself and taken away", (t) => {
   t.is(io.written.out, "");
 });
 
-test("it is drawn at most ten times a second", (t) => {
+test("a progress line is redrawn at most ten times per second", (t) => {
   const io = memoryIo({ directory: "/", terminal: true, now: ticking(30) });
-  const progress = progressOn(io, true);
+  const progress = createProgress(io, true);
   let asked = 0;
   for (let call = 0; call < 10; call += 1) {
     progress.show(() => {
@@ -33,10 +33,10 @@ test("it is drawn at most ten times a second", (t) => {
   t.is(asked, 2);
 });
 
-test("a pipe, and who does not want it, get none of it", (t) => {
+test("no progress is written to a pipe or when it is disabled", (t) => {
   const pipe = memoryIo({ directory: "/", now: ticking(500) });
   const unwanted = memoryIo({ directory: "/", terminal: true, now: ticking(500) });
-  for (const progress of [progressOn(pipe, true), progressOn(unwanted, false)]) {
+  for (const progress of [createProgress(pipe, true), createProgress(unwanted, false)]) {
     progress.show(() => "half");
     progress.done();
   }

@@ -1,33 +1,35 @@
 import type { Io } from "../io.ts";
 import { printable } from "./printable.ts";
 
-/** A line at the bottom of a terminal that says how far a long piece of work has come. */
+/** A progress line at the bottom of a terminal. */
 export interface Progress {
-  /** Called as often as convenient; drawn at most ten times a second. */
+  /** May be called at any rate. The line is redrawn at most ten times per second. */
   show(text: () => string): void;
-  /** Takes the line away. */
+  /** Erases the line. */
   done(): void;
 }
 
-const shortestWait = 100;
+const minRedrawMs = 100;
 
-/** Draws on standard error, and only for someone who watches: nothing in a pipe or a file. */
-export function progressOn(io: Io, wanted: boolean): Progress {
-  if (!wanted || !io.err.isTerminal) return { show() {}, done() {} };
-  let last = io.now().getTime();
-  let drawn = false;
+/**
+ * Creates a progress line on standard error. It draws nothing unless standard error is a terminal.
+ */
+export function createProgress(io: Io, isEnabled: boolean): Progress {
+  if (!isEnabled || !io.err.isTerminal) return { show() {}, done() {} };
+  let lastDrawTime = io.now().getTime();
+  let isDrawn = false;
   return {
     show(text) {
       const now = io.now().getTime();
-      if (now - last < shortestWait) return;
-      last = now;
-      drawn = true;
+      if (now - lastDrawTime < minRedrawMs) return;
+      lastDrawTime = now;
+      isDrawn = true;
       const line = printable(text()).slice(0, (io.err.columns ?? 80) - 1);
       io.err.write(`\r\u001b[K${line}`);
     },
     done() {
-      if (drawn) io.err.write("\r\u001b[K");
-      drawn = false;
+      if (isDrawn) io.err.write("\r\u001b[K");
+      isDrawn = false;
     },
   };
 }

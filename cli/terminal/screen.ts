@@ -2,11 +2,10 @@ import { writeSync } from "node:fs";
 import type { Screen } from "../io.ts";
 
 /**
- * A process's stream as a screen. What is written has gone when `write` returns: a stream's own
- * queue would hold all that a run says until the run is over, and nobody would learn before then
- * that the reader has left.
+ * Wraps a process stream as a `Screen` with synchronous writes. A stream's own queue would buffer
+ * all output until the run ends, and a closed pipe would go unnoticed until then.
  */
-export function screenOf(stream: {
+export function createScreen(stream: {
   readonly fd: number;
   readonly isTTY?: boolean;
   readonly columns?: number;
@@ -14,7 +13,7 @@ export function screenOf(stream: {
   let isClosed = false;
   return {
     write(text) {
-      if (!isClosed) isClosed = !writeWhole(stream.fd, text);
+      if (!isClosed) isClosed = !writeAll(stream.fd, text);
     },
     get isClosed() {
       return isClosed;
@@ -24,8 +23,8 @@ export function screenOf(stream: {
   };
 }
 
-/** Whether there was somebody to read it to its end; that nobody is there is no error of ours. */
-function writeWhole(file: number, text: string): boolean {
+/** Returns false if the reader closed the pipe, which is not an error. */
+function writeAll(file: number, text: string): boolean {
   const bytes = Buffer.from(text);
   for (let done = 0; done < bytes.length; ) {
     try {
@@ -40,7 +39,7 @@ function writeWhole(file: number, text: string): boolean {
   return true;
 }
 
-const nothing = new Int32Array(new SharedArrayBuffer(4));
+const sleepBuffer = new Int32Array(new SharedArrayBuffer(4));
 
-/** The pipe is full: whoever reads needs a moment, in ms. */
-const waitForReader = (): void => void Atomics.wait(nothing, 0, 0, 2);
+/** Sleeps for 2 ms so that the reader can drain a full pipe. */
+const waitForReader = (): void => void Atomics.wait(sleepBuffer, 0, 0, 2);

@@ -3,22 +3,25 @@ import type { Verdict } from "../../properties/property.ts";
 import type { Io, Screen } from "../io.ts";
 import { printable } from "./printable.ts";
 
-/** Colours for one screen; every function gives its text back unchanged where none are wanted. */
+/** Text styles for one screen. If colors are disabled, each function returns its text unchanged. */
 export interface Paint {
   readonly bold: (text: string) => string;
   readonly dim: (text: string) => string;
-  /** A verdict's colour: blue holds, yellow unknown, red broken. */
+  /** The color of each verdict: blue for holds, yellow for unknown and red for broken. */
   readonly verdict: Readonly<Record<Verdict, (text: string) => string>>;
 }
 
-/** Colours only for a terminal, and not against NO_COLOR (no-color.org), TERM=dumb or --no-color. */
-export function paintFor(
+/**
+ * Enables colors only for a terminal, and respects NO_COLOR (no-color.org), TERM=dumb and
+ * --no-color.
+ */
+export function createPaint(
   screen: Pick<Screen, "isTerminal">,
   io: Pick<Io, "environment">,
-  wanted = true,
+  allowColor = true,
 ): Paint {
-  const refused = io.environment.NO_COLOR || io.environment.TERM === "dumb";
-  const on = wanted && screen.isTerminal && !refused;
+  const isDisabledByEnv = io.environment.NO_COLOR || io.environment.TERM === "dumb";
+  const on = allowColor && screen.isTerminal && !isDisabledByEnv;
   const code = (start: number, end: number) => (text: string) =>
     on ? `\u001b[${start}m${text}\u001b[${end}m` : text;
   return {
@@ -28,32 +31,36 @@ export function paintFor(
   };
 }
 
-/** A verdict's shape, so that colour is never alone. */
-export const shape: Readonly<Record<Verdict, string>> = { holds: "✔", unknown: "?", broken: "✖" };
+/** A symbol for each verdict, so that color is never the only indicator. */
+export const verdictSymbols: Readonly<Record<Verdict, string>> = {
+  holds: "✔",
+  unknown: "?",
+  broken: "✖",
+};
 
 export interface Cell {
-  /** Of a list, every text begins a line. */
+  /** Each element of an array starts a new line. */
   readonly text: string | readonly string[];
   readonly paint?: (text: string) => string;
 }
 
 /**
- * Rows in columns two spaces apart, all of the same length; the last column is wrapped so that no
- * line is longer than `width`. Cells are made printable.
+ * Renders rows of equal length in columns that are two spaces apart. The last column wraps so that
+ * no line exceeds `width`. Control characters are removed from cells.
  */
 export function table(rows: readonly (readonly Cell[])[], width: number): string {
   const columns = rows[0]?.length ?? 0;
-  const widths = Array.from({ length: columns }, (_, column) => widest(rows, column) + 2);
+  const widths = Array.from({ length: columns }, (_, column) => widestCell(rows, column) + 2);
   const before = widths.slice(0, -1).reduce((sum, each) => sum + each, 0);
-  const room = width - before;
-  if (columns > 2 && room < Math.min(20, widths[columns - 1]!))
-    return inTwoLines(rows, widths, width);
-  widths[columns - 1] = Math.max(20, room);
-  return drawn(rows, widths);
+  const remainingWidth = width - before;
+  if (columns > 2 && remainingWidth < Math.min(20, widths[columns - 1]!))
+    return renderStacked(rows, widths, width);
+  widths[columns - 1] = Math.max(20, remainingWidth);
+  return renderColumns(rows, widths);
 }
 
-/** On a narrow terminal the last cell of a row stands below the others. */
-function inTwoLines(
+/** For narrow terminals, puts the last cell of each row on its own line. */
+function renderStacked(
   rows: readonly (readonly Cell[])[],
   widths: readonly number[],
   width: number,
@@ -61,24 +68,27 @@ function inTwoLines(
   const others = widths.slice(0, -1);
   const before = others.slice(0, -1).reduce((sum, each) => sum + each, 0);
   const wide = others.with(-1, Math.max(others.at(-1)!, width - before));
-  return drawn(
+  return renderColumns(
     rows.flatMap((row) => [row.slice(0, -1), [row.at(-1)!]]),
     wide,
   );
 }
 
-/** How many characters the longest cell of a column has. */
-export const widest = (rows: readonly (readonly Cell[])[], column: number): number =>
-  Math.max(0, ...rows.flatMap((row) => linesOf(row[column]!).map(({ length }) => length)));
+/** Returns the length of the longest line in a column. */
+export const widestCell = (rows: readonly (readonly Cell[])[], column: number): number =>
+  Math.max(0, ...rows.flatMap((row) => splitCell(row[column]!).map(({ length }) => length)));
 
-const linesOf = ({ text }: Cell): readonly string[] =>
+const splitCell = ({ text }: Cell): readonly string[] =>
   (typeof text === "string" ? [text] : text).map(printable);
 
 /**
- * Rows in columns of these widths, each with the two spaces after it; what is longer is wrapped. A
- * row of fewer cells has a last one that is as wide as all that remain.
+ * Renders rows with the given column widths, which include two spaces of padding. Longer text
+ * wraps. In a row with fewer cells, the last cell spans the remaining columns.
  */
-export function drawn(rows: readonly (readonly Cell[])[], widths: readonly number[]): string {
+export function renderColumns(
+  rows: readonly (readonly Cell[])[],
+  widths: readonly number[],
+): string {
   const table = new Table({
     chars: noLines,
     colWidths: [...widths],
@@ -86,7 +96,7 @@ export function drawn(rows: readonly (readonly Cell[])[], widths: readonly numbe
     style: { "padding-left": 0, "padding-right": 2, head: [], border: [], compact: true },
   });
   for (const row of rows) {
-    const cells = row.map((cell) => (cell.paint ?? same)(linesOf(cell).join("\n")));
+    const cells = row.map((cell) => (cell.paint ?? identity)(splitCell(cell).join("\n")));
     const missing = widths.length - row.length;
     const last = cells.at(-1) ?? "";
     table.push(
@@ -97,8 +107,8 @@ export function drawn(rows: readonly (readonly Cell[])[], widths: readonly numbe
   return lines.map((line) => `${line.trimEnd()}\n`).join("");
 }
 
-/** Names and values, one pair a line. */
-export const fields = (
+/** Renders one name and value per line. */
+export const renderFields = (
   pairs: readonly (readonly [name: string, value: string])[],
   width: number,
 ): string =>
@@ -107,14 +117,14 @@ export const fields = (
     width,
   );
 
-/** Every line two spaces further right. */
+/** Indents every non-empty line by two spaces. */
 export const indented = (text: string): string => text.replaceAll(/^(?=.)/gm, "  ");
 
-/** How wide tables may be: the terminal, or 100 columns in a file. */
-export const widthOf = ({ columns }: Pick<Screen, "columns">): number =>
+/** Returns the available width: that of the terminal, or 100 columns for a file or pipe. */
+export const getOutputWidth = ({ columns }: Pick<Screen, "columns">): number =>
   Math.max(60, columns ?? 100);
 
-const same = (text: string): string => text;
+const identity = (text: string): string => text;
 
 const noLines = {
   top: "",

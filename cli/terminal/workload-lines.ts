@@ -1,18 +1,21 @@
 import { countOf, countText } from "../../properties/number-text.ts";
-import type { ColumnTaken } from "../../sim/client/request-log/recorded-log.ts";
-import { readingOf, type WorkloadInput } from "../options/workload-input.ts";
-import { fields } from "./terminal.ts";
+import type { ColumnMapping } from "../../sim/client/request-log/recorded-log.ts";
+import { getLogParseStats, type WorkloadInput } from "../options/workload-input.ts";
+import { renderFields } from "./terminal.ts";
 
 type Line = readonly [name: string, value: string];
 
-/** What was made of a log: its requests, the first lines that are none, and the names it was read by. */
+/**
+ * Summarizes how a request log was parsed: its request count, the first rejected lines, and the
+ * columns used.
+ */
 export function workloadLines(input: WorkloadInput | undefined): readonly Line[] {
   if (input === undefined) return [];
   const { from, scale } = input.source;
-  const scaled = scale === 1 ? "" : ` at ${scale} times its speed`;
-  const reading = readingOf(input);
-  if (reading === undefined) return [["workload", `${from}${scaled}`]];
-  const { good, rejected, rejectedLines, columns, remarks } = reading;
+  const scaled = scale === 1 ? "" : ` at ${scale} times the original speed`;
+  const stats = getLogParseStats(input);
+  if (stats === undefined) return [["workload", `${from}${scaled}`]];
+  const { good, rejected, rejectedLines, columns, remarks } = stats;
   const counts = `${countOf(good, "request")}${scaled}, ${countOf(rejected, "line")} rejected`;
   const shown = rejectedLines
     .slice(0, 5)
@@ -23,37 +26,43 @@ export function workloadLines(input: WorkloadInput | undefined): readonly Line[]
     ...shown,
     ...(more > 0 ? [["", `and ${countText(more)} more`] as const] : []),
     ...remarks.map((remark) => ["", remark] as const),
-    ["columns", columnText(columns)],
+    ["columns", describeColumns(columns)],
   ];
 }
 
-/** The same where nothing else is shown but the verdict; empty without a log. */
-export const logText = (input: WorkloadInput | undefined, width: number): string =>
-  input?.log === undefined ? "" : fields(workloadLines(input), width);
+/** Renders the same summary for quiet output. Returns an empty string if there is no log. */
+export const renderLogSummary = (input: WorkloadInput | undefined, width: number): string =>
+  input?.log === undefined ? "" : renderFields(workloadLines(input), width);
 
-/** "time, operation, key from pk; no size: an item is as large as its key". */
-function columnText(columns: readonly ColumnTaken[]): string {
+/**
+ * Describes the columns, as in "time, operation, key from pk; no size column, so item size equals
+ * key size".
+ */
+function describeColumns(columns: readonly ColumnMapping[]): string {
   const taken = columns.map(({ column, name }) => {
-    const own = wordsFor[column] ?? column;
-    return name === own ? own : `${own} from ${name}`;
+    const label = columnLabels[column] ?? column;
+    return name === label ? label : `${label} from ${name}`;
   });
   const hasSize = columns.some(({ column }) => column === "bytes" || column === "valueBytes");
-  return `${taken.join(", ")}${hasSize ? "" : "; no size: an item is as large as its key"}`;
+  return `${taken.join(", ")}${hasSize ? "" : "; no size column, so item size equals key size"}`;
 }
 
-const wordsFor: Partial<Record<ColumnTaken["column"], string>> = {
-  keyBytes: "size of keys",
-  valueBytes: "size of values",
+const columnLabels: Partial<Record<ColumnMapping["column"], string>> = {
+  keyBytes: "key size",
+  valueBytes: "value size",
   timeToLive: "time to live",
 };
 
-/** The same in a line, to stand beside the verdict; none where every line was replayed. */
-export function leftOut(input: WorkloadInput | undefined): readonly Line[] {
-  const reading = input && readingOf(input);
-  const [first] = reading?.rejectedLines ?? [];
-  if (reading === undefined || first === undefined) return [];
-  const { rejected, lines } = reading;
-  const most = rejected * 2 > lines ? "most of the log, " : "";
-  const share = `${most}${countText(rejected)} of ${countOf(lines, "line")}`;
-  return [["left out", `${share}; line ${first.line}: ${first.why}`]];
+/**
+ * Summarizes the rejected lines in one line, to be shown next to the verdict. Returns nothing if
+ * every line was replayed.
+ */
+export function describeSkippedLines(input: WorkloadInput | undefined): readonly Line[] {
+  const stats = input && getLogParseStats(input);
+  const [first] = stats?.rejectedLines ?? [];
+  if (stats === undefined || first === undefined) return [];
+  const { rejected, lines } = stats;
+  const prefix = rejected * 2 > lines ? "most of the log, " : "";
+  const share = `${prefix}${countText(rejected)} of ${countOf(lines, "line")}`;
+  return [["skipped", `${share}; line ${first.line}: ${first.why}`]];
 }

@@ -1,8 +1,7 @@
 import { node } from "../../sim/systems/cassandra/node.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import { copiesOf } from "./copies.ts";
-import { recordCassandra } from "./figures.ts";
+import { describeCassandraCopies } from "./copies.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraAgreedWritesAreSeen } from "./invariants/cassandra-agreed-writes-are-seen.ts";
 import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
@@ -16,10 +15,11 @@ import { cassandraRingChangesKeepData } from "./invariants/cassandra-ring-change
 import { cassandraStoresOnlyClientWrites } from "./invariants/cassandra-stores-only-client-writes.ts";
 import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavailable-is-justified.ts";
 import { cassandraWritesReachTheirLevel } from "./invariants/cassandra-writes-reach-their-level.ts";
-import * as pictures from "./pictures.ts";
+import { recordCassandra } from "./metrics.ts";
 import { cassandraTiming } from "./timing.ts";
+import * as pictures from "./visualization.ts";
 
-/** What must hold of Cassandra, whose reads and writes need be in no one order. */
+/** The checks for Cassandra, which does not guarantee a single order of reads and writes. */
 export const cassandraChecks: SystemChecks = {
   invariants: [
     cassandraWritesReachTheirLevel,
@@ -38,6 +38,6 @@ export const cassandraChecks: SystemChecks = {
   guarantees: cassandraGuarantees,
   timing: cassandraTiming,
   recorders: () => [recordCassandra(), recordDiskBacklog(node)],
-  copies: (world) => copiesOf(world.playing(node)),
+  copies: (world) => describeCassandraCopies(world.playing(node)),
   ...pictures,
 };

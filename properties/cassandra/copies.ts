@@ -1,34 +1,36 @@
+/** Compares the rows that Cassandra replicas hold. */
+
 import type { Row } from "../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../sim/systems/cassandra/state.ts";
 
 /**
- * By key: what the row of each replica says, in one text a replica; "nothing" for those that have none.
- * Of all keys, or of some.
+ * Maps each key to one description per replica, with "nothing" for a replica that lacks the row.
+ * `onlyKeys` restricts the result to those keys.
  */
-export function copiesOf(
+export function describeCassandraCopies(
   views: readonly { readonly state: Readonly<NodeState> }[],
-  some?: ReadonlySet<string>,
+  onlyKeys?: ReadonlySet<string>,
 ): ReadonlyMap<string, readonly string[]> {
   const copies = new Map<string, string[]>();
   for (const { state } of views) {
     for (const [key, row] of state.rows) {
-      if (some !== undefined && !some.has(key)) continue;
+      if (onlyKeys !== undefined && !onlyKeys.has(key)) continue;
       const list = copies.get(key);
       if (list === undefined) copies.set(key, [describeRow(row)]);
       else list.push(describeRow(row));
     }
   }
-  const wanted = copiesWanted(views);
-  for (const rows of copies.values()) while (rows.length < wanted) rows.push("nothing");
+  const expected = countExpectedReplicas(views);
+  for (const rows of copies.values()) while (rows.length < expected) rows.push("nothing");
   return copies;
 }
 
 /**
- * Keys of which too few replicas say the same. Replicas that took one write hold one and the same row, so
- * that few texts need to be compared.
+ * Counts the keys on which too few replicas agree. Replicas that applied the same write share one
+ * row object, so few rows need to be compared as text.
  */
 export function countDivergent(views: readonly { readonly state: Readonly<NodeState> }[]): number {
-  const wanted = copiesWanted(views);
+  const expected = countExpectedReplicas(views);
   const known = new Map<string, { readonly row: Row; alike: number }>();
   for (const { state } of views) {
     state.rows.forEach((row, key) => {
@@ -37,30 +39,36 @@ export function countDivergent(views: readonly { readonly state: Readonly<NodeSt
       else if (first.row === row) first.alike += 1;
     });
   }
-  const doubtful = new Set<string>();
-  for (const [key, { alike }] of known) if (alike < wanted) doubtful.add(key);
-  if (doubtful.size === 0) return 0;
-  return [...copiesOf(views, doubtful).values()].filter((rows) => !doAgree(rows, wanted)).length;
+  const suspectKeys = new Set<string>();
+  for (const [key, { alike }] of known) if (alike < expected) suspectKeys.add(key);
+  if (suspectKeys.size === 0) return 0;
+  return [...describeCassandraCopies(views, suspectKeys).values()].filter(
+    (rows) => !doReplicasAgree(rows, expected),
+  ).length;
 }
 
-/** Replicas of each key, in all data centres. */
-export function copiesWanted(views: readonly { readonly state: Readonly<NodeState> }[]): number {
+/** The number of replicas per key, across all data centers. */
+export function countExpectedReplicas(
+  views: readonly { readonly state: Readonly<NodeState> }[],
+): number {
   const { config, cluster } = views[0]?.state.setup ?? {};
   return (config?.copies ?? 0) * (cluster?.dataCentres.length ?? 0);
 }
 
 /**
- * Whether as many replicas as there should be say the same. Where the ring has changed, others may still have
- * what they need not keep any longer.
+ * Whether the expected number of replicas have the same row. After a ring change, former replicas
+ * may still hold stale rows.
  */
-export function doAgree(rows: readonly string[], wanted: number): boolean {
+export function doReplicasAgree(rows: readonly string[], expected: number): boolean {
   const alike = new Map<string, number>();
   for (const row of rows) alike.set(row, (alike.get(row) ?? 0) + 1);
-  return Math.max(...alike.values()) >= wanted;
+  return Math.max(...alike.values()) >= expected;
 }
 
 export function describeRow({ tombstone, cells }: Row): string {
-  const columns = cells.map(({ column, value, stamp }) => `${column}${value} of ${stamp}`);
+  const columns = cells.map(
+    ({ column, value, stamp }) => `${column}${value} with timestamp ${stamp}`,
+  );
   const deleted = tombstone === undefined ? [] : [`deleted at ${tombstone.stamp}`];
   return [...deleted, ...columns].join(", ");
 }

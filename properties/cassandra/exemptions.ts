@@ -10,7 +10,7 @@ import {
   isLossExplainedBy,
 } from "../reordered-writes.ts";
 import { findPlainKeys, isConditionalWrite } from "./histories/serial-operations.ts";
-import { computeQuorum, countOverlap } from "./rules/enough-copies.ts";
+import { computeQuorum, countOverlap } from "./rules/quorums.ts";
 import { computeRecoveryTime, computeReplayTime } from "./timing.ts";
 import { type ClusterTracker, getTracker } from "./tracking/cluster-tracker.ts";
 import type { Confirmation } from "./tracking/key-log.ts";

@@ -1,41 +1,44 @@
 /**
- * What a run has reached, as a set of features that can be compared between runs. While it goes on,
- * little is done at each event; names are made in the end.
+ * Records a run's coverage as a set of features that can be compared between runs. To keep each
+ * event cheap, feature names are built only at the end.
  */
 
 import type { Observer, RoleView, Step } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { GroupMember } from "../system-checks.ts";
-import { feature, inOrder } from "./features.ts";
+import { formatFeature, sortFeatures } from "./features.ts";
 import { recordMarks } from "./marks-under-faults.ts";
-import { recordMoves, type Way } from "./moves.ts";
+import { recordTransitions, type Transition } from "./transitions.ts";
 
 export interface CoverageRecorder {
   readonly observer: Observer;
-  /** Moves of roles, statuses in replication groups, coverage points under faults: each once, in order. */
+  /**
+   * Returns the sorted, distinct features: role transitions, replication group statuses, and
+   * coverage marks under faults.
+   */
   features(): readonly string[];
 }
 
-/** A role whose moves count. */
+/** A role instance whose transitions are recorded. */
 interface TrackedRole {
   readonly role: AnyRole;
-  /** Its partition, if it is a replica of one of several. */
+  /** The replica's partition, if the system has several. */
   readonly group: string;
-  /** Of a replica "leader", "follower" … or "down"; of all others "". */
+  /** For a replica, a status such as "leader", "follower" or "down". For other roles, "". */
   status: string;
-  /** What it does while it stays what it is. */
-  staying: Way;
+  /** Records the events that leave the status unchanged. */
+  staying: Transition;
 }
 
 /**
- * @param roles whose moves count: the protocol's, not its clients'
- * @param member which of them form replication groups
+ * @param roles the protocol roles whose transitions are recorded, excluding clients
+ * @param member the role that forms replication groups
  */
 export function recordCoverage(
   roles: readonly AnyRole[],
   member: GroupMember | undefined,
 ): CoverageRecorder {
-  const [moves, groups, marks] = [recordMoves(), recordGroupStatuses(), recordMarks()];
+  const [moves, groups, marks] = [recordTransitions(), recordGroupStatuses(), recordMarks()];
   const tracked = new Map<RoleView<unknown, unknown>, TrackedRole | undefined>();
   const track = (step: Step): TrackedRole | undefined => {
     const role = roles.find((each) => step.by(each) !== undefined);
@@ -44,7 +47,11 @@ export function recordCoverage(
     tracked.set(step.who, watched);
     return watched;
   };
-  const become = (who: RoleView<unknown, unknown>, watched: TrackedRole, status: string): void => {
+  const setStatus = (
+    who: RoleView<unknown, unknown>,
+    watched: TrackedRole,
+    status: string,
+  ): void => {
     watched.status = status;
     watched.staying = moves.way(watched.role.name, status, status);
     groups.change(watched.group, who.address, status);
@@ -62,7 +69,7 @@ export function recordCoverage(
           return;
         }
         moves.way(watched.role.name, watched.status, status).add(event);
-        become(who, watched, status);
+        setStatus(who, watched, status);
       },
       onMark: (_, name) => marks.left(name),
       onFault: (fault, phase) => marks.fault(fault.name, phase === "begin"),
@@ -70,15 +77,18 @@ export function recordCoverage(
         if (change !== "crash") return;
         for (const [who, watched] of tracked) {
           if (watched === undefined || watched.role !== member?.role) continue;
-          if (who.machine === machine) become(who, watched, "down");
+          if (who.machine === machine) setStatus(who, watched, "down");
         }
       },
     },
-    features: () => inOrder([...moves.features(), ...groups.features(), ...marks.features()]),
+    features: () => sortFeatures([...moves.features(), ...groups.features(), ...marks.features()]),
   };
 }
 
-/** What the replicas of a group are together, and what they become: "follower leader > leader leader". */
+/**
+ * Records changes in the combined status of a replication group, such as "follower leader > leader
+ * leader".
+ */
 export interface GroupStatuses {
   change(group: string, member: string, status: string): void;
   features(): readonly string[];
@@ -92,12 +102,12 @@ export function recordGroupStatuses(): GroupStatuses {
       const group = groups.get(name) ?? { members: new Map<string, string>(), together: "" };
       groups.set(name, group);
       group.members.set(member, status);
-      // In the order of their names: who is who makes no other state.
+      // Sort the statuses, so that it does not matter which member has which status.
       const statuses = [...group.members.values()];
-      const together = statuses.sort((one, other) => (one < other ? -1 : 1)).join(" ");
-      if (together === group.together) return;
-      seen.add(feature("group", `${group.together} > ${together}`));
-      group.together = together;
+      const combined = statuses.sort((one, other) => (one < other ? -1 : 1)).join(" ");
+      if (combined === group.together) return;
+      seen.add(formatFeature("group", `${group.together} > ${combined}`));
+      group.together = combined;
     },
     features: () => [...seen],
   };

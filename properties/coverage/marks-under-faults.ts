@@ -1,6 +1,6 @@
-import { markFeature } from "./features.ts";
+import { formatMarkFeature } from "./features.ts";
 
-/** Marks, each with the kinds of faults that were in force when it was left. */
+/** Records each coverage mark with the kinds of fault that were active when it was emitted. */
 export interface MarksUnderFaults {
   left(mark: string): void;
   fault(kind: string, begins: boolean): void;
@@ -8,40 +8,44 @@ export interface MarksUnderFaults {
 }
 
 export function recordMarks(): MarksUnderFaults {
-  const [marks, kinds] = [numbered(), numbered()];
-  const inForce: number[] = [];
-  // A bit for each kind, of which there are some twenty; the first stands for none.
-  const calm = 1 << kinds.numberOf("calm");
-  const seen: number[] = [];
-  let now = calm;
+  const [marks, kinds] = [createNameTable(), createNameTable()];
+  const activeCounts: number[] = [];
+  // Each of the roughly twenty fault kinds has one bit. The first bit means that no fault is
+  // active.
+  const noFaultBit = 1 << kinds.numberOf("calm");
+  const faultsByMark: number[] = [];
+  let activeBits = noFaultBit;
   return {
     left(name) {
       const mark = marks.numberOf(name);
-      seen[mark] = (seen[mark] ?? 0) | now;
+      faultsByMark[mark] = (faultsByMark[mark] ?? 0) | activeBits;
     },
     fault(name, begins) {
       const kind = kinds.numberOf(name);
-      inForce[kind] = (inForce[kind] ?? 0) + (begins ? 1 : -1);
-      const bits = inForce.reduce((sum, count, bit) => (count > 0 ? sum | (1 << bit) : sum), 0);
-      now = bits === 0 ? calm : bits;
+      activeCounts[kind] = (activeCounts[kind] ?? 0) + (begins ? 1 : -1);
+      const bits = activeCounts.reduce(
+        (sum, count, bit) => (count > 0 ? sum | (1 << bit) : sum),
+        0,
+      );
+      activeBits = bits === 0 ? noFaultBit : bits;
     },
     features: () =>
-      seen.flatMap((bits, mark) =>
+      faultsByMark.flatMap((bits, mark) =>
         Array.from({ length: 32 }, (_, bit) => bit)
           .filter((bit) => (bits & (1 << bit)) !== 0)
-          .map((bit) => markFeature(marks.nameOf(mark), kinds.nameOf(bit))),
+          .map((bit) => formatMarkFeature(marks.nameOf(mark), kinds.nameOf(bit))),
       ),
   };
 }
 
-/** Small numbers for names, so that a run counts numbers and not texts. */
-export interface Numbered {
-  /** From 0, in the order in which names come. */
+/** Interns names as small integers, so that a run can count by number instead of by string. */
+export interface NameTable {
+  /** Numbers start at 0 and are assigned in order of first use. */
   numberOf(name: string): number;
   nameOf(number: number): string;
 }
 
-export function numbered(): Numbered {
+export function createNameTable(): NameTable {
   const numbers = new Map<string, number>();
   const names: string[] = [];
   return {

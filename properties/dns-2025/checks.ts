@@ -1,15 +1,15 @@
-import { capacityFigures } from "../metrics/capacity-figures.ts";
+import { computeCapacityMetrics } from "../metrics/capacity-metrics.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { activePlanExists } from "./invariants/active-plan-exists.ts";
-import { dnsMeasures } from "./measures.ts";
-import * as pictures from "./pictures.ts";
+import { computeDnsMetrics } from "./metrics.ts";
+import * as pictures from "./visualization.ts";
 
-/** What must hold of the DNS automation of 2025, and how its outage went. */
+/** The checks and metrics for the model of DynamoDB's 2025 DNS outage. */
 export const dns2025Checks: SystemChecks = {
   invariants: [activePlanExists],
   ...pictures,
   recorders: () => [
-    { measures: capacityFigures, isOfHistory: true },
-    { measures: ({ world }) => dnsMeasures(world) },
+    { measures: computeCapacityMetrics, isOfHistory: true },
+    { measures: ({ world }) => computeDnsMetrics(world) },
   ],
 };

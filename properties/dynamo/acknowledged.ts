@@ -1,8 +1,8 @@
-/** Which versions clients were told are written, as the coordinators' steps show it. */
+/** Detects, from coordinator steps, the versions that were acknowledged to clients. */
 
 import type { Done } from "../../sim/client/operation.ts";
 import { node } from "../../sim/systems/dynamo/node.ts";
-import { contextOf, nameOf, type Version } from "../../sim/systems/dynamo/versions.ts";
+import { formatVersionId, parseContext, type Version } from "../../sim/systems/dynamo/versions.ts";
 import type { Step } from "../property.ts";
 
 export interface WrittenVersion {
@@ -10,44 +10,50 @@ export interface WrittenVersion {
   readonly version: Version;
 }
 
-/** New for each run. Tells of each step what it acknowledged; mostly nothing. */
+/**
+ * Creates a reader for one run. It returns the versions that a step acknowledged, which is usually
+ * none.
+ */
 export function readAcknowledged(): (step: Step) => readonly WrittenVersion[] {
-  const begun = new Map<string, WrittenVersion>();
+  const pending = new Map<string, WrittenVersion>();
   return (step) => {
     const move = step.by(node);
     if (move === undefined) return none;
     const { who, effects } = move;
-    let found: WrittenVersion[] | undefined;
+    let acknowledged: WrittenVersion[] | undefined;
     for (const effect of effects) {
       if (effect.kind === "persist" && effect.record.kind === "keep") {
         const { key, versions, tell } = effect.record;
         if (tell?.to !== who.address || tell.message.kind !== "stored") continue;
-        for (const version of versions) begun.set(nameOf(version), { key, version });
+        for (const version of versions) pending.set(formatVersionId(version), { key, version });
       } else if (effect.kind === "send" && effect.message.kind === "done") {
-        const name = versionTold(effect.message, who.state.name);
-        const written = name === undefined ? undefined : begun.get(name);
+        const name = findAcknowledgedName(effect.message, who.state.name);
+        const written = name === undefined ? undefined : pending.get(name);
         if (name === undefined || written === undefined) continue;
-        begun.delete(name);
-        (found ??= []).push(written);
+        pending.delete(name);
+        (acknowledged ??= []).push(written);
       }
     }
-    return found ?? none;
+    return acknowledged ?? none;
   };
 }
 
 /**
- * The name of the version that this answer to a write is about. A request may have come twice, so its
- * number does not say. Answers to reads name who was fastest.
+ * Returns the name of the version that a write response acknowledges. The request ID cannot
+ * identify it, because a request may arrive twice. Read responses are recognized by their `fastest`
+ * field.
  */
-function versionTold({ context }: Done, coordinator: string): string | undefined {
-  const { clock, fastest } = contextOf(context);
+function findAcknowledgedName({ context }: Done, coordinator: string): string | undefined {
+  const { clock, fastest } = parseContext(context);
   if (fastest !== undefined) return undefined;
-  const own = clock.filter(
+  const coordinatorEntries = clock.filter(
     ({ node: name }) => name === coordinator || name.startsWith(`${coordinator}/`),
   );
-  if (own.length === 0) return undefined;
-  // It counts all its versions, whatever their names.
-  return nameOf(own.reduce((last, each) => (each.count > last.count ? each : last)));
+  if (coordinatorEntries.length === 0) return undefined;
+  // A coordinator uses one counter for all of its versions, even under different names.
+  return formatVersionId(
+    coordinatorEntries.reduce((last, each) => (each.count > last.count ? each : last)),
+  );
 }
 
 const none: readonly WrittenVersion[] = [];

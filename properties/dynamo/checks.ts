@@ -1,8 +1,7 @@
 import { node } from "../../sim/systems/dynamo/node.ts";
 import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import { copiesOf } from "./copies.ts";
-import { recordDynamo } from "./figures.ts";
+import { describeDynamoCopies } from "./copies.ts";
 import { dynamoGuarantees } from "./guarantees.ts";
 import { dynamoDropsOnlyReplacedVersions } from "./invariants/dynamo-drops-only-replaced-versions.ts";
 import { dynamoKeepsAcknowledged } from "./invariants/dynamo-keeps-acknowledged.ts";
@@ -12,10 +11,11 @@ import { dynamoRejectionsAreJustified } from "./invariants/dynamo-rejections-are
 import { dynamoSiblingsAreConcurrent } from "./invariants/dynamo-siblings-are-concurrent.ts";
 import { dynamoWritesDescendFromWhatWasRead } from "./invariants/dynamo-writes-descend-from-what-was-read.ts";
 import { dynamoWritesReachWDisks } from "./invariants/dynamo-writes-reach-w-disks.ts";
-import * as pictures from "./pictures.ts";
+import { recordDynamo } from "./metrics.ts";
 import { dynamoTiming } from "./timing.ts";
+import * as pictures from "./visualization.ts";
 
-/** What must hold of Dynamo, whose reads and writes need be in no one order. */
+/** The checks for Dynamo, which does not guarantee a single order of reads and writes. */
 export const dynamoChecks: SystemChecks = {
   invariants: [
     dynamoWritesReachWDisks,
@@ -30,6 +30,6 @@ export const dynamoChecks: SystemChecks = {
   guarantees: dynamoGuarantees,
   timing: dynamoTiming,
   recorders: () => [recordDynamo(), recordDiskBacklog(node)],
-  copies: (world) => copiesOf(world.playing(node)),
+  copies: (world) => describeDynamoCopies(world.playing(node)),
   ...pictures,
 };

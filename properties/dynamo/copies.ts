@@ -1,15 +1,18 @@
 import type { NodeState } from "../../sim/systems/dynamo/state.ts";
-import { nameOf, type Versions } from "../../sim/systems/dynamo/versions.ts";
+import { formatVersionId, type Versions } from "../../sim/systems/dynamo/versions.ts";
 
-/** By key: the names of the versions that each machine keeps as its own copy, a text a machine. */
-export function copiesOf(
+/**
+ * Maps each key to one string per machine, which lists the versions that the machine stores as a
+ * replica. Hints are excluded.
+ */
+export function describeDynamoCopies(
   views: readonly { readonly state: Readonly<NodeState> }[],
 ): ReadonlyMap<string, readonly string[]> {
   const copies = new Map<string, string[]>();
   for (const { state } of views) {
     for (const [key, { versions }] of state.keys) {
       const list = copies.get(key) ?? [];
-      list.push(versions.map(nameOf).join(" beside "));
+      list.push(versions.map(formatVersionId).join(" and "));
       copies.set(key, list);
     }
   }
@@ -18,8 +21,8 @@ export function copiesOf(
 
 /** A machine's versions of a key, including those that it holds as hints. */
 export function listHeld({ keys, hints }: Readonly<NodeState>, key: string): Versions {
-  const own = keys.get(key)?.versions ?? [];
+  const stored = keys.get(key)?.versions ?? [];
   return hints.size === 0
-    ? own
-    : [...own, ...[...hints.values()].flatMap((kept) => kept.get(key) ?? [])];
+    ? stored
+    : [...stored, ...[...hints.values()].flatMap((kept) => kept.get(key) ?? [])];
 }

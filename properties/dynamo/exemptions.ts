@@ -11,7 +11,7 @@ import {
   findDeletedKeys,
   isLossExplainedBy,
 } from "../reordered-writes.ts";
-import { isSameVersion } from "./rules/replaces.ts";
+import { isSameVersion } from "./rules/version-replacement.ts";
 import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timing.ts";
 
 export const getSetup = ({ world }: RunConditions): NodeSetup =>

@@ -1,6 +1,6 @@
 /** Dynamo's guarantees for a whole run. It offers neither linearizability nor isolation. */
 
-import { incrementsOf } from "../../sim/client/workload/mix.ts";
+import { getIncrementWeight } from "../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
@@ -43,7 +43,7 @@ const onlyAddsToSets = (workload: Workload): boolean =>
   workload.arrivals.kind === "closed" &&
   workload.arrivals.perClient === 1 &&
   (workload.mix.addToSet ?? 0) > 0 &&
-  workload.mix.put + workload.mix.delete + incrementsOf(workload.mix) === 0;
+  workload.mix.put + workload.mix.delete + getIncrementWeight(workload.mix) === 0;
 
 export const dynamoGuarantees: readonly Guarantee[] = [
   {

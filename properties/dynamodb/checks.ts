@@ -1,6 +1,6 @@
-/** What must hold of DynamoDB, and the figures that only it has. */
+/** DynamoDB's checks and system-specific metrics. */
 
-import { entriesOf } from "../../sim/parts/ordered-map.ts";
+import { listSortedEntries } from "../../sim/parts/ordered-map.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaSetup } from "../../sim/systems/dynamodb/replication-group/setup.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
@@ -9,23 +9,23 @@ import type { Recorder, SystemChecks } from "../system-checks.ts";
 import { meter } from "./billing/meter.ts";
 import { readCommits } from "./commits.ts";
 import { invariants } from "./every-invariant.ts";
-import { groupEnvironment } from "./exploration/group-environment.ts";
-import { replicationGroups } from "./groups/replication-groups.ts";
+import { createGroupEnvironment } from "./exploration/group-environment.ts";
+import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
-import { dynamodbMeasures } from "./measures.ts";
-import { requestPath } from "./path-measures.ts";
-import * as pictures from "./pictures.ts";
+import { servesUntil } from "./leader-lease-end.ts";
+import { computeDynamodbMetrics } from "./measures.ts";
+import { computePathMetrics } from "./path-metrics.ts";
 import { watchConsumers } from "./recorders/consumer-progress.ts";
-import { recordGroupFigures } from "./recorders/group-figures.ts";
+import { recordGroupMetrics } from "./recorders/group-metrics.ts";
 import { recordPath } from "./recorders/path-recorder.ts";
-import { recordReplication } from "./recorders/replication-figures.ts";
-import { recordStreams } from "./recorders/stream-figures.ts";
+import { recordReplication } from "./recorders/replication-metrics.ts";
+import { recordStreams } from "./recorders/stream-metrics.ts";
 import { recordTableChanges } from "./recorders/table-changes.ts";
 import { watchTokens } from "./recorders/token-levels.ts";
 import { documentSize } from "./rules/document-size.ts";
-import { servesUntil } from "./serves-until.ts";
 import { dynamodbTiming } from "./timing.ts";
+import * as pictures from "./visualization.ts";
 
 export const dynamodbChecks: SystemChecks = {
   invariants,
@@ -33,9 +33,9 @@ export const dynamodbChecks: SystemChecks = {
   timing: dynamodbTiming,
   readCommits,
   recorders: (loadEnds) => [
-    { measures: dynamodbMeasures, isOfHistory: true },
-    pathFigures(recordPath(loadEnds)),
-    recordGroupFigures(),
+    { measures: computeDynamodbMetrics, isOfHistory: true },
+    createPathRecorder(recordPath(loadEnds)),
+    recordGroupMetrics(),
     recordStreams(),
     recordReplication(loadEnds),
     recordTableChanges(),
@@ -43,7 +43,7 @@ export const dynamodbChecks: SystemChecks = {
   drawn: (loadEnds) => [watchTokens(loadEnds), watchConsumers()],
   meter,
   sizeOf: documentSize,
-  copies: copiesOf,
+  copies: describeDynamodbCopies,
   headline,
   ...pictures,
   servesUntil,
@@ -53,28 +53,30 @@ export const dynamodbChecks: SystemChecks = {
     status: (state) => (state as ReplicaState).role,
   },
   smallGroup: {
-    // A replica with a machine to itself: no storage node renews its leases.
+    // Only replicas that have their own machine, so that no storage node renews their leases.
     hasMember: ({ role, setup }) => role === replica && (setup as ReplicaSetup).node === undefined,
-    environment: groupEnvironment,
+    environment: createGroupEnvironment,
   },
 };
 
-const pathFigures = ({ observer, traffic }: ReturnType<typeof recordPath>): Recorder => ({
+const createPathRecorder = ({ observer, traffic }: ReturnType<typeof recordPath>): Recorder => ({
   observer,
-  measures: ({ marks }) => requestPath(traffic(), marks),
+  measures: ({ marks }) => computePathMetrics(traffic(), marks),
 });
 
-/** By item: its value and the position of its write, as each replica that keeps items has them. */
-export function copiesOf(world: World): ReadonlyMap<string, readonly string[]> {
+/**
+ * Maps each item to its value and log position on every storage replica. Log replicas are excluded.
+ */
+export function describeDynamodbCopies(world: World): ReadonlyMap<string, readonly string[]> {
   const copies = new Map<string, string[]>();
-  for (const { partition, views, logMembers } of replicationGroups(world)) {
-    const keepers = views.filter(({ address }) => !logMembers.includes(address));
-    for (const [index, { state }] of keepers.entries()) {
-      for (const [key, { value, lsn }] of entriesOf(state.items)) {
+  for (const { partition, views, logMembers } of listReplicationGroups(world)) {
+    const storageReplicas = views.filter(({ address }) => !logMembers.includes(address));
+    for (const [index, { state }] of storageReplicas.entries()) {
+      for (const [key, { value, lsn }] of listSortedEntries(state.items)) {
         const name = `${partition}/${key}`;
-        const texts = copies.get(name) ?? keepers.map(() => "nothing");
+        const texts = copies.get(name) ?? storageReplicas.map(() => "nothing");
         copies.set(name, texts);
-        texts[index] = `${value} at ${lsn}`;
+        texts[index] = `${value} at position ${lsn}`;
       }
     }
   }

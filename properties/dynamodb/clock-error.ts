@@ -1,4 +1,4 @@
-import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { isClockFault } from "../generators/fault-atlas.ts";
 
 /** Returns an upper bound, in µs, on how far two storage clocks can diverge within any window of this length. */
@@ -6,7 +6,7 @@ export function maxClockDivergence(faults: readonly FaultSpec[], window: number)
   const clockFaults = faults
     .filter(isClockFault)
     .filter(({ machine }) => machine.startsWith("storage-"));
-  const edges = clockFaults.flatMap((fault) => [fault.from, endOf(fault)]);
+  const edges = clockFaults.flatMap((fault) => [fault.from, getFaultEnd(fault)]);
   let max = 0;
   for (const start of edges.flatMap((edge) => [edge, edge - window])) {
     const errors = new Map<string, number>();
@@ -31,7 +31,7 @@ function errorWithin(
     const overlap = Math.max(0, Math.min(end, fault.until) - Math.max(start, fault.from));
     return (overlap * Math.abs(fault.partsPerMillion)) / 1_000_000;
   }
-  return [fault.from, endOf(fault)].some((edge) => start <= edge && edge <= end)
+  return [fault.from, getFaultEnd(fault)].some((edge) => start <= edge && edge <= end)
     ? Math.abs(fault.by)
     : 0;
 }

@@ -1,4 +1,7 @@
-/** What DynamoDB's roles must never do, checked in every run; a test holds this list against the folder. */
+/**
+ * The DynamoDB invariants that are checked in every run. A test verifies that this list matches the
+ * `invariants/` folder.
+ */
 
 import type { Invariant } from "../property.ts";
 import { acknowledgedIsDurable } from "./invariants/acknowledged-is-durable.ts";

@@ -1,17 +1,17 @@
 /** The conditions under which DynamoDB does not give a guarantee. Each function returns the reason. */
 
-import { entriesOf } from "../../sim/parts/ordered-map.ts";
+import { listSortedEntries } from "../../sim/parts/ordered-map.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
-import { waitingParts } from "../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
+import { listPreparedParts } from "../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
-import { entryOf, isLedger } from "../../sim/systems/dynamodb/transactions/ledger.ts";
-import { destroyedBy } from "../generators/fault-atlas.ts";
+import { isLedger, parseLedgerEntry } from "../../sim/systems/dynamodb/transactions/ledger.ts";
+import { getDestroyedMachine } from "../generators/fault-atlas.ts";
 import type { RunConditions } from "../guarantee.ts";
 import { classifyFinalReads } from "../histories/recovers-after-healing.ts";
-import { singly } from "../histories/singly.ts";
+import { splitTransactions } from "../histories/single-item-operations.ts";
 import { maxClockDivergence } from "./clock-error.ts";
-import { type ReplicaView, replicationGroups } from "./groups/replication-groups.ts";
+import { listReplicationGroups, type ReplicaView } from "./groups/replication-groups.ts";
 import { dynamodbTiming, readDuration } from "./timing.ts";
 
 type Exemption = (run: RunConditions) => string | undefined;
@@ -25,9 +25,11 @@ export const unsafeQuorum: Exemption = ({ faults, settings }) => {
   if (settings.writeQuorum === "1" && faults.length > 0)
     return "with writeQuorum=1, a failover can lose acknowledged writes";
   const lying = faults.find(
-    (fault) => fault.kind !== "wipe" && destroyedBy(fault)?.startsWith("storage-"),
+    (fault) => fault.kind !== "wipe" && getDestroyedMachine(fault)?.startsWith("storage-"),
   );
-  return lying && `the disk of ${destroyedBy(lying)} loses writes that it reported as flushed`;
+  return (
+    lying && `the disk of ${getDestroyedMachine(lying)} loses writes that it reported as flushed`
+  );
 };
 
 export const unsafeLeases: Exemption = ({ faults, settings }) =>
@@ -49,7 +51,7 @@ export const unsafeReadTimestamps: Exemption = ({ faults, settings, loadEnds }) 
 /** A wiped replica needs every other member to recover. Restoring from the archive is not modeled. */
 export const lostGroup: Exemption = ({ faults, world }) => {
   const wiped = new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? fault.machine : [])));
-  for (const { members, views } of wiped.size < 2 ? [] : replicationGroups(world)) {
+  for (const { members, views } of wiped.size < 2 ? [] : listReplicationGroups(world)) {
     const empty = members.filter((member) => {
       const role = views.find(({ address }) => address === member)?.state.role ?? "recovering";
       return role === "recovering" && wiped.has(member.slice(member.indexOf("@") + 1));
@@ -62,7 +64,7 @@ export const lostGroup: Exemption = ({ faults, world }) => {
 
 /** A drained node does not lead again until it restarts, and a shortened run can omit the restart. */
 export const drainedGroup: Exemption = ({ world }) => {
-  const group = replicationGroups(world).find(
+  const group = listReplicationGroups(world).find(
     ({ members, views }) =>
       views.length === members.length &&
       views.every(({ state }) => state.draining || state.setup.kind === "log"),
@@ -73,7 +75,7 @@ export const drainedGroup: Exemption = ({ world }) => {
 /** The model keeps one copy of a stream shard, of a consumer's state and of the archive. */
 export const lostOnlyCopy: Exemption = ({ faults }) => {
   const machine = faults
-    .map(destroyedBy)
+    .map(getDestroyedMachine)
     .find((name) => name !== undefined && !name.startsWith("storage-"));
   return machine && `${machine} lost its disk, which is not replicated`;
 };
@@ -139,7 +141,9 @@ export const regionConflicts: Exemption = ({ world, faults, loadEnds, history })
     return undefined;
   if (maxClockDivergence(faults, loadEnds) > 0)
     return "with clock skew between Regions, last writer wins can discard the later write";
-  return singly(history.operations).some(({ kind }) => kind === "update" || kind === "delete")
+  return splitTransactions(history.operations).some(
+    ({ kind }) => kind === "update" || kind === "delete",
+  )
     ? "an update or delete in one Region does not see writes that are still being replicated"
     : undefined;
 };
@@ -159,9 +163,10 @@ export const latePrepares: Exemption = ({ world, marks, lastMarked, loadEnds, se
   const completed = new Set<number>();
   const prepared: number[] = [];
   for (const { state } of world.playing(replica)) {
-    for (const [, { value, extras }] of entriesOf(state.items)) {
-      prepared.push(...waitingParts(extras).map(({ stamp }) => stamp));
-      const entry = value !== undefined && isLedger(state.setup.table) ? entryOf(value) : undefined;
+    for (const [, { value, extras }] of listSortedEntries(state.items)) {
+      prepared.push(...listPreparedParts(extras).map(({ stamp }) => stamp));
+      const entry =
+        value !== undefined && isLedger(state.setup.table) ? parseLedgerEntry(value) : undefined;
       if (entry?.stage === "completed") completed.add(entry.stamp);
     }
   }

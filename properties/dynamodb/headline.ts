@@ -1,4 +1,4 @@
-/** How reports speak of what DynamoDB has beside reads and writes: elections and transactions. */
+/** How reports describe DynamoDB's elections, transactions and batches. */
 
 import { countText, shareText } from "../number-text.ts";
 import type { Measures } from "../property.ts";
@@ -8,54 +8,64 @@ export const headline: Headline = {
   usual: ["elections"],
   marks: { "split-applied": "split" },
   names: {
-    transactWriteToWrite: "write transaction, compared with a write",
-    transactGetToGet: "read transaction, compared with a strong read",
+    transactWriteToWrite: "write transaction latency relative to a single write",
+    transactGetToGet: "read transaction latency relative to a strongly consistent read",
     transactWriteLatencyP50: "write transaction latency p50",
     transactGetLatencyP50: "read transaction latency p50",
     batches: "batches",
-    batchesInPart: "batches carried out in part",
-    unprocessedItems: "items left unprocessed",
-    cancelledShare: "requests cancelled",
-    transactWritesCancelledShare: "write transactions cancelled",
-    transactGetsCancelledShare: "read transactions cancelled",
-    singleWritesCancelledShare: "single writes cancelled",
-    singleReadsCancelledShare: "single reads cancelled",
+    batchesInPart: "partially processed batches",
+    unprocessedItems: "unprocessed items",
+    cancelledShare: "requests canceled",
+    transactWritesCancelledShare: "write transactions canceled",
+    transactGetsCancelledShare: "read transactions canceled",
+    singleWritesCancelledShare: "single-item writes rejected by a transaction conflict",
+    singleReadsCancelledShare: "single-item reads rejected by a transaction conflict",
     transactWrites: "write transactions",
-    transactWritesDone: "write transactions done",
+    transactWritesDone: "write transactions completed",
     transactGets: "read transactions",
-    transactGetsDone: "read transactions done",
+    transactGetsDone: "read transactions completed",
   },
-  sentence: (measures) => [...transactions(measures), ...batched(measures), ...elections(measures)],
+  sentence: (measures) => [
+    ...describeTransactions(measures),
+    ...describeBatches(measures),
+    ...describeElections(measures),
+  ],
 };
 
-/** "40 batches, 37 items left unprocessed"; nothing where there was none. */
-function batched({ batches, unprocessedItems }: Measures): readonly string[] {
+/**
+ * For example, "40 batches, 37 items left unprocessed". Returns nothing if there were no batches.
+ */
+function describeBatches({ batches, unprocessedItems }: Measures): readonly string[] {
   if (batches === undefined) return [];
   const left = unprocessedItems?.value ?? 0;
   const items = left === 0 ? "nothing" : left === 1 ? "1 item" : `${countText(left)} items`;
   return [`${countText(batches.value)} batches, ${items} left unprocessed`];
 }
 
-/** Who asks for no single write need not hear that nobody was elected. */
-function elections({ elections, writeAttempts }: Measures): readonly string[] {
+/** A count of zero is omitted for workloads without single-item writes. */
+function describeElections({ elections, writeAttempts }: Measures): readonly string[] {
   const count = elections?.value ?? 0;
   if (count === 0 && writeAttempts === undefined) return [];
   return [`${count} ${count === 1 ? "election" : "elections"} won`];
 }
 
-/** "290 write transactions, as long as 3.6 writes, none cancelled"; for each kind that there was. */
-function transactions(measures: Measures): readonly string[] {
+/**
+ * Returns one clause per kind of transaction, such as "290 write transactions, 3.6 times the
+ * latency of single writes, none canceled".
+ */
+function describeTransactions(measures: Measures): readonly string[] {
   const kinds = [
     ["transactWrites", "write transactions", "transactWriteToWrite", "writes"],
     ["transactGets", "read transactions", "transactGetToGet", "strong reads"],
   ] as const;
-  return kinds.flatMap(([name, words, ratio, singles]) => {
+  return kinds.flatMap(([name, label, ratio, singles]) => {
     const count = measures[name];
     if (count === undefined) return [];
     const cancelled = measures[`${name}CancelledShare`]?.value ?? 0;
     const share = cancelled === 0 ? "none" : shareText(cancelled).replace("\u00a0", " ");
     const times = measures[ratio]?.value;
-    const length = times === undefined ? "" : `, as long as ${times.toFixed(1)} ${singles}`;
-    return [`${countText(count.value)} ${words}${length}, ${share} cancelled`];
+    const length =
+      times === undefined ? "" : `, ${times.toFixed(1)} times the latency of single ${singles}`;
+    return [`${countText(count.value)} ${label}${length}, ${share} canceled`];
   });
 }

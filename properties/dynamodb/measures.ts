@@ -1,32 +1,35 @@
-/** Figures of DynamoDB that marks and answers tell: elections, capacity, indexes and transactions. */
+/**
+ * DynamoDB metrics derived from coverage marks and responses: elections, capacity, indexes and
+ * transactions.
+ */
 
-import { capacityFigures } from "../metrics/capacity-figures.ts";
+import { computeCapacityMetrics } from "../metrics/capacity-metrics.ts";
 import type { Measure, Measures } from "../property.ts";
-import type { RunSeen } from "../system-checks.ts";
-import { batchFigures } from "./batch-measures.ts";
-import { indexFigures } from "./index-measures.ts";
-import { refusals } from "./refusals.ts";
-import { transactionFigures } from "./transaction-measures.ts";
+import type { ObservedRun } from "../system-checks.ts";
+import { computeBatchMetrics } from "./batch-metrics.ts";
+import { computeIndexMetrics } from "./index-metrics.ts";
+import { countSizeLimitErrors } from "./rejection-metrics.ts";
+import { computeTransactionMetrics } from "./transaction-metrics.ts";
 
-type Told = Pick<RunSeen, "history" | "marks">;
+type HistoryAndMarks = Pick<ObservedRun, "history" | "marks">;
 
-export function dynamodbMeasures({ history, marks }: Told): Measures {
-  const load = history.operations.filter(({ phase }) => phase === "load");
+export function computeDynamodbMetrics({ history, marks }: HistoryAndMarks): Measures {
+  const operations = history.operations.filter(({ phase }) => phase === "load");
   const count = (name: string): Measure => ({ value: marks.get(name) ?? 0, unit: "count" });
   return {
     elections: count("election-won"),
     electionsStarted: count("election-started"),
     electionsDropped: count("election-dropped"),
-    // Of tables with a time to live.
+    // Only for tables with TTL.
     ...(marks.has("expired-item-removed") ? { expiredItems: count("expired-item-removed") } : {}),
-    // Of clients that adapt to what they are served.
+    // Only for clients with adaptive rate limiting.
     ...(marks.has("held-back") ? { heldBack: count("held-back") } : {}),
-    // Of clients with so many connections and no more.
+    // Only for clients with a limited connection pool.
     ...(marks.has("waits-for-a-socket") ? { waitedForSocket: count("waits-for-a-socket") } : {}),
-    ...capacityFigures({ history }),
-    ...refusals(load),
-    ...indexFigures(load),
-    ...transactionFigures(load),
-    ...batchFigures(load),
+    ...computeCapacityMetrics({ history }),
+    ...countSizeLimitErrors(operations),
+    ...computeIndexMetrics(operations),
+    ...computeTransactionMetrics(operations),
+    ...computeBatchMetrics(operations),
   };
 }

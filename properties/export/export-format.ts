@@ -1,30 +1,37 @@
 import type { Operation } from "../../sim/client/history.ts";
 
-/** What one of our operations is in somebody else's words. */
-export interface Told {
+/** An operation converted to another tool's format. `f` is the name of the operation. */
+export interface ExportedOperation {
   readonly f: string;
-  /** As it is written at the invocation, and in the answer if it was done. */
+  /** The value to write in the invocation (`asked`) and in a successful response (`answered`). */
   readonly asked: string;
   readonly answered: string;
 }
 
-/** A way to write our histories down for another checker. */
+/** A history format of an external checker. */
 export interface ExportFormat {
-  /** Why this item cannot be told at all, in a clause; undefined if it can. */
+  /**
+   * Returns a clause that explains why an item with these operations cannot be exported, or
+   * undefined if it can.
+   */
   whyNot(operations: readonly Operation[]): string | undefined;
-  /** Undefined for an operation that had no effect and shows nothing. */
-  tell(operation: Operation): Told | undefined;
-  /** One line for an event. */
+  /**
+   * Converts an operation. Returns undefined if the operation had no effect and observed nothing.
+   */
+  tell(operation: Operation): ExportedOperation | undefined;
+  /** Formats an event as one line. */
   line(event: ExportEvent): string;
-  /** Whether transactions are told as such, or item by item. */
+  /** True if a transaction is exported as a whole, and false if it is split by item. */
   readonly joinsItems: boolean;
-  /** Whether what nobody answered is written as answered at the very end. */
+  /**
+   * True if an operation without a response is exported as completing at the end of the history.
+   */
   readonly answersAll: boolean;
 }
 
 export interface ExportEvent {
   readonly index: number;
-  /** µs */
+  /** The time in microseconds. */
   readonly time: number;
   readonly process: number;
   readonly type: "invoke" | "ok" | "fail" | "info";
@@ -34,21 +41,24 @@ export interface ExportEvent {
 }
 
 /**
- * An update that nobody answered may have left any sum, which other models have no words for; of
- * the others the answer says what they wrote.
+ * An increment without a response has an unknown result, which the other models cannot express. For
+ * all other updates, the response gives the written value.
  */
-export const openUpdate = (operations: readonly Operation[]): string | undefined =>
+export const findUnansweredUpdate = (operations: readonly Operation[]): string | undefined =>
   operations.some(({ kind, outcome }) => kind === "update" && outcome === "info")
-    ? "an addition that nobody answered has no counterpart there"
+    ? "the format cannot express an increment that got no response"
     : undefined;
 
-/** What an update must have found, where its answer tells: not 0, which may be no item at all. */
-export function foundBy({ argument, result }: Operation): number | undefined {
+/**
+ * Infers the value before an increment from its response. Returns undefined for 0, because the item
+ * may not have existed.
+ */
+export function inferValueBeforeUpdate({ argument, result }: Operation): number | undefined {
   if (!Number.isSafeInteger(argument) || !Number.isSafeInteger(result)) return undefined;
   const before = (result as number) - (argument as number);
   return before === 0 ? undefined : before;
 }
 
-/** A value in EDN: numbers as they are, texts in quotes, nothing as nil. */
-export const ednOf = (value: string | number | undefined): string =>
+/** Formats a value as EDN: numbers unchanged, strings in quotes, and undefined as nil. */
+export const formatEdn = (value: string | number | undefined): string =>
   value === undefined ? "nil" : typeof value === "number" ? `${value}` : JSON.stringify(value);

@@ -1,76 +1,88 @@
 import { isPaged, isWeak, type Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
-import { partsByItem } from "../histories/by-item.ts";
-import { requestsOf, singly } from "../histories/singly.ts";
-import type { ExportFormat, Told } from "./export-format.ts";
+import { splitHistoryByItem } from "../histories/by-item.ts";
+import { mergeTokenAttempts, splitTransactions } from "../histories/single-item-operations.ts";
+import type { ExportedOperation, ExportFormat } from "./export-format.ts";
 import { historyEntries } from "./history-lines.ts";
 
-/** A history in another format, and what is not in it. */
-export interface Exported {
+/** A history converted to another format, with the items that were omitted. */
+export interface ExportedHistory {
   readonly lines: Iterable<string>;
-  /** How many operations are in it. */
+  /** The number of exported operations. */
   readonly told: number;
-  /** Items that the format has no words for, and why. */
+  /** The items that the format cannot express, with the reason for each. */
   readonly leftOut: ReadonlyMap<string, string>;
 }
 
-/** What is told as one operation: a request, or what a transaction did to one item. */
-interface Unit {
+/**
+ * The source of one exported operation: a whole request, or the part of a transaction that affects
+ * one item.
+ */
+interface ExportUnit {
   readonly whole: Operation;
-  /** Item by item. */
+  /** One operation per item. */
   readonly parts: readonly Operation[];
 }
 
 /**
- * Writes down the writes and the strong reads: eventual ones promise nothing that a checker could
- * hold against them, and pages have no counterpart. What is told is found anew as it is written, so
- * that only what is under way is in memory.
+ * Exports the writes and the strong reads. Eventually consistent reads are omitted because they
+ * guarantee nothing that a checker could verify, and paginated reads have no equivalent. Operations
+ * are converted lazily, so only those in flight are held in memory.
  */
-export function exported(operations: readonly Operation[], format: ExportFormat): Exported {
-  const judged = operations.filter((each) => !isWeak(each) && !isPaged(each));
+export function exportHistory(
+  operations: readonly Operation[],
+  format: ExportFormat,
+): ExportedHistory {
+  const exportable = operations.filter((each) => !isWeak(each) && !isPaged(each));
   const leftOut = new Map<string, string>();
-  for (const part of partsByItem({ operations: judged })) {
-    for (const [key, ofItem] of byItem(singly(requestsOf(part.operations)))) {
-      const why = format.whyNot(ofItem);
-      if (why !== undefined) leftOut.set(key, why);
+  for (const part of splitHistoryByItem({ operations: exportable })) {
+    for (const [key, itemOperations] of groupByItem(
+      splitTransactions(mergeTokenAttempts(part.operations)),
+    )) {
+      const reason = format.whyNot(itemOperations);
+      if (reason !== undefined) leftOut.set(key, reason);
     }
   }
-  const requests = requestsOf(judged);
-  const units = () => toldUnits(requests, format, leftOut);
+  const requests = mergeTokenAttempts(exportable);
+  const units = () => convertUnits(requests, format, leftOut);
   let [told, end] = [0, 0];
   for (const { whole } of units()) {
     told += 1;
     end = Math.max(end, whole.completed ?? whole.invoked);
   }
-  return { lines: linesOf(units(), end, format), told, leftOut: inOrderOf(judged, leftOut) };
+  return {
+    lines: formatLines(units(), end, format),
+    told,
+    leftOut: sortByFirstAppearance(exportable, leftOut),
+  };
 }
 
-interface ToldUnit extends Pick<Unit, "whole"> {
-  readonly told: Told;
+interface ConvertedUnit extends Pick<ExportUnit, "whole"> {
+  readonly told: ExportedOperation;
 }
 
-function* toldUnits(
+function* convertUnits(
   requests: readonly Operation[],
   format: ExportFormat,
   leftOut: ReadonlyMap<string, string>,
-): Generator<ToldUnit, void> {
+): Generator<ConvertedUnit, void> {
   for (const request of requests) {
-    for (const { whole, parts } of unitsOf(request, format.joinsItems)) {
-      const words = parts
+    for (const { whole, parts } of splitIntoUnits(request, format.joinsItems)) {
+      const converted = parts
         .filter(({ key }) => !leftOut.has(key))
         .flatMap((part) => format.tell(part) ?? []);
-      if (words.length > 0) yield { whole, told: joined(words) };
+      if (converted.length > 0) yield { whole, told: joinOperations(converted) };
     }
   }
 }
 
-function unitsOf(whole: Operation, areJoined: boolean): readonly Unit[] {
-  const parts = singly([whole]);
+function splitIntoUnits(whole: Operation, areJoined: boolean): readonly ExportUnit[] {
+  const parts = splitTransactions([whole]);
   return areJoined ? [{ whole, parts }] : parts.map((part) => ({ whole: part, parts: [part] }));
 }
 
-/** Whose item is met first stands first. */
-function inOrderOf(
+/** Orders the omitted items by their first appearance in the history. */
+function sortByFirstAppearance(
   operations: readonly Operation[],
   leftOut: ReadonlyMap<string, string>,
 ): ReadonlyMap<string, string> {
@@ -78,20 +90,20 @@ function inOrderOf(
   const inOrder = new Map<string, string>();
   for (const { key, parts = [{ key }] } of operations) {
     for (const part of parts) {
-      const why = leftOut.get(part.key);
-      if (why !== undefined) inOrder.set(part.key, why);
+      const reason = leftOut.get(part.key);
+      if (reason !== undefined) inOrder.set(part.key, reason);
     }
   }
   return inOrder;
 }
 
-const joined = (words: readonly Told[]): Told => ({
-  f: words[0]!.f,
-  asked: words.map(({ asked }) => asked).join(" "),
-  answered: words.map(({ answered }) => answered).join(" "),
+const joinOperations = (converted: readonly ExportedOperation[]): ExportedOperation => ({
+  f: converted[0]!.f,
+  asked: converted.map(({ asked }) => asked).join(" "),
+  answered: converted.map(({ answered }) => answered).join(" "),
 });
 
-function byItem(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
+function groupByItem(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
   const items = new Map<string, Operation[]>();
   for (const operation of operations) {
     const list = items.get(operation.key);
@@ -101,24 +113,29 @@ function byItem(operations: readonly Operation[]): ReadonlyMap<string, readonly 
   return items;
 }
 
-function* linesOf(units: Iterable<ToldUnit>, end: number, format: ExportFormat): Generator<string> {
-  /** Of what is under way, by request. */
-  const words = new Map<number, Told>();
+function* formatLines(
+  units: Iterable<ConvertedUnit>,
+  end: number,
+  format: ExportFormat,
+): Generator<string> {
+  /** The converted operations that are in flight, by request ID. */
+  const converted = new Map<number, ExportedOperation>();
   const operations = (function* (): Generator<Operation> {
     let parts = 0;
     for (const { whole, told } of units) {
-      // The parts of a transaction have one number; here they may be operations of their own.
-      const isNamed = !words.has(whole.request);
-      const own = isNamed ? whole : { ...whole, request: (parts -= 1) as RequestId };
-      words.set(own.request, told);
-      yield own;
+      // The parts of a transaction share one request ID, but each needs its own if it is exported
+      // separately.
+      const isIdUnused = !converted.has(whole.request);
+      const operation = isIdUnused ? whole : { ...whole, request: (parts -= 1) as RequestId };
+      converted.set(operation.request, told);
+      yield operation;
     }
   })();
   const open: string[] = [];
   let index = 0;
   for (const { type, request, key, time, process } of historyEntries("", operations, end)) {
-    const { f, asked, answered } = words.get(request)!;
-    if (type !== "invoke") words.delete(request);
+    const { f, asked, answered } = converted.get(request)!;
+    if (type !== "invoke") converted.delete(request);
     const value = type === "ok" ? answered : asked;
     if (type === "info" && format.answersAll) {
       open.push(`${format.line({ index, time: end, process, type: "ok", key, f, value })}\n`);

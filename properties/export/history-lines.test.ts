@@ -36,7 +36,7 @@ const short = (operations: readonly Operation[]): readonly string[] =>
     ({ index, time, type, process, request }) => `${index} ${time} ${type} ${process} r${request}`,
   );
 
-test("every attempt has an invocation and a completion, in the order of time", (t) => {
+test("every attempt has an invocation and a completion, in time order", (t) => {
   t.deepEqual(short([operation(1, 0, 5), operation(2, 2, 3, { outcome: "fail" })]), [
     "0 0 invoke 0 r1",
     "1 2 invoke 1 r2",
@@ -45,7 +45,7 @@ test("every attempt has an invocation and a completion, in the order of time", (
   ]);
 });
 
-test("a process does one thing at a time, and one left open is never used again", (t) => {
+test("a process has one operation at a time and is not reused after an unanswered one", (t) => {
   t.deepEqual(short([operation(1, 0, undefined), operation(2, 1, 2), operation(3, 3, 4)]), [
     "0 0 invoke 0 r1",
     "1 1 invoke 1 r2",
@@ -65,7 +65,7 @@ test("an operation that ends as another begins overlaps it", (t) => {
   ]);
 });
 
-test("a line says what was asked, and what came back", (t) => {
+test("a line records the request and the response", (t) => {
   const read = operation(3, 0, 9, {
     kind: "get",
     consistency: "strong",
@@ -80,13 +80,13 @@ test("a line says what was asked, and what came back", (t) => {
   t.like(answered, { type: "ok", f: "get", key: "k", value: "seen\n", version: 4, units: 1 });
 });
 
-test("a failure carries its error and what had been asked", (t) => {
+test("a failure records its error and the request's value", (t) => {
   const write = operation(1, 0, 9, { outcome: "fail", error: "no-leader", result: undefined });
   const [, answered] = [...historyEntries("dynamodb", [write], 100)];
   t.like(answered, { type: "fail", value: "v1", error: "no-leader" });
 });
 
-test("a query's lines say which interval was asked, and give the items found", (t) => {
+test("a query's lines record the key range and the items found", (t) => {
   const range = {
     wanted: { kind: "all" },
     backwards: true,

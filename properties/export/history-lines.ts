@@ -1,21 +1,21 @@
 /**
- * A history in Jepsen's words: an `invoke` for every attempt, and an `ok`, `fail` or `info` for what
- * became of it, in the order of time.
+ * Formats a history in Jepsen's style: an `invoke` entry for every attempt and an `ok`, `fail` or
+ * `info` entry for its outcome, in time order.
  */
 
 import type { Operation } from "../../sim/client/history.ts";
 import { EarliestFirst } from "../../sim/parts/earliest-first.ts";
 
 /** One line of `history.jsonl`. */
-interface Entry {
+interface HistoryEntry {
   readonly case: string;
   readonly index: number;
-  /** Virtual, µs. */
+  /** Simulated time in microseconds. */
   readonly time: number;
   readonly type: "invoke" | "ok" | "fail" | "info";
   /**
-   * A number that is never in two operations at once, as Jepsen's checkers demand: an operation
-   * takes the lowest free one, and one that nobody answered keeps it for ever.
+   * Jepsen's checkers require that a process has only one operation at a time. Each operation takes
+   * the lowest free number, and an operation without a response never releases it.
    */
   readonly process: number;
   readonly client: string;
@@ -34,7 +34,7 @@ interface Entry {
   readonly units?: number | undefined;
   readonly error?: string | undefined;
   readonly tenant?: string | undefined;
-  /** The parts of `key`, and what was asked of a query or scan. */
+  /** The components of `key` (`item`) and the parameters of a query or scan (`range`). */
   readonly item?: Operation["item"] | undefined;
   readonly range?: Operation["range"] | undefined;
   readonly page?: Operation["page"] | undefined;
@@ -45,55 +45,62 @@ interface Entry {
 }
 
 /**
- * What happens at one instant is put down with invocations first, so that the file claims no order
- * between two operations that the run did not have. Only what is under way is held in memory.
+ * Yields the entries of a history. At equal times, invocations come before completions, so that the
+ * file implies no ordering that the run did not have. Only in-flight operations are held in memory.
  *
- * @param operations in the order of invocation
- * @param end µs: when operations that nobody answered are written down as `info`
+ * @param operations in invocation order
+ * @param end the time in microseconds at which operations without a response are recorded as `info`
  */
 export function* historyEntries(
   caseName: string,
   operations: Iterable<Operation>,
   end: number,
-): Generator<Entry> {
-  const processes = processPool();
-  const underWay = new EarliestFirst<UnderWay>();
+): Generator<HistoryEntry> {
+  const processes = createProcessPool();
+  const inFlight = new EarliestFirst<InFlightOperation>();
   let index = 0;
-  const placeAt = (time: number): Place => ({ case: caseName, index: index++, time });
-  const complete = (time: number): Entry => {
-    const { operation, process } = underWay.take();
+  const positionAt = (time: number): EntryPosition => ({ case: caseName, index: index++, time });
+  const complete = (time: number): HistoryEntry => {
+    const { operation, process } = inFlight.take();
     if (operation.outcome !== "info") processes.giveBack(process);
-    return completion(placeAt(time), process, operation);
+    return completion(positionAt(time), process, operation);
   };
   for (const operation of operations) {
     const { invoked, completed = Math.max(end, invoked) } = operation;
-    for (let { time } = underWay; time !== undefined && time < invoked; time = underWay.time) {
+    for (let { time } = inFlight; time !== undefined && time < invoked; time = inFlight.time) {
       yield complete(time);
     }
     const process = processes.take();
-    yield invocation(placeAt(invoked), process, operation);
-    underWay.put(completed, { operation, process });
+    yield invocation(positionAt(invoked), process, operation);
+    inFlight.put(completed, { operation, process });
   }
-  for (let { time } = underWay; time !== undefined; time = underWay.time) yield complete(time);
+  for (let { time } = inFlight; time !== undefined; time = inFlight.time) yield complete(time);
 }
 
-interface UnderWay {
+interface InFlightOperation {
   readonly operation: Operation;
   readonly process: number;
 }
 
-/** One JSON document a line. */
-export function* historyLines(...of: Parameters<typeof historyEntries>): Generator<string> {
-  for (const entry of historyEntries(...of)) yield `${JSON.stringify(entry)}\n`;
+/** Yields one JSON document per line. */
+export function* historyLines(...args: Parameters<typeof historyEntries>): Generator<string> {
+  for (const entry of historyEntries(...args)) yield `${JSON.stringify(entry)}\n`;
 }
 
-type Place = Pick<Entry, "case" | "index" | "time">;
+type EntryPosition = Pick<HistoryEntry, "case" | "index" | "time">;
 
-/** Field by field: half a million of these are made for a long run, and a spread is slow. */
-const invocation = (place: Place, process: number, operation: Operation): Entry => ({
-  case: place.case,
-  index: place.index,
-  time: place.time,
+/**
+ * Copies fields one by one, because a long run creates half a million entries and object spread is
+ * slow.
+ */
+const invocation = (
+  position: EntryPosition,
+  process: number,
+  operation: Operation,
+): HistoryEntry => ({
+  case: position.case,
+  index: position.index,
+  time: position.time,
   type: "invoke",
   process,
   client: operation.process,
@@ -114,12 +121,16 @@ const invocation = (place: Place, process: number, operation: Operation): Entry 
   token: operation.token,
 });
 
-const completion = (place: Place, process: number, operation: Operation): Entry => {
+const completion = (
+  position: EntryPosition,
+  process: number,
+  operation: Operation,
+): HistoryEntry => {
   const isOk = operation.outcome === "ok";
   return {
-    case: place.case,
-    index: place.index,
-    time: place.time,
+    case: position.case,
+    index: position.index,
+    time: position.time,
     type: operation.outcome,
     process,
     client: operation.process,
@@ -143,8 +154,8 @@ interface ProcessPool {
   giveBack(process: number): void;
 }
 
-function processPool(): ProcessPool {
-  // A stack would be quicker and give numbers that jump about; there are few at a time.
+function createProcessPool(): ProcessPool {
+  // A stack would be faster, but its numbers would jump around. The sorted list is short.
   const free: number[] = [];
   let next = 0;
   return {
@@ -155,8 +166,8 @@ function processPool(): ProcessPool {
       return next - 1;
     },
     giveBack(process) {
-      const place = free.findIndex((each) => each > process);
-      free.splice(place === -1 ? free.length : place, 0, process);
+      const position = free.findIndex((each) => each > process);
+      free.splice(position === -1 ? free.length : position, 0, process);
     },
   };
 }

@@ -1,46 +1,62 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { type ExportFormat, ednOf, foundBy, openUpdate, type Told } from "./export-format.ts";
+import {
+  type ExportedOperation,
+  type ExportFormat,
+  findUnansweredUpdate,
+  formatEdn,
+  inferValueBeforeUpdate,
+} from "./export-format.ts";
 
 /**
- * Registers with comparisons, one for each item, as Jepsen's independent tests write them for
- * Knossos: `{:f :cas, :value ["item" [1 2]]}`. Conditions that no comparison can say are left out,
- * which makes the history say less and never anything wrong.
+ * Exports each item as a compare-and-set register, as Jepsen's independent tests do for Knossos:
+ * `{:f :cas, :value ["item" [1 2]]}`. A condition that compare-and-set cannot express is omitted.
+ * This weakens the history but never makes it incorrect.
  */
 export const jepsenEdn: ExportFormat = {
   joinsItems: false,
   answersAll: false,
-  whyNot: openUpdate,
-  tell: toldOf,
+  whyNot: findUnansweredUpdate,
+  tell: convertOperation,
   line({ index, time, process, type, key, f, value }) {
     const name = JSON.stringify(key);
     return `{:type :${type}, :f :${f}, :value [${name} ${value}], :process ${process}, :time ${time}000, :index ${index}}`;
   },
 };
 
-function toldOf(operation: Operation): Told | undefined {
+function convertOperation(operation: Operation): ExportedOperation | undefined {
   const { kind, argument, condition, outcome, result } = operation;
   switch (kind) {
     case "get":
-      return { f: "read", asked: "nil", answered: ednOf(result) };
+      return { f: "read", asked: "nil", answered: formatEdn(result) };
     case "put":
     case "delete":
-      return writeOf(argument, condition);
+      return convertWrite(argument, condition);
     case "update":
       if (outcome !== "ok") return undefined;
-      return foundBy(operation) === undefined
-        ? same("write", ednOf(result))
-        : same("cas", `[${ednOf(foundBy(operation))} ${ednOf(result)}]`);
+      return inferValueBeforeUpdate(operation) === undefined
+        ? withSameValue("write", formatEdn(result))
+        : withSameValue(
+            "cas",
+            `[${formatEdn(inferValueBeforeUpdate(operation))} ${formatEdn(result)}]`,
+          );
     default:
       return undefined;
   }
 }
 
-function writeOf(value: Operation["argument"], condition: Operation["condition"]): Told {
+function convertWrite(
+  value: Operation["argument"],
+  condition: Operation["condition"],
+): ExportedOperation {
   if (condition?.kind === "equals") {
-    return same("cas", `[${ednOf(condition.value)} ${ednOf(value)}]`);
+    return withSameValue("cas", `[${formatEdn(condition.value)} ${formatEdn(value)}]`);
   }
-  if (condition?.kind === "absent") return same("cas", `[nil ${ednOf(value)}]`);
-  return same("write", ednOf(value));
+  if (condition?.kind === "absent") return withSameValue("cas", `[nil ${formatEdn(value)}]`);
+  return withSameValue("write", formatEdn(value));
 }
 
-const same = (f: string, value: string): Told => ({ f, asked: value, answered: value });
+const withSameValue = (f: string, value: string): ExportedOperation => ({
+  f,
+  asked: value,
+  answered: value,
+});

@@ -1,29 +1,39 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { type ExportFormat, openUpdate, type Told } from "./export-format.ts";
+import {
+  type ExportedOperation,
+  type ExportFormat,
+  findUnansweredUpdate,
+} from "./export-format.ts";
 
 /**
- * Texts by key that are put and got, as in Porcupine's key-value logs. An item that does not exist
- * is the empty text; texts have a quote before them, so that none is empty or a number. Porcupine
- * knows no operation without an answer: such a write is answered at the end, when nobody looks.
+ * Exports puts and gets of strings in the format of Porcupine's key-value logs. A missing item is
+ * the empty string. String values are prefixed with a quote so that they cannot be confused with it
+ * or with a number. Porcupine requires a response for every operation, so an unanswered write
+ * completes at the end of the history, after all reads.
  */
 export const porcupine: ExportFormat = {
   joinsItems: false,
   answersAll: true,
-  whyNot: openUpdate,
-  tell: toldOf,
+  whyNot: findUnansweredUpdate,
+  tell: convertOperation,
   line: ({ process, type, key, f, value }) =>
     `{:process ${process}, :type :${type}, :f :${f}, :key ${JSON.stringify(key)}, :value ${value}}`,
 };
 
-function toldOf({ kind, argument, outcome, result }: Operation): Told | undefined {
+function convertOperation({
+  kind,
+  argument,
+  outcome,
+  result,
+}: Operation): ExportedOperation | undefined {
   if (kind === "get") {
-    const answered = outcome === "ok" ? textOf(result) : "nil";
+    const answered = outcome === "ok" ? formatValue(result) : "nil";
     return outcome === "ok" ? { f: "get", asked: "nil", answered } : undefined;
   }
   if (outcome === "fail") return undefined;
-  const value = textOf(kind === "update" ? result : argument);
+  const value = formatValue(kind === "update" ? result : argument);
   return { f: "put", asked: value, answered: value };
 }
 
-const textOf = (value: Operation["result"]): string =>
+const formatValue = (value: Operation["result"]): string =>
   JSON.stringify(value === undefined ? "" : typeof value === "number" ? `${value}` : `'${value}`);

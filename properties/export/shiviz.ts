@@ -1,51 +1,57 @@
 import type { Trace, TraceRecord } from "../../sim/kernel/trace/trace.ts";
 
-/** Which records of a trace to write. */
+/** Selects the trace records to export. */
 export interface Interval {
-  /** µs, both ends included. */
+  /** Times in microseconds. Both ends are inclusive. */
   readonly from: number;
   readonly until: number;
-  /** Most events: pages of some ten thousand are slow to draw. */
+  /** The maximum number of events. ShiViz is slow to draw tens of thousands. */
   readonly most: number;
 }
 
-/** What a clock knows of every role: how many of its events. */
-type Clock = Readonly<Record<string, number>>;
+/** A vector clock: the number of known events of each role. */
+type VectorClock = Readonly<Record<string, number>>;
 
 /**
- * The trace with vector clocks, as ShiViz reads it (bitbucket.org/bestchai/shiviz): for each event a
- * line with its role and clock, and one that says what it was. What came before the interval is
- * taken for a common past.
+ * Formats a trace with vector clocks for ShiViz (bitbucket.org/bestchai/shiviz). Each event has one
+ * line with its role and clock, and one line with its description. Events before the interval are
+ * treated as known to all roles.
  */
-export function* shivizLines(trace: Trace, { from, until, most }: Interval): Generator<string> {
-  const clocks = new Map<string, Clock>();
-  const after = new Map<number, Clock>();
+export function* formatShivizLines(
+  trace: Trace,
+  { from, until, most }: Interval,
+): Generator<string> {
+  const clocks = new Map<string, VectorClock>();
+  const clocksByEvent = new Map<number, VectorClock>();
   let count = 0;
   for (const record of trace.records()) {
     const { time, role, event, cause } = record;
     if (role === undefined || event === undefined || time < from) continue;
     if (time > until || count === most) return;
     count += 1;
-    const own = clocks.get(role) ?? {};
-    const merged = later(own, cause === undefined ? undefined : after.get(cause));
-    const clock = { ...merged, [role]: (own[role] ?? 0) + 1 };
+    const localClock = clocks.get(role) ?? {};
+    const merged = mergeClocks(
+      localClock,
+      cause === undefined ? undefined : clocksByEvent.get(cause),
+    );
+    const clock = { ...merged, [role]: (localClock[role] ?? 0) + 1 };
     clocks.set(role, clock);
-    after.set(event, clock);
-    yield `${role} ${JSON.stringify(clock)}\n${wordsOf(record)}\n`;
+    clocksByEvent.set(event, clock);
+    yield `${role} ${JSON.stringify(clock)}\n${describeRecord(record)}\n`;
   }
 }
 
-function later(own: Clock, other: Clock | undefined): Clock {
-  if (other === undefined) return own;
-  const merged = { ...own };
+function mergeClocks(localClock: VectorClock, other: VectorClock | undefined): VectorClock {
+  if (other === undefined) return localClock;
+  const merged = { ...localClock };
   for (const [role, count] of Object.entries(other)) {
     merged[role] = Math.max(count, merged[role] ?? 0);
   }
   return merged;
 }
 
-function wordsOf({ kind, label, peer, time }: TraceRecord): string {
-  const who = peer === undefined ? "" : ` from ${peer}`;
-  const what = kind === "message" ? label : `${kind} ${label}`;
-  return `${what}${who} at ${(time / 1_000).toFixed(3)} ms`;
+function describeRecord({ kind, label, peer, time }: TraceRecord): string {
+  const sender = peer === undefined ? "" : ` from ${peer}`;
+  const description = kind === "message" ? label : `${kind} ${label}`;
+  return `${description}${sender} at ${(time / 1_000).toFixed(3)} ms`;
 }

@@ -10,13 +10,13 @@ const judge = (own: Record<string, number>) =>
     new Map(),
   );
 
-test("the larger one must be larger, not as large", (t) => {
+test("requires the first metric to be strictly larger", (t) => {
   t.is(judge({ writes: 3, reads: 2 }).verdict, "holds");
   t.is(judge({ writes: 2, reads: 2 }).verdict, "broken");
   t.is(judge({ writes: 1, reads: 2 }).reason, "writes 1 ms, reads 2 ms");
 });
 
-test("without one of the two nobody knows", (t) => {
+test("is unknown if either metric is missing", (t) => {
   const found = judge({ writes: 3 });
   t.is(found.verdict, "unknown");
   t.regex(found.reason, /"reads"/);

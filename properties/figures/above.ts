@@ -1,7 +1,7 @@
 import type { Figure } from "../property.ts";
-import { said } from "./figures.ts";
+import { formatMetricValue } from "./figures.ts";
 
-/** One measure of a case is larger than another of the same case. */
+/** Checks that one metric of a case is larger than another metric of the same case. */
 export const above = (
   measure: string,
   other: string,
@@ -12,14 +12,14 @@ export const above = (
   name: `${measure} above ${other}`,
   statement,
   source,
-  judge(own) {
-    const [larger, smaller] = [own[measure], own[other]];
+  judge(metrics) {
+    const [larger, smaller] = [metrics[measure], metrics[other]];
     if (larger === undefined || smaller === undefined) {
       const missing = larger === undefined ? measure : other;
-      const reason = `there is no measure "${missing}" to judge`;
+      const reason = `the run has no metric "${missing}"`;
       return { verdict: "unknown", checked: 0, reason };
     }
-    const reason = `${measure} ${said(larger)}, ${other} ${said(smaller)}`;
+    const reason = `${measure} ${formatMetricValue(larger)}, ${other} ${formatMetricValue(smaller)}`;
     return { verdict: larger.value > smaller.value ? "holds" : "broken", checked: 1, reason };
   },
 });

@@ -10,7 +10,7 @@ const others = new Map([
 ]);
 const because = ["statement", "source"] as const;
 
-test("a figure at its bound is inside, and beyond it is broken with both numbers said", (t) => {
+test("a metric at its bound holds, and one beyond it is broken with both numbers reported", (t) => {
   const figure = within("latency", { atMost: 4 }, ...because);
   t.is(figure.judge(ms(4), nobody).verdict, "holds");
   const { verdict, reason } = figure.judge(ms(4.2), nobody);
@@ -18,12 +18,12 @@ test("a figure at its bound is inside, and beyond it is broken with both numbers
   t.is(reason, "found 4.2 ms, expected at most 4");
 });
 
-test("a bound is named by as many digits as anybody reads", (t) => {
+test("a bound in a check's name is rounded to a readable number of digits", (t) => {
   t.is(within("latency", { atMost: 1 / 6 }, ...because).name, "latency at most 0.166667");
   t.is(within("latency", { atLeast: 248.75 }, ...because).name, "latency at least 248.75");
 });
 
-test("a figure that was not measured is unknown", (t) => {
+test("a metric that was not measured gives an unknown verdict", (t) => {
   t.is(within("latency", { atLeast: 1 }, ...because).judge({}, nobody).verdict, "unknown");
   t.is(
     timesThatOf("small", "latency", { atMost: 1 }, ...because).judge(ms(1), nobody).verdict,
@@ -32,12 +32,12 @@ test("a figure that was not measured is unknown", (t) => {
   t.is(alike("latency", 1.05, ...because).judge(ms(1), nobody).verdict, "unknown");
 });
 
-test("a ratio to nothing is unknown, not infinite", (t) => {
+test("a ratio to zero is unknown, not infinite", (t) => {
   const figure = timesThatOf("idle", "latency", { atLeast: 2 }, ...because);
   t.is(figure.judge(ms(1), new Map([["idle", ms(0)]])).verdict, "unknown");
 });
 
-test("a ratio is to the case that it names", (t) => {
+test("a ratio is computed against the named case", (t) => {
   const figure = timesThatOf("small", "latency", { atLeast: 2, atMost: 3 }, ...because);
   t.is(figure.judge(ms(5), others).verdict, "holds");
   const { verdict, reason } = figure.judge(ms(6.2), others);
@@ -45,7 +45,7 @@ test("a ratio is to the case that it names", (t) => {
   t.is(reason, "found 6.2 ms, there 2 ms: 3.1 times, expected from 2 to 3");
 });
 
-test("cases are alike when the largest is not far above the smallest, whichever they are", (t) => {
+test("cases are alike if the ratio of the largest to the smallest is within the bound, in any order", (t) => {
   const figure = alike("latency", 1.05, ...because);
   t.is(figure.judge(ms(2.05), others).verdict, "holds");
   t.is(figure.judge(ms(1.9), others).verdict, "broken");

@@ -1,6 +1,6 @@
 /**
- * Claims about the numbers of a run: against a bound, or against the numbers of an earlier case, so that no
- * case depends on what comes after it.
+ * Checks that compare a run's metrics with bounds or with earlier cases. No case depends on a later
+ * one.
  */
 
 import { counted } from "../../sim/parts/counted.ts";
@@ -12,7 +12,7 @@ interface Bounds {
   readonly atMost?: number;
 }
 
-/** The measure of this case lies within bounds, both inside. */
+/** Checks that a metric of this case is within inclusive bounds. */
 export const within = (
   measure: string,
   bounds: Bounds,
@@ -20,18 +20,18 @@ export const within = (
   source: string,
 ): Figure => ({
   kind: "figure",
-  name: `${measure} ${boundsText(bounds)}`,
+  name: `${measure} ${formatBounds(bounds)}`,
   statement,
   source,
-  judge(own) {
-    const found = own[measure];
+  judge(metrics) {
+    const found = metrics[measure];
     return found === undefined
-      ? missing(measure)
-      : judged(found.value, bounds, `found ${said(found)}`);
+      ? reportMissingMetric(measure)
+      : checkBounds(found.value, bounds, `measured ${formatMetricValue(found)}`);
   },
 });
 
-/** The measure of this case, divided by that of an earlier case, lies within bounds. */
+/** Checks that the ratio of this case's metric to that of an earlier case is within bounds. */
 export const timesThatOf = (
   other: string,
   measure: string,
@@ -40,23 +40,25 @@ export const timesThatOf = (
   source: string,
 ): Figure => ({
   kind: "figure",
-  name: `${measure} ${boundsText(bounds)} times that of "${other}"`,
+  name: `${measure} ${formatBounds(bounds)} times that of "${other}"`,
   statement,
   source,
-  judge(own, others) {
-    const found = own[measure];
-    const before = others.get(other)?.[measure];
-    if (found === undefined || before === undefined) return missing(measure);
+  judge(metrics, earlierCases) {
+    const found = metrics[measure];
+    const before = earlierCases.get(other)?.[measure];
+    if (found === undefined || before === undefined) return reportMissingMetric(measure);
     const times = found.value / before.value;
-    return judged(
+    return checkBounds(
       times,
       bounds,
-      `found ${said(found)}, there ${said(before)}: ${number(times)} times`,
+      `measured ${formatMetricValue(found)} versus ${formatMetricValue(before)} in the other case, a ratio of ${formatNumber(times)}`,
     );
   },
 });
 
-/** Over all cases so far the largest is at most `atMost` times the smallest. */
+/**
+ * Checks that, across all cases so far, the largest value is at most `atMost` times the smallest.
+ */
 export const alike = (
   measure: string,
   atMost: number,
@@ -67,48 +69,55 @@ export const alike = (
   name: `${measure} alike within ${atMost}`,
   statement,
   source,
-  judge(own, others) {
-    const found = [...others.values(), own].flatMap((measures) => measures[measure] ?? []);
-    if (found.length < 2) return missing(measure);
+  judge(metrics, earlierCases) {
+    const found = [...earlierCases.values(), metrics].flatMap(
+      (measures) => measures[measure] ?? [],
+    );
+    if (found.length < 2) return reportMissingMetric(measure);
     const values = found.map(({ value }) => value);
-    const [least, most] = [Math.min(...values), Math.max(...values)];
+    const [min, max] = [Math.min(...values), Math.max(...values)];
     const { unit } = found[0]!;
-    const seen = `from ${number(least)} to ${number(most)} ${unit} over ${counted(found.length, "case")}`;
-    return judged(most / least, { atMost }, `${seen}: ${number(most / least)} times`);
+    const description = `ranged from ${formatNumber(min)} to ${formatNumber(max)} ${unit} across ${counted(found.length, "case")}`;
+    return checkBounds(
+      max / min,
+      { atMost },
+      `${description}, a ratio of ${formatNumber(max / min)}`,
+    );
   },
 });
 
-function judged(value: number, { atLeast, atMost }: Bounds, seen: string): Finding {
-  if (!Number.isFinite(value)) return { verdict: "unknown", checked: 0, reason: seen };
+function checkBounds(value: number, { atLeast, atMost }: Bounds, description: string): Finding {
+  if (!Number.isFinite(value)) return { verdict: "unknown", checked: 0, reason: description };
   const low = atLeast !== undefined && value < atLeast;
   const high = atMost !== undefined && value > atMost;
-  const reason = `${seen}, expected ${boundsText({
+  const reason = `${description}, expected ${formatBounds({
     ...(atLeast === undefined ? {} : { atLeast }),
     ...(atMost === undefined ? {} : { atMost }),
   })}`;
   return { verdict: low || high ? "broken" : "holds", checked: 1, reason };
 }
 
-const missing = (measure: string): Finding => ({
+const reportMissingMetric = (measure: string): Finding => ({
   verdict: "unknown",
   checked: 0,
-  reason: `there is no measure "${measure}" to judge`,
+  reason: `the run has no metric "${measure}"`,
 });
 
-/** "2.345 ms"; what is counted has no unit. */
-export const said = ({ value, unit }: Measure): string =>
-  unit === "count" ? short(value, 5) : `${short(value, 5)} ${unit}`;
+/** Formats a metric, such as "2.345 ms". Counts have no unit. */
+export const formatMetricValue = ({ value, unit }: Measure): string =>
+  unit === "count" ? roundToDigits(value, 5) : `${roundToDigits(value, 5)} ${unit}`;
 
-function boundsText({ atLeast, atMost }: Bounds): string {
-  if (atLeast === undefined) return `at most ${bound(atMost)}`;
+function formatBounds({ atLeast, atMost }: Bounds): string {
+  if (atLeast === undefined) return `at most ${formatBound(atMost)}`;
   return atMost === undefined
-    ? `at least ${bound(atLeast)}`
-    : `from ${bound(atLeast)} to ${bound(atMost)}`;
+    ? `at least ${formatBound(atLeast)}`
+    : `from ${formatBound(atLeast)} to ${formatBound(atMost)}`;
 }
 
-/** A sixth is 0.166667: nobody reads sixteen digits, and no bound here means more than six. */
-const bound = (value = 0): string => short(value, 6);
+/** Bounds are shown with six significant digits, so one sixth is 0.166667. */
+const formatBound = (value = 0): string => roundToDigits(value, 6);
 
-const number = (value: number): string => short(value, 4);
+const formatNumber = (value: number): string => roundToDigits(value, 4);
 
-const short = (value: number, digits: number): string => String(Number(value.toPrecision(digits)));
+const roundToDigits = (value: number, digits: number): string =>
+  String(Number(value.toPrecision(digits)));

@@ -1,27 +1,30 @@
 import type { Figure } from "../property.ts";
 
-/** Of an offer that one partition cannot carry: what two must do better. */
-const atLeast = 1.3;
+/** The factor by which two partitions must outperform one that is overloaded. */
+const minImprovement = 1.3;
 
-/** Takes the figures of two tenants with the same load: "before" splits, and "after" them. */
+/**
+ * Compares two tenants with the same workload: "before" runs before the splits and "after" runs
+ * after them.
+ */
 export const splitsHelp: Figure = {
   kind: "figure",
   name: "splits-help",
-  statement: "After a hot partition has split, more is admitted of the same offer.",
-  source: "ATC '22, §4.4 (split where the observed keys say); claim H5",
+  statement: "After a hot partition splits, more of the same workload is admitted.",
+  source: "ATC '22, §4.4 (the split point follows the observed key distribution); claim H5",
 
-  judge(own) {
-    const before = own["before.admittedPerSecond"]?.value;
-    const after = own["after.admittedPerSecond"]?.value;
+  judge(metrics) {
+    const before = metrics["before.admittedPerSecond"]?.value;
+    const after = metrics["after.admittedPerSecond"]?.value;
     if (before === undefined || after === undefined || before === 0) {
-      const reason = "there are no figures of tenants before and after";
+      const reason = 'the run has no throughput metrics for the tenants "before" and "after"';
       return { verdict: "unknown", checked: 0, reason };
     }
     const times = after / before;
     return {
-      verdict: times >= atLeast ? "holds" : "broken",
+      verdict: times >= minImprovement ? "holds" : "broken",
       checked: 1,
-      reason: `after the splits ${times.toFixed(2)} times as much was admitted as before, expected at least ${atLeast}`,
+      reason: `admitted throughput after the splits was ${times.toFixed(2)} times that before, expected at least ${minImprovement}`,
     };
   },
 };

@@ -11,14 +11,14 @@ const world: World = {
 
 const property = atMost("election-won", 1, "Nobody is elected twice.");
 
-test("a mark left as often as allowed is allowed, once more is not", (t) => {
+test("holds at the limit and is broken by one more mark", (t) => {
   t.is(property.judge(world, new Map([["election-won", 1]])).verdict, "holds");
   const finding = property.judge(world, new Map([["election-won", 2]]));
   t.is(finding.verdict, "broken");
   t.is(finding.reason, '"election-won" happened 2 times, expected at most 1');
 });
 
-test("an absence counts for as much as was marked besides", (t) => {
+test("an absent mark reports all other marks as checked", (t) => {
   const finding = property.judge(world, new Map([["write-refused", 12]]));
   t.is(finding.verdict, "holds");
   t.is(finding.checked, 12);

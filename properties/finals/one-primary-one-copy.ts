@@ -1,19 +1,21 @@
 import { counted } from "../../sim/parts/counted.ts";
 import type { FinalProperty, World } from "../property.ts";
 
-interface Replicated extends Pick<FinalProperty, "name" | "source"> {
-  /** "members", and what they keep: "document". */
+interface PrimaryBackupSpec extends Pick<FinalProperty, "name" | "source"> {
+  /** The system's terms for its replicas and its records, such as "members" and "document". */
   readonly keepers: string;
   readonly kept: string;
-  /** Who takes writes at the end. */
+  /** Lists the nodes that accept writes at the end of the run. */
   readonly primaries: (world: World) => readonly string[];
-  /** What each keeper has of each key, as texts. */
+  /** Maps each key to one description per replica. */
   readonly copiesOf: (world: World) => ReadonlyMap<string, readonly string[]>;
   /** The machines that hold the copies, in the order of `copiesOf`. */
   readonly machines?: (world: World) => readonly string[];
 }
 
-/** A store that copies one server to others has one primary again after a fault, and nobody differs from it. */
+/**
+ * Checks that a primary-backup system ends with exactly one primary and that all replicas agree.
+ */
 export const onePrimaryOneCopy = ({
   keepers,
   kept,
@@ -21,10 +23,10 @@ export const onePrimaryOneCopy = ({
   copiesOf,
   machines,
   ...about
-}: Replicated): FinalProperty => ({
+}: PrimaryBackupSpec): FinalProperty => ({
   kind: "final",
   isOfAnyLoad: true,
-  statement: `After everything has healed there is one primary, and all ${keepers} have the same ${kept}s.`,
+  statement: `After all faults have healed, there is exactly one primary and all ${keepers} have the same ${kept}s.`,
   ...about,
 
   judge(world) {

@@ -6,22 +6,22 @@
 import { clog } from "../../sim/faults/clog.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
+import type { FaultInterval } from "../../sim/faults/fault-interval.ts";
 import { oneWayCut } from "../../sim/faults/one-way-cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import { restart } from "../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import type { Spell } from "../../sim/faults/spell.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import type { Timing } from "../timing.ts";
-import { oneIn, pick, shuffled, wholeFrom } from "./draw.ts";
+import { drawInteger, oneIn, pick, shuffled } from "./draw.ts";
 import { drawFault } from "./draw-fault.ts";
 import type { RandomFaultKind } from "./fault-parameters.ts";
-import type { Targets } from "./fault-targets.ts";
+import type { FaultTargets } from "./fault-targets.ts";
 
 export interface FaultContext {
   readonly random: RandomStream;
-  readonly targets: Targets;
+  readonly targets: FaultTargets;
   readonly timing: Timing;
   /** The kinds that may be drawn. */
   readonly kinds: readonly RandomFaultKind[];
@@ -93,7 +93,7 @@ function singleFault(context: FaultContext, kind: RandomFaultKind, from: number)
 const rollingOutage: Burst = (context, start) => {
   const order = shuffled(context.random, replicas(context));
   let from = start;
-  return Array.from({ length: wholeFrom(context.random, 2, 5) }, (_, turn) => {
+  return Array.from({ length: drawInteger(context.random, 2, 5) }, (_, turn) => {
     const length = drawLength(context, [1, 1.5, 2]);
     const fault = takeOut(context, order[turn % order.length]!, interval(context, from, length));
     from += length * pick(context.random, [0.75, 1, 1, 1.125]);
@@ -107,7 +107,7 @@ const powerFailure: Burst = (context, from) => {
   const all = shuffled(random, replicas(context));
   const lead = drawLength(context, [1 / 4, 1]);
   const before = interval(context, from, lead + ms(2));
-  return all.slice(0, wholeFrom(random, 1, all.length)).flatMap((machine) => [
+  return all.slice(0, drawInteger(random, 1, all.length)).flatMap((machine) => [
     ...(["slow-disk", pick(random, ["torn-write", "lost-unsynced-writes"] as const)] as const).map(
       (kind) => drawFault(kind, before, { ...targets, storage: [machine] }, [], random),
     ),
@@ -123,7 +123,7 @@ const restartsDuringFailover: Burst = (context, from) => {
   const { random } = context;
   const [first, ...others] = shuffled(random, replicas(context));
   const length = drawLength(context, [2, 3]);
-  const restarts = Array.from({ length: others.length === 0 ? 0 : wholeFrom(random, 1, 5) }, () =>
+  const restarts = Array.from({ length: others.length === 0 ? 0 : drawInteger(random, 1, 5) }, () =>
     restart({
       machine: pick(random, others),
       ...interval(context, from + random.below(Math.ceil(length)), 0),
@@ -133,7 +133,7 @@ const restartsDuringFailover: Burst = (context, from) => {
 };
 
 /** The network faults separate the machine from its peers only: clients can still reach a stale leader. */
-function takeOut(context: FaultContext, machine: string, during: Spell): FaultSpec {
+function takeOut(context: FaultContext, machine: string, during: FaultInterval): FaultSpec {
   const peers = replicas(context).filter((other) => other !== machine);
   const local = [() => crash({ machine, ...during }), () => pause({ machine, ...during })];
   const network = [
@@ -154,10 +154,10 @@ const replicas = ({ targets: { storage, servers } }: FaultContext): readonly str
 
 /** Between half and all of one of these multiples of the failover time. */
 const drawLength = ({ random, timing }: FaultContext, multiples: readonly number[]): number =>
-  (timing.failover * pick(random, multiples) * wholeFrom(random, 50, 100)) / 100;
+  (timing.failover * pick(random, multiples) * drawInteger(random, 50, 100)) / 100;
 
 /** In whole milliseconds, at least one long. */
-function interval({ end }: FaultContext, from: number, length: number): Spell {
+function interval({ end }: FaultContext, from: number, length: number): FaultInterval {
   const start = Math.floor(from / 1_000);
   const stop = Math.floor(Math.min(from + length, end) / 1_000);
   return { from: ms(start), until: ms(Math.max(start + 1, stop)) };

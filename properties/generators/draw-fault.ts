@@ -6,6 +6,7 @@ import { clog } from "../../sim/faults/clog.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
 import { duplication } from "../../sim/faults/duplication.ts";
+import type { FaultInterval } from "../../sim/faults/fault-interval.ts";
 import { lostUnsyncedWrites } from "../../sim/faults/lost-unsynced-writes.ts";
 import { oneWayCut } from "../../sim/faults/one-way-cut.ts";
 import { packetLoss } from "../../sim/faults/packet-loss.ts";
@@ -15,7 +16,6 @@ import { restart } from "../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { slowDisk } from "../../sim/faults/slow-disk.ts";
 import { slowLink } from "../../sim/faults/slow-link.ts";
-import type { Spell } from "../../sim/faults/spell.ts";
 import { tornWrite } from "../../sim/faults/torn-write.ts";
 import { wipe } from "../../sim/faults/wipe.ts";
 import { zoneOutage } from "../../sim/faults/zone-outage.ts";
@@ -23,20 +23,29 @@ import { assertNever } from "../../sim/kernel/assert.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
-import { eitherWay, lengthFrom, oneIn, pick, shareUpTo, wholeFrom } from "./draw.ts";
+import { drawDuration, drawFraction, drawInteger, drawSign, oneIn, pick } from "./draw.ts";
 import * as parameters from "./fault-parameters.ts";
-import { drawBridge, drawDirection, drawGroups, drawLinks, type Targets } from "./fault-targets.ts";
+import {
+  drawBridge,
+  drawDirection,
+  drawGroups,
+  drawLinks,
+  type FaultTargets,
+} from "./fault-targets.ts";
 
 interface FaultLimits extends Pick<Timing, "clockStep" | "clockDrift"> {
   /** The range of added message delays. */
   readonly delay?: { readonly min: Duration; readonly max: Duration };
 }
 
-/** Draws everything about a fault but its kind and spell. `wild`: whose clocks know no bound. */
+/**
+ * Draws the target and parameters of a fault with the given kind and interval. `wild` lists the
+ * machines whose clock error may exceed the system's tolerance.
+ */
 export function drawFault(
   kind: parameters.RandomFaultKind,
-  spell: Spell,
-  targets: Targets,
+  interval: FaultInterval,
+  targets: FaultTargets,
   wild: readonly string[],
   random: RandomStream,
   limits: FaultLimits = defaultTiming,
@@ -46,103 +55,111 @@ export function drawFault(
   const links = () => drawLinks(random, targets);
   switch (kind) {
     case "crash":
-      return crash({ machine: server(), ...spell });
+      return crash({ machine: server(), ...interval });
     case "restart":
-      return restart({ machine: server(), ...spell });
+      return restart({ machine: server(), ...interval });
     case "pause":
-      return pause({ machine: server(), ...spell });
+      return pause({ machine: server(), ...interval });
     case "wipe":
-      return wipe({ machine: disk(), ...spell });
+      return wipe({ machine: disk(), ...interval });
     case "zone-outage":
-      return zoneOutage({ zone: pick(random, targets.zones), ...spell });
+      return zoneOutage({ zone: pick(random, targets.zones), ...interval });
     case "cut":
-      return cut({ groups: drawGroups(random, targets), ...spell });
+      return cut({ groups: drawGroups(random, targets), ...interval });
     case "one-way-cut":
-      return drawOneWayCut(spell, targets, random);
+      return drawOneWayCut(interval, targets, random);
     case "bridge":
-      return bridge({ ...drawBridge(random, targets), ...spell });
+      return bridge({ ...drawBridge(random, targets), ...interval });
     case "packet-loss":
-      return packetLoss({ share: shareOf(kind, random), ...links(), ...spell });
+      return packetLoss({ share: drawShare(kind, random), ...links(), ...interval });
     case "duplication":
-      return duplication({ share: shareOf(kind, random), ...links(), ...spell });
+      return duplication({ share: drawShare(kind, random), ...links(), ...interval });
     case "reordering":
-      return drawReordering(spell, targets, random, limits);
+      return drawReordering(interval, targets, random, limits);
     case "clog":
-      return clog({ ...links(), ...spell });
+      return clog({ ...links(), ...interval });
     case "slow-link":
-      return drawSlowLink(spell, targets, random, limits);
+      return drawSlowLink(interval, targets, random, limits);
     case "slow-disk":
-      return drawSlowDisk(spell, disk(), random);
+      return drawSlowDisk(interval, disk(), random);
     case "lost-unsynced-writes":
-      return drawLoss(spell, disk(), random);
+      return drawLoss(interval, disk(), random);
     case "torn-write":
-      return tornWrite({ machine: disk(), ...spell });
+      return tornWrite({ machine: disk(), ...interval });
     case "clock-offset":
-      return drawOffset(spell, server(), wild, random, limits);
+      return drawOffset(interval, server(), wild, random, limits);
     case "clock-drift":
-      return drawDrift(spell, server(), wild, random, limits);
+      return drawDrift(interval, server(), wild, random, limits);
     case "clock-jump":
-      return drawJump(spell, server(), wild, random, limits);
+      return drawJump(interval, server(), wild, random, limits);
     default:
       return assertNever(kind);
   }
 }
 
-const shareOf = (kind: keyof typeof parameters.largestShare, random: RandomStream): number =>
-  shareUpTo(random, parameters.largestShare[kind]);
+const drawShare = (kind: keyof typeof parameters.maxAffectedShare, random: RandomStream): number =>
+  drawFraction(random, parameters.maxAffectedShare[kind]);
 
-function drawOneWayCut(spell: Spell, targets: Targets, random: RandomStream): FaultSpec {
+function drawOneWayCut(
+  interval: FaultInterval,
+  targets: FaultTargets,
+  random: RandomStream,
+): FaultSpec {
   const [senders, receivers] = drawDirection(random, targets);
-  return oneWayCut({ senders, receivers, ...spell });
+  return oneWayCut({ senders, receivers, ...interval });
 }
 
 function drawReordering(
-  spell: Spell,
-  targets: Targets,
+  interval: FaultInterval,
+  targets: FaultTargets,
   random: RandomStream,
   limits: FaultLimits,
 ): FaultSpec {
-  const share = shareOf("reordering", random);
-  const delay = lengthFrom(random, limits.delay ?? parameters.addedDelay);
-  return reordering({ share, delay, ...drawLinks(random, targets), ...spell });
+  const share = drawShare("reordering", random);
+  const delay = drawDuration(random, limits.delay ?? parameters.addedDelay);
+  return reordering({ share, delay, ...drawLinks(random, targets), ...interval });
 }
 
 function drawSlowLink(
-  spell: Spell,
-  targets: Targets,
+  interval: FaultInterval,
+  targets: FaultTargets,
   random: RandomStream,
   limits: FaultLimits,
 ): FaultSpec {
-  const delay = lengthFrom(random, limits.delay ?? parameters.addedDelay);
+  const delay = drawDuration(random, limits.delay ?? parameters.addedDelay);
   const jitter = random.below(delay + 1) as Duration;
-  return slowLink({ delay, jitter, ...drawLinks(random, targets), ...spell });
+  return slowLink({ delay, jitter, ...drawLinks(random, targets), ...interval });
 }
 
-function drawSlowDisk(spell: Spell, machine: string, random: RandomStream): FaultSpec {
+function drawSlowDisk(interval: FaultInterval, machine: string, random: RandomStream): FaultSpec {
   const { min, max } = parameters.diskFactor;
-  return slowDisk({ machine, factor: wholeFrom(random, min, max), ...spell });
+  return slowDisk({ machine, factor: drawInteger(random, min, max), ...interval });
 }
 
-function drawLoss(spell: Spell, machine: string, random: RandomStream): FaultSpec {
+function drawLoss(interval: FaultInterval, machine: string, random: RandomStream): FaultSpec {
   return lostUnsyncedWrites({
     machine,
-    confirmedToo: oneIn(random, parameters.oneLiarIn),
-    ...spell,
+    confirmedToo: oneIn(random, parameters.lyingDiskOdds),
+    ...interval,
   });
 }
 
 function drawOffset(
-  spell: Spell,
+  interval: FaultInterval,
   machine: string,
   wild: readonly string[],
   random: RandomStream,
   limits: FaultLimits,
 ): FaultSpec {
-  return clockOffset({ machine, by: drawStep(wild.includes(machine), random, limits), ...spell });
+  return clockOffset({
+    machine,
+    by: drawStep(wild.includes(machine), random, limits),
+    ...interval,
+  });
 }
 
 function drawJump(
-  { from }: Spell,
+  { from }: FaultInterval,
   machine: string,
   wild: readonly string[],
   random: RandomStream,
@@ -155,19 +172,19 @@ function drawStep(wild: boolean, random: RandomStream, limits: FaultLimits): Dur
   const { wildClocks } = parameters;
   let size = wildClocks.jump as number;
   if (wild) for (let left = random.below(wildClocks.doublings + 1); left > 0; left -= 1) size *= 2;
-  else size = wholeFrom(random, 1, limits.clockStep);
-  return eitherWay(random, size) as Duration;
+  else size = drawInteger(random, 1, limits.clockStep);
+  return drawSign(random, size) as Duration;
 }
 
 function drawDrift(
-  spell: Spell,
+  interval: FaultInterval,
   machine: string,
   wild: readonly string[],
   random: RandomStream,
   limits: FaultLimits,
 ): FaultSpec {
   const { wildClocks } = parameters;
-  const most = wild.includes(machine) ? wildClocks.partsPerMillion : limits.clockDrift;
-  const partsPerMillion = eitherWay(random, wholeFrom(random, 1, most));
-  return clockDrift({ machine, partsPerMillion, ...spell });
+  const max = wild.includes(machine) ? wildClocks.partsPerMillion : limits.clockDrift;
+  const partsPerMillion = drawSign(random, drawInteger(random, 1, max));
+  return clockDrift({ machine, partsPerMillion, ...interval });
 }

@@ -1,6 +1,6 @@
 import test from "ava";
-import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random/random.ts";
+import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { drawPriorities } from "./draw-priorities.ts";
 
@@ -10,14 +10,14 @@ const machines = zones.flatMap((zone) =>
 );
 const drawn = (seed: number, depth: number) =>
   drawPriorities(
-    { random: streamsOf(seed)("priorities"), machines, zones, duration: seconds(20) },
+    { random: createStreams(seed)("priorities"), machines, zones, duration: seconds(20) },
     depth,
   );
 
-test("as many orders of all servers as asked for, one after the other until all heals", (t) => {
+test("draws the requested number of consecutive server orders, ending when faults heal", (t) => {
   for (let seed = 1; seed <= 50; seed += 1) {
     const orders = drawn(seed, 3);
-    refuseUnknownTargets(orders, { machines: machines.map(({ name }) => name), zones });
+    validateFaultTargets(orders, { machines: machines.map(({ name }) => name), zones });
     t.is(orders.length, 3);
     t.deepEqual(
       orders.map(({ from }) => from),
@@ -28,12 +28,12 @@ test("as many orders of all servers as asked for, one after the other until all 
   }
 });
 
-test("where the order changes, the most urgent becomes the least", (t) => {
+test("at each change, the highest-priority server becomes the lowest", (t) => {
   const [before, after] = drawn(1, 2);
   t.deepEqual(after!.order, [...before!.order.slice(1), before!.order[0]!]);
 });
 
-test("seeds have orders of their own", (t) => {
+test("different seeds draw different orders", (t) => {
   const first = Array.from({ length: 200 }, (_, seed) => drawn(seed, 1)[0]!.order[0]);
   t.is(new Set(first).size, 6);
   t.deepEqual(drawn(7, 4), drawn(7, 4));

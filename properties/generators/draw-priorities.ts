@@ -1,32 +1,35 @@
 import { type Priorities, priorities } from "../../sim/faults/priorities.ts";
 import { ms } from "../../sim/kernel/time.ts";
-import { shuffled, wholeFrom } from "./draw.ts";
-import { longestHold } from "./fault-parameters.ts";
-import { healedBy, type ScheduleOptions, timeScale } from "./fault-schedule.ts";
-import { targetsOf } from "./fault-targets.ts";
+import { drawInteger, shuffled } from "./draw.ts";
+import { maxPriorityDelay } from "./fault-parameters.ts";
+import { computeHealDeadline, computeTimeScale, type ScheduleOptions } from "./fault-schedule.ts";
+import { findFaultTargets } from "./fault-targets.ts";
 
 /**
- * Servers in an order of urgency, which holds but for `depth` - 1 instants: at each the most urgent
- * one becomes the least. (Burckhardt and others, "A Randomized Scheduler with Probabilistic Guarantees
- * of Finding Bugs", ASPLOS 2010: a mistake that takes `depth` orderings needs as many. Its guarantee is
- * for threads that wait for ever; here nobody waits longer than the delay drawn.)
+ * Draws a priority order of the servers that changes at `depth` - 1 random instants. At each one,
+ * the highest-priority server becomes the lowest.
+ *
+ * This follows Burckhardt et al., "A Randomized Scheduler with Probabilistic Guarantees of Finding
+ * Bugs", ASPLOS 2010, where `depth` is the number of ordering constraints that a bug needs. The
+ * paper's guarantee assumes that threads can wait indefinitely; here the wait is bounded by the
+ * drawn delay.
  */
 export function drawPriorities(
   options: Pick<ScheduleOptions, "random" | "machines" | "zones" | "duration" | "tail" | "timing">,
   depth: number,
 ): Priorities[] {
   const { random } = options;
-  const end = Math.floor(healedBy(options) / 1_000);
+  const end = Math.floor(computeHealDeadline(options) / 1_000);
   if (end < 2) return [];
-  let order = shuffled(random, targetsOf(options.machines, options.zones).servers);
-  const unscaled = 1 << random.below(longestHold.doublings + 1);
-  const delay = ms(Math.ceil(unscaled * timeScale(options).lengths));
-  const instants = Array.from({ length: depth - 1 }, () => wholeFrom(random, 1, end - 1));
+  let order = shuffled(random, findFaultTargets(options.machines, options.zones).servers);
+  const unscaled = 1 << random.below(maxPriorityDelay.doublings + 1);
+  const delay = ms(Math.ceil(unscaled * computeTimeScale(options).lengths));
+  const instants = Array.from({ length: depth - 1 }, () => drawInteger(random, 1, end - 1));
   const edges = [0, ...new Set(instants.sort((one, other) => one - other)), end];
   return edges.slice(1).map((until, index) => {
-    const spell = { from: ms(edges[index]!), until: ms(until) };
-    const now = priorities({ order, delay, ...spell });
+    const interval = { from: ms(edges[index]!), until: ms(until) };
+    const fault = priorities({ order, delay, ...interval });
     order = [...order.slice(1), ...order.slice(0, 1)];
-    return now;
+    return fault;
   });
 }

@@ -1,41 +1,44 @@
-/** Small draws that generators are made of. */
+/** Random sampling helpers for the generators. */
 
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 
-/** A whole number from `min` to `max`, both included. */
-export const wholeFrom = (random: RandomStream, min: number, max: number): number =>
+/** Returns an integer from `min` to `max`, inclusive. */
+export const drawInteger = (random: RandomStream, min: number, max: number): number =>
   min + random.below(max - min + 1);
 
-/** A length from `min` to `max`, both included. */
-export const lengthFrom = (
+/** Returns a duration from `min` to `max`, inclusive. */
+export const drawDuration = (
   random: RandomStream,
   { min, max }: { readonly min: Duration; readonly max: Duration },
-): Duration => wholeFrom(random, min, max) as Duration;
+): Duration => drawInteger(random, min, max) as Duration;
 
-/** Like `lengthFrom`, with short ones likelier: the range is first halved up to three times. */
-export function shortLengthFrom(
+/**
+ * Returns a duration from `min` to `max`, biased toward short ones: the range is first halved up to
+ * three times.
+ */
+export function drawShortDuration(
   random: RandomStream,
   { min, max }: { readonly min: Duration; readonly max: Duration },
 ): Duration {
   const widest = Math.floor((max - min) / [1, 2, 4, 8][random.below(4)]!);
-  return wholeFrom(random, min, min + widest) as Duration;
+  return drawInteger(random, min, min + widest) as Duration;
 }
 
-/** True once in `count` draws. */
+/** Returns true with probability 1 / `count`. */
 export const oneIn = (random: RandomStream, count: number): boolean => random.below(count) === 0;
 
-/** One of a list that is not empty. */
+/** Returns a random element of a non-empty list. */
 export const pick = <T>(random: RandomStream, from: readonly T[]): T =>
   from[random.below(from.length)]!;
 
-/** `amount`, or as much in the other direction. */
-export const eitherWay = (random: RandomStream, amount: number): number =>
+/** Returns `amount` or its negation with equal probability. */
+export const drawSign = (random: RandomStream, amount: number): number =>
   oneIn(random, 2) ? amount : -amount;
 
-/** The same things in a random order (Fisher and Yates). */
-export function shuffled<T>(random: RandomStream, things: readonly T[]): readonly T[] {
-  const order = things.slice();
+/** Returns a shuffled copy (Fisher-Yates). */
+export function shuffled<T>(random: RandomStream, items: readonly T[]): readonly T[] {
+  const order = items.slice();
   for (let last = order.length - 1; last > 0; last -= 1) {
     const other = random.below(last + 1);
     [order[last], order[other]] = [order[other]!, order[last]!];
@@ -43,6 +46,6 @@ export function shuffled<T>(random: RandomStream, things: readonly T[]): readonl
   return order;
 }
 
-/** A share from 1 % to `largest`, in whole per cent. */
-export const shareUpTo = (random: RandomStream, largest: number): number =>
-  wholeFrom(random, 1, Math.round(largest * 100)) / 100;
+/** Returns a fraction from 1% to `largest`, in whole percent. */
+export const drawFraction = (random: RandomStream, largest: number): number =>
+  drawInteger(random, 1, Math.round(largest * 100)) / 100;

@@ -1,11 +1,14 @@
-/** The rules of generated faults once more, slowly and in other words, to check the generator by. */
+/**
+ * A slow, independent implementation of the safety rules for generated faults, used to test the
+ * generator.
+ */
 
-import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
 
 const zones = ["a", "b", "c"];
 
-/** Three zones with a storage machine, a router and a client each. */
+/** Three zones, each with a storage machine, a router and a client. */
 export const world = {
   zones,
   machines: zones.flatMap((zone) =>
@@ -15,9 +18,10 @@ export const world = {
 
 export const storage = zones.map((zone) => `storage-${zone}`);
 
-const isOn = (spec: FaultSpec, now: number): boolean => spec.from <= now && now <= endOf(spec);
+const isOn = (spec: FaultSpec, now: number): boolean =>
+  spec.from <= now && now <= getFaultEnd(spec);
 
-/** Whether a fault keeps a storage machine, or some of what is sent to it, away. */
+/** Whether a fault takes a storage machine down or drops messages sent to it. */
 function harms(spec: FaultSpec, machine: string): boolean {
   if (spec.kind === "zone-outage") return machine === `storage-${spec.zone}`;
   if (["cut", "one-way-cut", "bridge", "packet-loss", "clog"].includes(spec.kind)) return true;
@@ -29,8 +33,8 @@ function harms(spec: FaultSpec, machine: string): boolean {
 export const destroys = (spec: FaultSpec): boolean =>
   spec.kind === "wipe" || (spec.kind === "lost-unsynced-writes" && spec.confirmedToo);
 
-/** What a schedule does that could lose the last copy; undefined when it does not. */
-export function lastCopyAtRisk(schedule: readonly FaultSpec[]): string | undefined {
+/** Describes how a schedule could lose the last copy of some data, or returns undefined. */
+export function findLastCopyRisk(schedule: readonly FaultSpec[]): string | undefined {
   const destroyers = schedule.filter(destroys);
   const victims = new Set(destroyers.map((spec) => ("machine" in spec ? spec.machine : "")));
   if (victims.size > 1) return `${[...victims].join(" and ")} lose their disks`;
@@ -38,7 +42,8 @@ export function lastCopyAtRisk(schedule: readonly FaultSpec[]): string | undefin
     const [victim] = victims;
     const others = storage.filter((machine) => machine !== victim);
     let peace = 0;
-    // Walk from 5 s before until the victim has been left in peace for 5 s, in steps of 10 ms.
+    // Scan in 10 ms steps, from 5 s before the loss until the victim has been free of faults for 5
+    // s.
     for (let now = destroyer.from - seconds(5); peace < seconds(5); now += ms(10)) {
       const on = schedule.filter((spec) => isOn(spec, now));
       const harmed = others.find((machine) => on.some((spec) => harms(spec, machine)));
@@ -50,8 +55,13 @@ export function lastCopyAtRisk(schedule: readonly FaultSpec[]): string | undefin
   return undefined;
 }
 
-/** How wrong a clock is after some time, µs; steps at that very instant count if `inclusive`. */
-function errorOf(schedule: readonly FaultSpec[], clock: string, now: number, inclusive: boolean) {
+/** A clock's error in µs at `now`. A step at exactly that time counts if `inclusive` is true. */
+function computeClockError(
+  schedule: readonly FaultSpec[],
+  clock: string,
+  now: number,
+  inclusive: boolean,
+) {
   const past = (when: number) => (inclusive ? when <= now : when < now);
   let error = 0;
   for (const spec of schedule) {
@@ -65,16 +75,20 @@ function errorOf(schedule: readonly FaultSpec[], clock: string, now: number, inc
   return error;
 }
 
-/** By how much two clocks of storage machines part at most within one lease of 2 s, µs. */
-export function widestParting(schedule: readonly FaultSpec[], clocks = storage): number {
+/** The maximum divergence, in µs, of two storage machines' clocks within one 2 s lease. */
+export function computeMaxClockDivergence(
+  schedule: readonly FaultSpec[],
+  clocks = storage,
+): number {
   const lease = seconds(2);
-  const edges = schedule.flatMap((spec) => [spec.from as number, endOf(spec) as number]);
+  const edges = schedule.flatMap((spec) => [spec.from as number, getFaultEnd(spec) as number]);
   const starts = edges.flatMap((edge) => [edge, edge - lease]).filter((start) => start >= 0);
   let widest = 0;
   for (const start of starts) {
     const gains = clocks.map(
       (clock) =>
-        errorOf(schedule, clock, start + lease, true) - errorOf(schedule, clock, start, false),
+        computeClockError(schedule, clock, start + lease, true) -
+        computeClockError(schedule, clock, start, false),
     );
     widest = Math.max(widest, Math.max(...gains) - Math.min(...gains));
   }

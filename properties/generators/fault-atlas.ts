@@ -1,70 +1,86 @@
 /**
- * What generated faults must leave intact, so that a broken promise is the protocol's mistake and
- * not ours: the last copy of what was acknowledged, and the clocks that a lease relies on. (After
- * the fault atlas of TigerBeetle's simulator, which keeps one good copy of everything.)
+ * Safety rules for generated faults, so that a failed check indicates a protocol bug rather than an
+ * unsurvivable schedule. Faults must preserve the last copy of acknowledged data and the clock
+ * bounds that leases rely on. Modeled on the fault atlas of TigerBeetle's simulator, which keeps
+ * one good copy of everything.
  */
 
-import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import * as parameters from "./fault-parameters.ts";
-import type { Machine, Targets } from "./fault-targets.ts";
+import type { FaultTargets, Machine } from "./fault-targets.ts";
 
-/** The storage machine whose copies a fault destroys, or may destroy together with a crash. */
-export function destroyedBy(spec: FaultSpec): string | undefined {
+/**
+ * Returns the storage machine whose data a fault destroys, or may destroy in combination with a
+ * crash.
+ */
+export function getDestroyedMachine(spec: FaultSpec): string | undefined {
   const lies = spec.kind === "lost-unsynced-writes" && spec.confirmedToo;
   return spec.kind === "wipe" || lies ? spec.machine : undefined;
 }
 
 /**
- * At most one storage machine loses its copies. Around that time, until it has had time to recover,
- * no other is harmed; and what befalls itself before it has recovered makes this time longer.
+ * Whether at most one storage machine loses its data, and no other is disrupted from shortly before
+ * the loss until that machine has recovered. Further faults on the same machine extend its
+ * recovery.
  */
 export function keepsLastCopies(
   schedule: readonly FaultSpec[],
-  targets: Targets,
+  targets: FaultTargets,
   rebuild: number = parameters.recovery,
 ): boolean {
-  const destroyers = schedule.filter((spec) => destroyedBy(spec) !== undefined);
-  if (new Set(destroyers.map(destroyedBy)).size > 1) return false;
-  // Nobody else has what the only storage machine loses.
+  const destroyers = schedule.filter((spec) => getDestroyedMachine(spec) !== undefined);
+  if (new Set(destroyers.map(getDestroyedMachine)).size > 1) return false;
+  // The data of the only storage machine has no other copy.
   if (destroyers.length > 0 && targets.storage.length === 1) return false;
-  return destroyers.every((destroyer) => leavesOthersAlone(destroyer, schedule, targets, rebuild));
+  return destroyers.every((destroyer) =>
+    sparesOtherMachines(destroyer, schedule, targets, rebuild),
+  );
 }
 
-function leavesOthersAlone(
+function sparesOtherMachines(
   destroyer: FaultSpec,
   schedule: readonly FaultSpec[],
-  targets: Targets,
+  targets: FaultTargets,
   rebuild: number,
 ): boolean {
-  const victim = destroyedBy(destroyer)!;
+  const victim = getDestroyedMachine(destroyer)!;
   const begin = destroyer.from - rebuild;
-  const end = recoveredAt(victim, destroyer, schedule, targets, rebuild);
+  const end = computeRecoveryEnd(victim, destroyer, schedule, targets, rebuild);
   return schedule
-    .filter((spec) => spec.from <= end && endOf(spec) >= begin)
-    .every((spec) => harmedBy(spec, targets).every((machine) => machine === victim));
+    .filter((spec) => spec.from <= end && getFaultEnd(spec) >= begin)
+    .every((spec) => listDisruptedMachines(spec, targets).every((machine) => machine === victim));
 }
 
-/** When the victim has been left in peace for as long as recovery takes. */
-function recoveredAt(
+/**
+ * Returns the first time at which the victim has been free of faults for the whole rebuild time.
+ */
+function computeRecoveryEnd(
   victim: string,
   destroyer: FaultSpec,
   schedule: readonly FaultSpec[],
-  targets: Targets,
+  targets: FaultTargets,
   rebuild: number,
 ): number {
-  let recovered = endOf(destroyer) + rebuild;
+  let recovered = getFaultEnd(destroyer) + rebuild;
   const harms = schedule
-    .filter((spec) => endOf(spec) >= destroyer.from && harmedBy(spec, targets).includes(victim))
-    .sort((one, other) => one.from - other.from || endOf(one) - endOf(other));
+    .filter(
+      (spec) =>
+        getFaultEnd(spec) >= destroyer.from &&
+        listDisruptedMachines(spec, targets).includes(victim),
+    )
+    .sort((one, other) => one.from - other.from || getFaultEnd(one) - getFaultEnd(other));
   for (const harm of harms) {
     if (harm.from > recovered) break;
-    recovered = Math.max(recovered, endOf(harm) + rebuild);
+    recovered = Math.max(recovered, getFaultEnd(harm) + rebuild);
   }
   return recovered;
 }
 
-/** The storage machines that a fault takes away, or takes some messages of. */
-function harmedBy(spec: FaultSpec, { storage, zoneOf }: Targets): readonly string[] {
+/** Lists the storage machines that a fault takes down or whose messages it may drop. */
+function listDisruptedMachines(
+  spec: FaultSpec,
+  { storage, zoneOf }: FaultTargets,
+): readonly string[] {
   switch (spec.kind) {
     case "crash":
     case "restart":
@@ -87,21 +103,23 @@ function harmedBy(spec: FaultSpec, { storage, zoneOf }: Targets): readonly strin
 }
 
 /**
- * Steps of clocks keep apart from every other clock fault, so that within one lease no two clocks
- * part by more than the bound. `wild` clocks, a minority, are beyond it anyway.
+ * Whether clock steps are far enough from all other clock faults that no two clocks diverge by more
+ * than the bound within one lease. The `wild` clocks, a minority, are exempt.
  */
 export function keepsLeaseBound(
   schedule: readonly FaultSpec[],
   wild: readonly string[],
-  apart: number = parameters.tameClocks.apart,
+  minGap: number = parameters.toleratedClocks.apart,
 ): boolean {
-  const tame = schedule.filter((spec) => isClockFault(spec) && !wild.includes(spec.machine));
-  return tame
+  const bounded = schedule.filter((spec) => isClockFault(spec) && !wild.includes(spec.machine));
+  return bounded
     .filter(({ kind }) => kind !== "clock-drift")
     .every((step) =>
-      tame.every(
+      bounded.every(
         (other) =>
-          other === step || other.from > endOf(step) + apart || endOf(other) + apart < step.from,
+          other === step ||
+          other.from > getFaultEnd(step) + minGap ||
+          getFaultEnd(other) + minGap < step.from,
       ),
     );
 }
@@ -110,7 +128,7 @@ export const isClockFault = (spec: FaultSpec) =>
   spec.kind === "clock-offset" || spec.kind === "clock-drift" || spec.kind === "clock-jump";
 
 /** Leaves out torn and lost writes on machines that do not go down meanwhile, as those have no effect. */
-export function effectiveFaults(
+export function filterEffectiveFaults(
   schedule: readonly FaultSpec[],
   machines: readonly Machine[],
 ): readonly FaultSpec[] {

@@ -1,63 +1,82 @@
 /**
- * How often, how long and how hard generated faults are, each with where the figure comes from.
- * VOPR is TigerBeetle's simulator; its tick is 10 ms.
+ * The frequency, duration and severity of generated faults, with the source of each value. VOPR is
+ * TigerBeetle's simulator; its tick is 10 ms.
  */
 
-import { type Kind, kinds } from "../../sim/faults/shapes.ts";
+import { type FaultKindName, faultKindNames } from "../../sim/faults/shapes.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming } from "../timing.ts";
 
-/** Kinds that are drawn at random. Priorities choose an order of events, and are drawn by themselves. */
-export type RandomFaultKind = Exclude<Kind, "priorities">;
+/**
+ * The fault kinds that are drawn at random. Priorities control the order of events and are drawn
+ * separately.
+ */
+export type RandomFaultKind = Exclude<FaultKindName, "priorities">;
 
-export const randomFaultKinds = kinds.filter(
+export const randomFaultKinds = faultKindNames.filter(
   (kind): kind is RandomFaultKind => kind !== "priorities",
 );
 
-/** Mean time between the beginnings of faults, drawn once for a schedule. Jepsen: 10 s. */
-export const pace = { min: ms(2_500), max: seconds(10) };
+/**
+ * The range of the mean time between faults, which is drawn once per schedule. Jepsen uses 10 s.
+ */
+export const meanFaultGap = { min: ms(2_500), max: seconds(10) };
 
-/** What has healed stays well for at least so long. VOPR: 0 to 20 ticks. */
+/** The minimum time before a healed fault may recur. VOPR uses 0 to 20 ticks. */
 export const quiet = ms(200);
 
-/** Nothing is wrong for so long at the end; or for a quarter of the run, if that is shorter. */
-export const longestTail = seconds(5);
+/** The fault-free period at the end of a run. It is capped at a quarter of the run. */
+export const maxFaultFreeTail = seconds(5);
 
 /** How long a wiped replica may take to rebuild, unless its system declares another time. */
 export const recovery = defaultTiming.rebuild;
 
 /** The clock errors that a system tolerates, unless it declares others. */
-export const tameClocks = {
+export const toleratedClocks = {
   partsPerMillion: defaultTiming.clockDrift,
   jump: defaultTiming.clockStep,
-  /** Steps keep this far from other clock faults, so that no lease sees both. */
+  /** The minimum gap between a clock step and other clock faults, so that no lease spans both. */
   apart: seconds(3),
 };
 
-/** Clocks beyond it. Jepsen bumps by about 11 ms to 288 s: here 16 ms, doubled up to 14 times. */
+/**
+ * Clock errors beyond the system's tolerance. Jepsen shifts clocks by about 11 ms to 288 s. Here
+ * the shift is 16 ms, doubled up to 14 times.
+ */
 export const wildClocks = { partsPerMillion: 500_000, jump: ms(16), doublings: 14 };
 
-/** One disk in so many that lose unsynced writes also lies about its flush: an assumption. */
-export const oneLiarIn = 4;
+/**
+ * One in this many disks that lose unflushed writes also loses writes that it reported as flushed.
+ * This is an assumption.
+ */
+export const lyingDiskOdds = 4;
 
-/** VOPR: loss 0 to 30 %, replays 0 to 50 %. Jepsen reorders 20 %, here either side of it. */
-export const largestShare = { "packet-loss": 0.3, duplication: 0.5, reordering: 0.5 };
+/**
+ * VOPR drops 0 to 30% of messages and replays 0 to 50%. Jepsen reorders 20%, which is inside the
+ * range used here.
+ */
+export const maxAffectedShare = { "packet-loss": 0.3, duplication: 0.5, reordering: 0.5 };
 
-/** VOPR: delays with a mean of 30 to 100 ms. */
+/** VOPR uses mean delays of 30 to 100 ms. */
 export const addedDelay = { min: ms(10), max: ms(100) };
 
-/** What the least urgent server waits: 1 ms, doubled up to 9 times; from a message's way to a lease. */
-export const longestHold = { doublings: 9 };
+/**
+ * The delay of the lowest-priority server is 1 ms, doubled up to 9 times. That spans one network
+ * hop up to the scale of a lease.
+ */
+export const maxPriorityDelay = { doublings: 9 };
 
-/** An assumption: from a busy disk to one that is failing. */
+/** The slowdown factor of a disk, from busy to failing. This is an assumption. */
 export const diskFactor = { min: 2, max: 50 };
 
 /**
- * The shortest and the longest that a fault lasts. VOPR: cuts at least 1 to 2 s; crashes and pauses
- * at least 0 to 10 s; clogs 0 to 5 s on average. A disk that treats crashes badly does so for long,
- * so that a crash may find it.
+ * The minimum and maximum duration of each fault kind. In VOPR, partitions last at least 1 to 2 s,
+ * crashes and pauses at least 0 to 10 s, and clogs 0 to 5 s on average. Disk faults that only
+ * matter in a crash last long, so that a crash is likely to overlap them.
  */
-export const lasting: Readonly<Record<Kind, { readonly min: Duration; readonly max: Duration }>> = {
+export const faultDurations: Readonly<
+  Record<FaultKindName, { readonly min: Duration; readonly max: Duration }>
+> = {
   crash: { min: ms(200), max: seconds(10) },
   restart: { min: ms(0), max: seconds(2) },
   pause: { min: ms(50), max: seconds(10) },

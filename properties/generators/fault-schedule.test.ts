@@ -1,23 +1,23 @@
 import test from "ava";
 import fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
-import { endOf, type FaultSpec, healedAt } from "../../sim/faults/schedule.ts";
-import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random/random.ts";
+import { type FaultSpec, getFaultEnd, healedAt } from "../../sim/faults/schedule.ts";
+import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import {
+  computeMaxClockDivergence,
   destroys,
-  lastCopyAtRisk,
+  findLastCopyRisk,
   storage,
-  widestParting,
   world,
 } from "./fault-atlas.test-helper.ts";
-import { lasting, type RandomFaultKind, randomFaultKinds } from "./fault-parameters.ts";
+import { faultDurations, type RandomFaultKind, randomFaultKinds } from "./fault-parameters.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
 
 const drawn = (seed: number, options: Partial<ScheduleOptions> = {}): FaultSpec[] =>
   drawSchedule({
-    random: streamsOf(seed)("fault schedule"),
+    random: createStreams(seed)("fault schedule"),
     ...world,
     duration: seconds(60),
     ...options,
@@ -32,41 +32,41 @@ const shareOf = (schedules: readonly FaultSpec[][], kind: RandomFaultKind): numb
 
 const clockKinds: readonly RandomFaultKind[] = ["clock-drift", "clock-offset", "clock-jump"];
 
-/** Any seed, and from calm to crowded. */
+/** Any seed, at low to high intensity. */
 const draws = fc.record({ seed: fc.nat(), intensity: fc.constantFrom(0.5, 1, 2, 5, 10) });
 
-test("the same seed draws the same schedule, another seed another", (t) => {
+test("the same seed draws the same schedule, and another seed draws a different one", (t) => {
   t.deepEqual(drawn(7), drawn(7));
   t.not(JSON.stringify(drawn(7)), JSON.stringify(drawn(8)));
 });
 
-test("every schedule is sound data, in order, healed in time, and names what exists", (t) => {
+test("every schedule is valid, sorted, heals in time and targets existing machines", (t) => {
   const known = { machines: world.machines.map(({ name }) => name), zones: world.zones };
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       const schedule = drawn(seed, { intensity });
       t.deepEqual(readSchedule(JSON.parse(JSON.stringify(schedule))), schedule);
-      refuseUnknownTargets(schedule, known);
+      validateFaultTargets(schedule, known);
       t.true(healedAt(schedule) <= seconds(55));
       t.true(schedule.every((spec, index) => spec.from >= (schedule[index - 1]?.from ?? 0)));
     }),
   );
 });
 
-test("faults last as long as their kind allows, and leave quiet between two of a kind", (t) => {
+test("faults have durations within their kind's range, with a gap between two of the same kind", (t) => {
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       const schedule = drawn(seed, { intensity });
       for (const [index, spec] of schedule.entries()) {
-        const length = endOf(spec) - spec.from;
-        const { min, max } = lasting[spec.kind];
+        const length = getFaultEnd(spec) - spec.from;
+        const { min, max } = faultDurations[spec.kind];
         t.true(length >= min && length <= max, `${spec.kind} lasts ${length}`);
         const { from: _from, ...what } = { until: 0, ...spec, by: 0, share: 0, factor: 0 };
         for (const later of schedule.slice(index + 1)) {
           const { from, ...other } = { until: 0, ...later, by: 0, share: 0, factor: 0 };
           const same =
             JSON.stringify({ ...what, until: 0 }) === JSON.stringify({ ...other, until: 0 });
-          if (same) t.true(from - endOf(spec) > ms(200), `${spec.kind} twice`);
+          if (same) t.true(from - getFaultEnd(spec) > ms(200), `${spec.kind} twice`);
         }
       }
     }),
@@ -76,13 +76,13 @@ test("faults last as long as their kind allows, and leave quiet between two of a
 test("no schedule puts the last copy at risk", (t) => {
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
-      t.is(lastCopyAtRisk(drawn(seed, { intensity })), undefined);
+      t.is(findLastCopyRisk(drawn(seed, { intensity })), undefined);
     }),
     { numRuns: 500 },
   );
 });
 
-test("schedules do empty disks and harm others at other times; no disk lies unasked", (t) => {
+test("schedules wipe disks and disrupt other machines at other times, but never lose flushed writes by default", (t) => {
   const schedules = many(400);
   const share = (holds: (schedule: FaultSpec[]) => boolean) =>
     schedules.filter(holds).length / schedules.length;
@@ -99,47 +99,49 @@ test("schedules do empty disks and harm others at other times; no disk lies unas
   );
 });
 
-test("what destroys is drawn in crowded schedules too, although it wants peace around it", (t) => {
+test("dense schedules still include wipes, although a wipe excludes nearby faults", (t) => {
   const share = shareOf(many(200, { intensity: 10 }), "wipe");
-  // Half of 200 have wipes at all, with a standard deviation of 7.
+  // Half of the 200 schedules enable wipes, with a standard deviation of 7.
   t.true(share > 0.35, `wipes in ${share}`);
 });
 
 test("a destructive schedule may put the last copy at risk", (t) => {
-  const risky = many(200, { destructive: true, intensity: 2 }).filter(lastCopyAtRisk);
+  const risky = many(200, { destructive: true, intensity: 2 }).filter(findLastCopyRisk);
   t.true(risky.length > 20, `${risky.length} of 200`);
 });
 
-test("no two clocks part by more than 50 ms within a lease", (t) => {
+test("no two clocks diverge by more than 50 ms within a lease", (t) => {
   fc.assert(
     fc.property(draws, fc.boolean(), ({ seed, intensity }, onlyClocks) => {
       const options = onlyClocks ? { intensity, kinds: clockKinds } : { intensity };
-      const parting = widestParting(drawn(seed, options));
+      const parting = computeMaxClockDivergence(drawn(seed, options));
       t.true(parting <= 50_000, `${parting} µs`);
     }),
     { numRuns: 500 },
   );
 });
 
-test("clocks do part, by drifts and by steps", (t) => {
+test("clocks diverge through both drift and steps", (t) => {
   for (const kind of clockKinds) {
-    const partings = many(100, { kinds: [kind] }).map((schedule) => widestParting(schedule));
+    const partings = many(100, { kinds: [kind] }).map((schedule) =>
+      computeMaxClockDivergence(schedule),
+    );
     t.true(Math.max(...partings) > 15_000, `${kind}: ${Math.max(...partings)} µs`);
   }
 });
 
-test("with wild clocks a minority goes beyond the bound, and the others stay within", (t) => {
+test("with wildClocks, only a minority of clocks exceeds the bound", (t) => {
   const schedules = many(200, { wildClocks: true, intensity: 2 });
   let beyond = 0;
   for (const schedule of schedules) {
     const tame = storage.map((left) => storage.filter((machine) => machine !== left));
-    t.true(tame.some((clocks) => widestParting(schedule, clocks) <= 50_000));
-    if (widestParting(schedule) > 50_000) beyond += 1;
+    t.true(tame.some((clocks) => computeMaxClockDivergence(schedule, clocks) <= 50_000));
+    if (computeMaxClockDivergence(schedule) > 50_000) beyond += 1;
   }
   t.true(beyond > 50, `${beyond} of 200`);
 });
 
-test("each kind is absent from a good share of schedules, and present in a good share", (t) => {
+test("each fault kind is absent from many schedules and present in many others", (t) => {
   const schedules = many(200);
   for (const kind of randomFaultKinds) {
     const share = shareOf(schedules, kind);
@@ -147,7 +149,7 @@ test("each kind is absent from a good share of schedules, and present in a good 
   }
 });
 
-test("kinds are left out by lot and not for want of room: crowded schedules lack them too", (t) => {
+test("fault kinds are omitted at random, even from dense schedules", (t) => {
   const schedules = many(200, { intensity: 10, destructive: true });
   for (const kind of randomFaultKinds) {
     const share = shareOf(schedules, kind);
@@ -156,13 +158,13 @@ test("kinds are left out by lot and not for want of room: crowded schedules lack
   }
 });
 
-test("twice the intensity gives about twice the faults", (t) => {
+test("doubling the intensity roughly doubles the number of faults", (t) => {
   const count = (intensity: number) => many(100, { intensity, destructive: true }).flat().length;
   const ratio = count(2) / count(1);
   t.true(ratio > 1.6 && ratio < 2.4, `${ratio} times as many`);
 });
 
-test("an intensity of nothing is refused", (t) => {
+test("an intensity of zero is rejected", (t) => {
   t.throws(() => drawn(1, { intensity: 0 }), {
     instanceOf: RangeError,
     message: "The intensity of a schedule is 0; expected 0.01 to 100.",
@@ -170,7 +172,7 @@ test("an intensity of nothing is refused", (t) => {
   t.true(drawn(1, { intensity: 0.01 }).length > 0);
 });
 
-test("only the kinds asked for are drawn, and only where there is something to hurt", (t) => {
+test("only the requested kinds are drawn, and only if they have a target", (t) => {
   const asked = many(50, { kinds: ["crash", "cut"] }).flat();
   for (const kind of ["crash", "cut"]) t.true(asked.some((spec) => spec.kind === kind));
   t.true(asked.every(({ kind }) => kind === "crash" || kind === "cut"));
@@ -185,13 +187,13 @@ test("only the kinds asked for are drawn, and only where there is something to h
   t.true(drawnAlone.has("crash") && drawnAlone.has("zone-outage") && drawnAlone.has("clog"));
 });
 
-test("clients' machines are hurt by nothing but an outage of their zone", (t) => {
+test("client machines are affected only by an outage of their zone", (t) => {
   for (const spec of many(200).flat()) {
     if ("machine" in spec) t.false(spec.machine.startsWith("clients-"), spec.kind);
   }
 });
 
-test("a short run has healed after three quarters, or at the tail asked for", (t) => {
+test("a short run heals after three quarters of its duration, or at the requested tail", (t) => {
   const short = many(100, { duration: seconds(8), intensity: 4 });
   t.true(Math.max(...short.map(healedAt)) <= seconds(6));
   t.true(Math.max(...short.map(healedAt)) > seconds(5));
@@ -199,7 +201,7 @@ test("a short run has healed after three quarters, or at the tail asked for", (t
   t.true(Math.max(...tailed.map(healedAt)) > seconds(6));
 });
 
-test("disks are hurt where a system says that it keeps data, and a sole copy is never wiped", (t) => {
+test("disk faults target the machines that keep data, and a sole copy is never wiped", (t) => {
   const machines = ["one", "two"].map((name) => ({ name, zone: "a", keepsData: true }) as const);
   const hurt = (kind: string, kept: typeof machines) =>
     many(200, { zones: ["a"], machines: kept }).some((schedule) =>
@@ -226,7 +228,7 @@ test("partitions last long enough for a slow failover, and are short for a fast 
   const lengths = (failover: Duration) =>
     many(40, { kinds: ["cut"], timing: { failover } })
       .flat()
-      .map((spec) => endOf(spec) - spec.from);
+      .map((spec) => getFaultEnd(spec) - spec.from);
   t.true(lengths(seconds(12)).filter((length) => length > seconds(12)).length > 20);
   t.true(Math.max(...lengths(ms(100))) <= ms(500));
 });

@@ -3,39 +3,44 @@ import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { drawDenseFaults, type FaultContext } from "./dense-faults.ts";
-import { lengthFrom, oneIn, pick, shortLengthFrom, shuffled } from "./draw.ts";
+import { drawDuration, drawShortDuration, oneIn, pick, shuffled } from "./draw.ts";
 import { drawFault } from "./draw-fault.ts";
-import { effectiveFaults } from "./fault-atlas.ts";
+import { filterEffectiveFaults } from "./fault-atlas.ts";
 import {
-  lasting,
-  longestTail,
-  pace,
+  faultDurations,
+  maxFaultFreeTail,
+  meanFaultGap,
   quiet,
   type RandomFaultKind,
   randomFaultKinds,
 } from "./fault-parameters.ts";
-import { hasTargetFor, type Machine, targetsOf } from "./fault-targets.ts";
-import { soundPart } from "./sound-part.ts";
+import { findFaultTargets, hasTargetFor, type Machine } from "./fault-targets.ts";
+import { selectSafeFaults } from "./safe-faults.ts";
 
 export interface ScheduleOptions {
   readonly random: RandomStream;
-  /** Those named "clients-…" are spared. */
+  /** Machines named "clients-…" are not targeted. */
   readonly machines: readonly Machine[];
   readonly zones: readonly string[];
-  /** Of the run's load. */
+  /** The duration of the workload. */
   readonly duration: Duration;
-  /** All is healed this long before the end. Default 5 s, or a quarter of a shorter run. */
+  /**
+   * All faults heal this long before the end. Defaults to 5 s or a quarter of the run, whichever is
+   * shorter.
+   */
   readonly tail?: Duration;
-  /** How many times as often as usual; usual is a fault every 2.5 to 10 s. 0.01 to 100; default 1. */
+  /**
+   * Multiplies the fault rate, from 0.01 to 100. The default of 1 gives a fault every 2.5 to 10 s.
+   */
   readonly intensity?: number;
-  /** Only these kinds. Default: all. */
+  /** The fault kinds to draw. Defaults to all. */
   readonly kinds?: readonly RandomFaultKind[];
   /**
-   * Disks may lie, and the last copies may be destroyed: a sound protocol may then lose
-   * acknowledged writes.
+   * Allows disks to lose flushed writes and faults to destroy the last copy, so that even a correct
+   * protocol may lose acknowledged writes.
    */
   readonly destructive?: boolean;
-  /** A minority of the storage machines have clocks beyond the lease's bound. */
+  /** Allows the clocks of a minority of storage machines to exceed the lease's clock bound. */
   readonly wildClocks?: boolean;
   /** The system's timeouts and clock tolerances. Missing fields come from `defaultTiming`. */
   readonly timing?: Partial<Timing>;
@@ -52,28 +57,43 @@ const maxDraws = 30;
 const shortRun = { below: seconds(8), compressedFrom: seconds(20) };
 
 /**
- * A schedule of faults drawn as a swarm: first half of the kinds are left out, then how often faults
- * come is drawn, and last the faults. So no kind hides what only shows without it. (Groce and
- * others, "Swarm Testing", ISSTA 2012.) The same options and stream give the same schedule.
+ * Draws a fault schedule by swarm testing (Groce et al., "Swarm Testing", ISSTA 2012). It first
+ * omits about half of the fault kinds, then draws the fault rate, and then the faults. Omitting
+ * kinds exposes bugs that one kind would mask. The result is deterministic for the same options and
+ * random stream.
  *
- * Faults are in the order of their beginning. What breaks the rules of `fault-atlas.ts` is left out.
- * Throws a RangeError for an intensity that is out of range.
+ * Faults are sorted by start time, and those that violate the rules of `fault-atlas.ts` are
+ * dropped. Throws a RangeError if the intensity is out of range.
  */
 export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
   const { random, machines, destructive = false, dense = false, planned = [] } = options;
-  const targets = targetsOf(machines, options.zones);
-  const wild = options.wildClocks === true ? minorityOf(targets.storage, random) : [];
+  const targets = findFaultTargets(machines, options.zones);
+  const wild = options.wildClocks === true ? drawMinority(targets.storage, random) : [];
   const timing = { ...defaultTiming, ...options.timing };
-  const kinds = allowedKinds(options);
-  const scale = timeScale(options);
+  const kinds = listAllowedKinds(options);
+  const scale = computeTimeScale(options);
   const rules = { wild, destructive, timing, planned, quiet: dense ? 0 : quiet * scale.gaps };
-  let intensity = intensityOf(options);
+  let intensity = validateIntensity(options);
   for (let draws = 0; draws < maxDraws && kinds.length > 0; draws += 1) {
-    const context = { random, targets, timing, kinds, wild, intensity, end: healedBy(options) };
+    const context = {
+      random,
+      targets,
+      timing,
+      kinds,
+      wild,
+      intensity,
+      end: computeHealDeadline(options),
+    };
     const drawn = dense ? drawDenseFaults(context) : drawCandidates(context, scale);
-    const schedule = soundPart(destructive ? drawn : drawn.map(honest), targets, rules);
+    const schedule = selectSafeFaults(
+      destructive ? drawn : drawn.map(withHonestFlushes),
+      targets,
+      rules,
+    );
     if (
-      effectiveFaults([...planned, ...schedule], machines).some((spec) => schedule.includes(spec))
+      filterEffectiveFaults([...planned, ...schedule], machines).some((spec) =>
+        schedule.includes(spec),
+      )
     )
       return schedule;
     intensity = Math.max(intensity, Math.min(1.5 * intensity, 10));
@@ -82,13 +102,13 @@ export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
 }
 
 /** The requested kinds that have a target in this deployment and that the system's clocks allow. */
-export function allowedKinds({
+export function listAllowedKinds({
   kinds = randomFaultKinds,
   machines,
   zones,
   timing,
 }: Pick<ScheduleOptions, "kinds" | "machines" | "zones" | "timing">): readonly RandomFaultKind[] {
-  const targets = targetsOf(machines, zones);
+  const targets = findFaultTargets(machines, zones);
   const { clockStep, clockDrift } = { ...defaultTiming, ...timing };
   const isTolerated = (kind: RandomFaultKind): boolean =>
     !kind.startsWith("clock-") || (kind === "clock-drift" ? clockDrift : clockStep) >= 1;
@@ -102,7 +122,7 @@ interface TimeScale {
 }
 
 /** Fits faults to the length of the run and to the system's failover time. */
-export function timeScale({
+export function computeTimeScale({
   duration,
   timing,
 }: Pick<ScheduleOptions, "duration" | "timing">): TimeScale {
@@ -113,8 +133,11 @@ export function timeScale({
   return { gaps: fit, lengths: Math.min(lengths, duration / shortRun.below) };
 }
 
-/** A disk that lies about its flush breaks what every quorum stands on: only when asked for. */
-export const honest = (spec: FaultSpec): FaultSpec =>
+/**
+ * Stops a disk from losing flushed writes. That would violate the assumption behind every quorum,
+ * so it is opt-in.
+ */
+export const withHonestFlushes = (spec: FaultSpec): FaultSpec =>
   spec.kind === "lost-unsynced-writes" ? { ...spec, confirmedToo: false } : spec;
 
 function drawCandidates(
@@ -122,7 +145,7 @@ function drawCandidates(
   scale: TimeScale,
 ): readonly FaultSpec[] {
   const present = kinds.filter(() => oneIn(random, 2));
-  const meanGap = (lengthFrom(random, pace) * scale.gaps) / intensity;
+  const meanGap = (drawDuration(random, meanFaultGap) * scale.gaps) / intensity;
 
   const drawn: FaultSpec[] = [];
   let from = 0;
@@ -130,27 +153,30 @@ function drawCandidates(
     from += 1 + random.below(Math.ceil(2 * meanGap));
     if (present.length === 0 || from >= end) return drawn;
     const kind = pick(random, present);
-    const begin = wholeMs(from);
-    const length = shortLengthFrom(random, lasting[kind]) * scale.lengths;
+    const begin = floorToMs(from);
+    const length = drawShortDuration(random, faultDurations[kind]) * scale.lengths;
     // Scaled faults are cut off at the end, because most of them might not fit otherwise.
-    const until = wholeMs(scale.lengths === 1 ? begin + length : Math.min(begin + length, end));
-    if (until > end || (until === begin && lasting[kind].min > 0)) continue;
+    const until = floorToMs(scale.lengths === 1 ? begin + length : Math.min(begin + length, end));
+    if (until > end || (until === begin && faultDurations[kind].min > 0)) continue;
     drawn.push(drawFault(kind, { from: begin, until }, targets, wild, random, timing));
   }
 }
 
-function intensityOf({ intensity = 1 }: ScheduleOptions): number {
+function validateIntensity({ intensity = 1 }: ScheduleOptions): number {
   if (intensity >= 0.01 && intensity <= 100) return intensity;
-  throw new RangeError(`The intensity of a schedule is ${intensity}; expected 0.01 to 100.`);
+  throw new RangeError(`The fault intensity is ${intensity}; expected 0.01 to 100.`);
 }
 
-/** Rounded down: schedules are for people to read, too. */
-const wholeMs = (time: number): Duration => ms(Math.floor(time / 1_000));
+/** Rounds down to whole milliseconds, to keep schedules readable. */
+const floorToMs = (time: number): Duration => ms(Math.floor(time / 1_000));
 
-/** When all faults are over, counted from the start of the run. */
-export const healedBy = ({ tail, duration }: Pick<ScheduleOptions, "tail" | "duration">): number =>
-  duration - (tail ?? Math.min(longestTail, Math.floor(duration / 4)));
+/** The time from the start of the run by which all faults have healed. */
+export const computeHealDeadline = ({
+  tail,
+  duration,
+}: Pick<ScheduleOptions, "tail" | "duration">): number =>
+  duration - (tail ?? Math.min(maxFaultFreeTail, Math.floor(duration / 4)));
 
-/** Less than half of them, by lot. */
-const minorityOf = (machines: readonly string[], random: RandomStream): readonly string[] =>
+/** Picks a random minority of the machines. */
+const drawMinority = (machines: readonly string[], random: RandomStream): readonly string[] =>
   shuffled(random, machines).slice(0, Math.floor((machines.length - 1) / 2));

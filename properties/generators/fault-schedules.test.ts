@@ -1,55 +1,57 @@
 import test from "ava";
 import fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
-import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import { lastCopyAtRisk, widestParting, world } from "./fault-atlas.test-helper.ts";
-import { lasting } from "./fault-parameters.ts";
+import { computeMaxClockDivergence, findLastCopyRisk, world } from "./fault-atlas.test-helper.ts";
+import { faultDurations } from "./fault-parameters.ts";
 import { faultSchedules } from "./fault-schedules.ts";
 
 const schedules = faultSchedules({ ...world, duration: seconds(60), intensity: 2 });
 
-/** The schedule that fast-check ends with when it looks for one that breaks a promise. */
-function shrunk(promise: (schedule: FaultSpec[]) => boolean): FaultSpec[] {
-  const found = fc.check(fc.property(schedules, promise), { numRuns: 1_000 });
+/** Returns the minimal schedule that fast-check finds for which the predicate is false. */
+function findMinimalSchedule(predicate: (schedule: FaultSpec[]) => boolean): FaultSpec[] {
+  const found = fc.check(fc.property(schedules, predicate), { numRuns: 1_000 });
   return found.counterexample?.[0] ?? [];
 }
 
-test("shortened schedules keep the rules of the atlas and stay sound data", (t) => {
+test("shortened schedules stay valid and satisfy the fault atlas", (t) => {
   fc.assert(
     fc.property(schedules, (schedule) => {
-      t.is(lastCopyAtRisk(schedule), undefined);
-      t.true(widestParting(schedule) <= 50_000);
+      t.is(findLastCopyRisk(schedule), undefined);
+      t.true(computeMaxClockDivergence(schedule) <= 50_000);
       t.deepEqual(readSchedule(JSON.parse(JSON.stringify(schedule))), schedule);
     }),
   );
 });
 
-test("a failure shrinks to the one fault that causes it, as short as its kind may be", (t) => {
+test("a failure shrinks to the one fault that causes it, at the minimum duration for its kind", (t) => {
   for (const kind of ["crash", "cut", "clock-drift"] as const) {
-    const [fault, ...more] = shrunk((schedule) => schedule.every((spec) => spec.kind !== kind));
+    const [fault, ...more] = findMinimalSchedule((schedule) =>
+      schedule.every((spec) => spec.kind !== kind),
+    );
     t.is(fault?.kind, kind);
     t.deepEqual(more, []);
-    const slack = (lasting[kind].max - lasting[kind].min) / 500;
-    t.true(endOf(fault!) - fault!.from <= lasting[kind].min + slack);
+    const slack = (faultDurations[kind].max - faultDurations[kind].min) / 500;
+    t.true(getFaultEnd(fault!) - fault!.from <= faultDurations[kind].min + slack);
   }
 });
 
-test("a failure that needs two faults at once keeps both, and only as long as they overlap", (t) => {
+test("a failure that needs two concurrent faults keeps both, shortened as far as they still overlap", (t) => {
   const overlap = (schedule: readonly FaultSpec[]) => {
     const cut = schedule.find(({ kind }) => kind === "cut");
     const crash = schedule.find(({ kind }) => kind === "crash");
     if (cut === undefined || crash === undefined) return false;
-    return cut.from < endOf(crash) && crash.from < endOf(cut);
+    return cut.from < getFaultEnd(crash) && crash.from < getFaultEnd(cut);
   };
-  const both = shrunk((schedule) => !overlap(schedule));
+  const both = findMinimalSchedule((schedule) => !overlap(schedule));
   t.is(both.length, 2);
   t.true(overlap(both));
 });
 
 test("the empty schedule is the smallest", (t) => {
   t.deepEqual(
-    shrunk(() => false),
+    findMinimalSchedule(() => false),
     [],
   );
 });

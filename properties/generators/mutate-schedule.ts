@@ -1,33 +1,36 @@
-/** Schedules like one that there is: a few faults added, left out, moved, or changed. */
+/**
+ * Derives a fault schedule from an existing one by adding, removing, moving or changing a few
+ * faults.
+ */
 
-import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
-import { oneIn, pick, shortLengthFrom } from "./draw.ts";
+import { drawShortDuration, oneIn, pick } from "./draw.ts";
 import { drawFault } from "./draw-fault.ts";
-import { lasting, type RandomFaultKind } from "./fault-parameters.ts";
+import { faultDurations, type RandomFaultKind } from "./fault-parameters.ts";
 import {
-  allowedKinds,
-  healedBy,
-  honest,
+  computeHealDeadline,
+  computeTimeScale,
+  listAllowedKinds,
   type ScheduleOptions,
-  timeScale,
+  withHonestFlushes,
 } from "./fault-schedule.ts";
-import { type Targets, targetsOf } from "./fault-targets.ts";
-import { soundPart } from "./sound-part.ts";
+import { type FaultTargets, findFaultTargets } from "./fault-targets.ts";
+import { selectSafeFaults } from "./safe-faults.ts";
 
-/** Where schedules are for. */
-export type Ground = Pick<
+/** The deployment and run that a schedule is generated for. */
+export type ScheduleSetting = Pick<
   ScheduleOptions,
   "machines" | "zones" | "duration" | "tail" | "kinds" | "timing" | "planned"
 >;
 
-interface Hand {
+interface MutationContext {
   readonly random: RandomStream;
-  readonly targets: Targets;
+  readonly targets: FaultTargets;
   readonly kinds: readonly RandomFaultKind[];
-  /** All is healed by then, µs. */
+  /** All faults heal by this time, in µs. */
   readonly end: number;
   readonly timing: Timing;
   /** The factor for the usual lengths of faults. */
@@ -35,111 +38,120 @@ interface Hand {
 }
 
 /**
- * A schedule like `schedule`, with up to four changes; `other` lends some of its faults. What breaks
- * the rules of `fault-atlas.ts` is left out. The same arguments and stream give the same schedule.
+ * Applies up to four mutations to `schedule`, possibly splicing in faults from `other`. Faults that
+ * violate the rules of `fault-atlas.ts` are dropped. The result is deterministic for the same
+ * arguments and random stream.
  */
 export function mutateSchedule(
   schedule: readonly FaultSpec[],
   other: readonly FaultSpec[],
-  ground: Ground,
+  setting: ScheduleSetting,
   random: RandomStream,
 ): FaultSpec[] {
-  const targets = targetsOf(ground.machines, ground.zones);
-  const kinds = allowedKinds(ground);
-  const timing = { ...defaultTiming, ...ground.timing };
-  const hand: Hand = {
+  const targets = findFaultTargets(setting.machines, setting.zones);
+  const kinds = listAllowedKinds(setting);
+  const timing = { ...defaultTiming, ...setting.timing };
+  const context: MutationContext = {
     random,
     targets,
     kinds,
-    end: healedBy(ground),
+    end: computeHealDeadline(setting),
     timing,
-    scale: timeScale(ground).lengths,
+    scale: computeTimeScale(setting).lengths,
   };
   let changed = schedule;
   for (let left = 1 + random.below(4); left > 0; left -= 1) {
-    changed = pick(random, changed.length === 0 ? [added] : changes)(changed, other, hand);
+    changed = pick(random, changed.length === 0 ? [addFault] : mutations)(changed, other, context);
   }
-  const inOrder = changed.toSorted((one, another) => one.from - another.from);
-  return soundPart(inOrder, targets, { timing, planned: ground.planned ?? [] });
+  const sorted = changed.toSorted((one, another) => one.from - another.from);
+  return selectSafeFaults(sorted, targets, { timing, planned: setting.planned ?? [] });
 }
 
-type Change = (
+type Mutation = (
   schedule: readonly FaultSpec[],
   other: readonly FaultSpec[],
-  hand: Hand,
+  context: MutationContext,
 ) => readonly FaultSpec[];
 
-const added: Change = (schedule, _, hand) => {
-  const { random, kinds, end, targets, timing, scale } = hand;
+const addFault: Mutation = (schedule, _, context) => {
+  const { random, kinds, end, targets, timing, scale } = context;
   if (kinds.length === 0) return schedule;
   const kind = pick(random, kinds);
-  // Half of them begin where something else begins or ends: that is when most is going on.
+  // Half of the new faults start near the start or end of another, when the system is most active.
   const from =
-    schedule.length === 0 || oneIn(random, 2) ? random.below(end) : nearEdge(schedule, random);
-  const until = from + shortLengthFrom(random, lasting[kind]) * scale;
-  const spell = within({ from, until }, end);
-  return [...schedule, honest(drawFault(kind, spell, targets, [], random, timing))];
+    schedule.length === 0 || oneIn(random, 2)
+      ? random.below(end)
+      : drawTimeNearEdge(schedule, random);
+  const until = from + drawShortDuration(random, faultDurations[kind]) * scale;
+  const interval = clampSpan({ from, until }, end);
+  return [...schedule, withHonestFlushes(drawFault(kind, interval, targets, [], random, timing))];
 };
 
-const leftOut: Change = (schedule, _, { random }) =>
+const removeFault: Mutation = (schedule, _, { random }) =>
   schedule.toSpliced(random.below(schedule.length), 1);
 
-const moved: Change = (schedule, _, { random, end }) => {
+const moveFault: Mutation = (schedule, _, { random, end }) => {
   const index = random.below(schedule.length);
   const spec = schedule[index]!;
-  const from = nearEdge(schedule, random);
-  return schedule.with(index, at(spec, { from, until: from + endOf(spec) - spec.from }, end));
+  const from = drawTimeNearEdge(schedule, random);
+  return schedule.with(
+    index,
+    rescheduleFault(spec, { from, until: from + getFaultEnd(spec) - spec.from }, end),
+  );
 };
 
-const stretched: Change = (schedule, _, { random, end, scale }) => {
-  const index = random.below(schedule.length);
-  const spec = schedule[index]!;
-  if (spec.kind === "priorities") return schedule;
-  const until = spec.from + shortLengthFrom(random, lasting[spec.kind]) * scale;
-  return schedule.with(index, at(spec, { from: spec.from, until }, end));
-};
-
-/** The same kind of fault at the same time, of something else. */
-const elsewhere: Change = (schedule, _, { random, targets, timing }) => {
+const resizeFault: Mutation = (schedule, _, { random, end, scale }) => {
   const index = random.below(schedule.length);
   const spec = schedule[index]!;
   if (spec.kind === "priorities") return schedule;
-  const spell = { from: spec.from, until: endOf(spec) };
-  return schedule.with(index, honest(drawFault(spec.kind, spell, targets, [], random, timing)));
+  const until = spec.from + drawShortDuration(random, faultDurations[spec.kind]) * scale;
+  return schedule.with(index, rescheduleFault(spec, { from: spec.from, until }, end));
 };
 
-/** What strikes once may strike again. */
-const again: Change = (schedule, _, { random, end }) => {
+/** Redraws a fault's target and parameters, keeping its kind and interval. */
+const retargetFault: Mutation = (schedule, _, { random, targets, timing }) => {
+  const index = random.below(schedule.length);
+  const spec = schedule[index]!;
+  if (spec.kind === "priorities") return schedule;
+  const interval = { from: spec.from, until: getFaultEnd(spec) };
+  return schedule.with(
+    index,
+    withHonestFlushes(drawFault(spec.kind, interval, targets, [], random, timing)),
+  );
+};
+
+/** Repeats a fault after it has ended. */
+const repeatFault: Mutation = (schedule, _, { random, end }) => {
   const spec = pick(random, schedule);
-  const length = endOf(spec) - spec.from;
-  const from = endOf(spec) + random.below(4 * length + 1_000_000);
-  return [...schedule, at(spec, { from, until: from + length }, end)];
+  const length = getFaultEnd(spec) - spec.from;
+  const from = getFaultEnd(spec) + random.below(4 * length + 1_000_000);
+  return [...schedule, rescheduleFault(spec, { from, until: from + length }, end)];
 };
 
-/** Its beginning, and the end of another one's. */
-const joined: Change = (schedule, other, { random, end }) => {
-  const seam = random.below(end);
+/** Joins the start of this schedule to the end of the other. */
+const crossOver: Mutation = (schedule, other, { random, end }) => {
+  const crossoverTime = random.below(end);
   return [
-    ...schedule.filter(({ from }) => from < seam),
-    ...other.filter(({ from }) => from >= seam),
+    ...schedule.filter(({ from }) => from < crossoverTime),
+    ...other.filter(({ from }) => from >= crossoverTime),
   ];
 };
 
-const changes: readonly Change[] = [
-  added,
-  added,
-  leftOut,
-  moved,
-  stretched,
-  elsewhere,
-  again,
-  joined,
+const mutations: readonly Mutation[] = [
+  addFault,
+  addFault,
+  removeFault,
+  moveFault,
+  resizeFault,
+  retargetFault,
+  repeatFault,
+  crossOver,
 ];
 
-/** Within half a second of where a fault begins or ends. */
-function nearEdge(schedule: readonly FaultSpec[], random: RandomStream): number {
+/** Draws a time within half a second of the start or end of a fault. */
+function drawTimeNearEdge(schedule: readonly FaultSpec[], random: RandomStream): number {
   const spec = pick(random, schedule);
-  const edge = oneIn(random, 2) ? spec.from : endOf(spec);
+  const edge = oneIn(random, 2) ? spec.from : getFaultEnd(spec);
   return Math.max(0, edge - 500_000 + random.below(1_000_001));
 }
 
@@ -148,8 +160,8 @@ interface Span {
   readonly until: number;
 }
 
-/** In whole ms, at least one long, and over by `end`. */
-function within({ from, until }: Span, end: number): { from: Duration; until: Duration } {
+/** Clamps an interval to whole milliseconds, at least one long and ending by `end`. */
+function clampSpan({ from, until }: Span, end: number): { from: Duration; until: Duration } {
   const last = Math.floor(end / 1_000);
   const begin = Math.min(Math.floor(from / 1_000), last - 1);
   return {
@@ -158,7 +170,7 @@ function within({ from, until }: Span, end: number): { from: Duration; until: Du
   };
 }
 
-function at(spec: FaultSpec, span: Span, end: number): FaultSpec {
-  const { from, until } = within(span, end);
+function rescheduleFault(spec: FaultSpec, span: Span, end: number): FaultSpec {
+  const { from, until } = clampSpan(span, end);
   return spec.kind === "clock-jump" ? { ...spec, from } : { ...spec, from, until };
 }

@@ -5,7 +5,7 @@ import { type OperationClass, operations } from "./operations.ts";
 const sample = (classes: readonly OperationClass[], count = 50) =>
   fc.sample(operations({ classes, keys: 2 }), { numRuns: count, seed: 1 });
 
-test("only the classes asked for are made, each of them, for the keys asked for", (t) => {
+test("generates every requested class and no other, for the requested keys", (t) => {
   const calls = sample(["get", "putIfAbsent", "update", "delete"]);
   t.deepEqual([...new Set(calls.map(({ kind }) => kind))].sort(), [
     "delete",
@@ -21,7 +21,7 @@ test("only the classes asked for are made, each of them, for the keys asked for"
   }
 });
 
-test("a transaction names no item twice, and a scan none", (t) => {
+test("a transaction never repeats an item, and a scan has no key", (t) => {
   for (const call of sample(["transactWrite", "transactGet", "scan"])) {
     t.is(call.key, "");
     if (call.kind !== "transact-write") continue;
@@ -39,7 +39,7 @@ test("a failure shrinks to the first item", (t) => {
   t.is(counterexample?.[0].key, "key-0");
 });
 
-test("no class, one that there is not, or no key, is refused", (t) => {
+test("rejects an empty class list, an unknown class and zero keys", (t) => {
   t.throws(() => operations({ classes: ["drop" as "put"] }), {
     message: 'expected a class of operations such as "put", got "drop"',
   });

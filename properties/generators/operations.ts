@@ -4,13 +4,13 @@ import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { Consistency } from "../../sim/client/operation.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
 
-/** Kinds of requests, by the names that a workload's mix has for them. */
+/** Request kinds, named as in a workload's mix. */
 export type OperationClass = Exclude<
   MixKind,
   "increment" | "conditionalIncrement" | "move" | "query" | "transaction" | "addToSet"
 >;
 
-/** Requests for one item each: what every system answers. */
+/** Single-item requests, which every system supports. */
 export const singleItemClasses = [
   "get",
   "put",
@@ -22,40 +22,43 @@ export const singleItemClasses = [
 ] as const satisfies readonly OperationClass[];
 
 export interface OperationOptions {
-  /** Default: `singleItemClasses`. */
+  /** Defaults to `singleItemClasses`. */
   readonly classes?: readonly OperationClass[];
-  /** How many items there are of each kind, texts and counters. Few make histories telling. Default 3. */
+  /**
+   * The number of string items, and also of counters. Fewer items cause more contention. Defaults
+   * to 3.
+   */
   readonly keys?: number;
-  /** Size of an item. Default 100 bytes. */
+  /** The size of an item. Defaults to 100 bytes. */
   readonly bytes?: number;
-  /** Of a system that has several tables. */
+  /** The table to use, if the system has several. */
   readonly table?: string;
 }
 
 /**
- * Requests before they are sent; values and request numbers are the client's to add. The smallest is a
- * request of the first class for the first item. Throws a RangeError for no class or no key.
+ * A fast-check arbitrary for requests. The client adds values and request IDs when it sends them.
+ * Shrinks to a request of the first class for the first item. Throws a RangeError if there are no
+ * classes or no keys.
  */
 export function operations(options: OperationOptions = {}): fc.Arbitrary<Call> {
   const { classes = singleItemClasses, keys = 3 } = options;
-  if (classes.length === 0)
-    throw new RangeError("expected at least one class of operations, got 0");
+  if (classes.length === 0) throw new RangeError("expected at least one operation class, got 0");
   if (!(Number.isInteger(keys) && keys >= 1)) {
-    throw new RangeError(`expected a whole number of keys from 1, got ${keys}`);
+    throw new RangeError(`expected the number of keys to be a positive integer, got ${keys}`);
   }
-  return fc.oneof(...classes.map((kind) => operationOf(kind, { ...options, keys })));
+  return fc.oneof(...classes.map((kind) => createOperationArbitrary(kind, { ...options, keys })));
 }
 
 type Options = OperationOptions & { readonly keys: number };
 
-function operationOf(kind: OperationClass, options: Options): fc.Arbitrary<Call> {
+function createOperationArbitrary(kind: OperationClass, options: Options): fc.Arbitrary<Call> {
   const { bytes = 100 } = options;
-  const text = named("key", options);
+  const text = itemKeys("key", options);
   switch (kind) {
     case "get":
-      // Counters are read as often as texts.
+      // Counters are read as often as string items.
       return fc
-        .tuple(fc.oneof(text, named("counter", options)), consistencies)
+        .tuple(fc.oneof(text, itemKeys("counter", options)), consistencies)
         .map(([item, consistency]) => ({ kind: "get", ...item, bytes: 10, consistency }));
     case "put":
       return text.map((item) => ({ kind: "put", ...item, bytes, condition: undefined }));
@@ -67,7 +70,7 @@ function operationOf(kind: OperationClass, options: Options): fc.Arbitrary<Call>
       return text.map((item) => ({ kind: "delete", ...item, bytes: 10, condition: undefined }));
     case "update":
     case "conditionalUpdate":
-      return named("counter", options).map((item) => ({
+      return itemKeys("counter", options).map((item) => ({
         kind: "update",
         ...item,
         bytes,
@@ -80,28 +83,33 @@ function operationOf(kind: OperationClass, options: Options): fc.Arbitrary<Call>
     case "transactGet":
       return transactions(kind, options);
     default:
-      return refused(kind);
+      return rejectUnknownClass(kind);
   }
 }
 
-/** Tests in JavaScript have no compiler to tell them. */
-function refused(kind: never): never {
-  throw new RangeError(`expected a class of operations such as "put", got "${kind}"`);
+/** JavaScript callers have no type checker to catch an unknown class. */
+function rejectUnknownClass(kind: never): never {
+  throw new RangeError(`expected an operation class such as "put", got "${kind}"`);
 }
 
 const consistencies = fc.constantFrom<Consistency[]>("strong", "eventual");
 
-const tableOf = ({ table }: OperationOptions) => (table === undefined ? {} : { table });
+const getTableField = ({ table }: OperationOptions) => (table === undefined ? {} : { table });
 
-/** "key-0", or "counter-0": a number cannot be added to a text. */
-const named = (name: "key" | "counter", options: Options): fc.Arbitrary<ItemKey> =>
-  fc.nat(options.keys - 1).map((number) => ({ key: `${name}-${number}`, ...tableOf(options) }));
+/**
+ * Keys such as "key-0" and "counter-0". Counters have their own keys because a number cannot be
+ * added to a string.
+ */
+const itemKeys = (name: "key" | "counter", options: Options): fc.Arbitrary<ItemKey> =>
+  fc
+    .nat(options.keys - 1)
+    .map((number) => ({ key: `${name}-${number}`, ...getTableField(options) }));
 
 const scans = (options: Options): fc.Arbitrary<Call> =>
   consistencies.map((consistency) => ({
     kind: "scan",
     key: "",
-    ...tableOf(options),
+    ...getTableField(options),
     bytes: 0,
     consistency,
     limit: undefined,
@@ -111,7 +119,7 @@ const scans = (options: Options): fc.Arbitrary<Call> =>
 
 function transactions(kind: "transactWrite" | "transactGet", options: Options): fc.Arbitrary<Call> {
   const { bytes = 100, keys } = options;
-  const items = fc.uniqueArray(named("key", options), {
+  const items = fc.uniqueArray(itemKeys("key", options), {
     selector: ({ key }) => key,
     minLength: 1,
     maxLength: Math.min(keys, 4),

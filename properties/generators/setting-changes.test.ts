@@ -5,7 +5,7 @@ import { settingChanges } from "./setting-changes.ts";
 
 const names = ["leaderLease", "appendBatch", "eventualReadsAtLeader", "handOver"];
 
-test("changes are texts that the system takes, within their factors", (t) => {
+test("overrides are strings that the system accepts, within the scale factors", (t) => {
   const system = dynamodb();
   fc.assert(
     fc.property(settingChanges(system, { names, least: 0.5, most: 3 }), (changes) => {
@@ -19,7 +19,7 @@ test("changes are texts that the system takes, within their factors", (t) => {
   );
 });
 
-test("each name is left alone at times, and the smallest change is none", (t) => {
+test("each setting is sometimes left unchanged, and overrides shrink to none", (t) => {
   const drawn = fc.sample(settingChanges(dynamodb(), { names }), { numRuns: 60, seed: 1 });
   for (const name of names) {
     const changed = drawn.filter((changes) => name in changes).length;
@@ -32,7 +32,7 @@ test("each name is left alone at times, and the smallest change is none", (t) =>
   t.deepEqual(counterexample, [{}]);
 });
 
-test("what the system does not have, or what is a word of a list, is refused", (t) => {
+test("rejects unknown settings and settings chosen from a list of words", (t) => {
   t.throws(() => settingChanges(dynamodb(), { names: ["leaderLeese"] }), {
     message: 'expected a setting of dynamodb, got "leaderLeese"',
   });

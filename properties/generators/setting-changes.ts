@@ -4,43 +4,48 @@ import type { Duration } from "../../sim/kernel/time.ts";
 import { formatDuration, parseDuration } from "../../sim/parts/duration-text.ts";
 
 export interface ChangeOptions {
-  /** Whose values may change: names as `quorate run --verbose` shows them. */
+  /** The settings that may change, named as in `quorate run --verbose`. */
   readonly names: readonly string[];
-  /** Times and counts are scaled by a factor from `least` to `most`. Default 0.5 and 2. */
+  /**
+   * Durations and counts are scaled by a factor from `least` to `most`. These default to 0.5 and 2.
+   */
   readonly least?: number;
   readonly most?: number;
 }
 
 /**
- * Changes of a system's settings, as texts by name: what `system.with` and `simulate` take. Each
- * leaves some of the names alone; the smallest changes none.
+ * A fast-check arbitrary for setting overrides, as strings by name, in the form that `system.with`
+ * and `simulate` accept. Each value may omit some settings, and it shrinks to no overrides.
  *
- * Throws a RangeError for a name that the system does not have, or whose value is one of a list of words.
+ * Throws a RangeError for an unknown setting, or for one whose value is chosen from a list of
+ * words.
  */
 export function settingChanges(
   system: Pick<System, "name" | "settings">,
   { names, least = 0.5, most = 2 }: ChangeOptions,
 ): fc.Arbitrary<Readonly<Record<string, string>>> {
   if (!(least > 0 && most >= least)) {
-    throw new RangeError(`expected factors above 0, the least first, got ${least} and ${most}`);
+    throw new RangeError(
+      `expected positive scale factors with least <= most, got ${least} and ${most}`,
+    );
   }
-  const valuesOf = (name: string) => {
+  const getValues = (name: string) => {
     const setting = system.settings.find((each) => each.name === name);
-    if (setting !== undefined) return textsOf(setting, least, most);
-    throw new RangeError(`expected a setting of ${system.name}, got "${name}"`);
+    if (setting !== undefined) return createValueArbitrary(setting, least, most);
+    throw new RangeError(`unknown setting "${name}": expected a setting of ${system.name}`);
   };
   return fc
-    .record(Object.fromEntries(names.map((name) => [name, valuesOf(name)] as const)), {
+    .record(Object.fromEntries(names.map((name) => [name, getValues(name)] as const)), {
       requiredKeys: [],
       noNullPrototype: true,
     })
     .map((changes) => changes as Readonly<Record<string, string>>);
 }
 
-/** In hundredths of the factor or the share: few enough values to read. */
+/** Factors and shares vary in steps of one hundredth, to keep the values readable. */
 const steps = 100;
 
-function textsOf({ name, value, unit }: SettingInForce, least: number, most: number) {
+function createValueArbitrary({ name, value, unit }: SettingInForce, least: number, most: number) {
   const factors = fc.integer({ min: Math.ceil(least * steps), max: Math.floor(most * steps) });
   switch (unit) {
     case "time": {
@@ -59,7 +64,7 @@ function textsOf({ name, value, unit }: SettingInForce, least: number, most: num
       return fc.constantFrom("on", "off");
     default:
       throw new RangeError(
-        `expected a time, a count, a share or a switch, but ${name} is a ${unit}: use fc.constantFrom`,
+        `cannot vary ${name}, which is a ${unit}: expected a time, count, share or on/off setting. Use fc.constantFrom instead`,
       );
   }
 }

@@ -9,7 +9,7 @@ const written = writtenWorkloads({ clients: 3, duration: seconds(2), most: 40 })
 const loads = fc.sample(written, { numRuns: 100, seed: 1 });
 const callsOf = ({ arrivals }: RecordedWorkload) => arrivals.log.calls ?? [];
 
-test("requests are in the order of their times, within the load, by clients that exist", (t) => {
+test("requests are sorted by time, arrive within the duration and come from existing clients", (t) => {
   for (const { arrivals } of loads) {
     const { times, clients, calls = [] } = arrivals.log;
     t.is(times.length, calls.length);
@@ -20,21 +20,21 @@ test("requests are in the order of their times, within the load, by clients that
   t.true(loads.some((load) => callsOf(load).length > 30));
 });
 
-test("each class is absent from a good share of loads, and present in a good share", (t) => {
+test("each operation class is absent from many workloads and present in many others", (t) => {
   for (const kind of ["get", "delete", "update"]) {
     const share = loads.filter((load) => callsOf(load).some((call) => call.kind === kind)).length;
     t.true(share > 20 && share < 95, `${kind} in ${share} of 100`);
   }
 });
 
-test("requests come together often enough to overlap", (t) => {
+test("requests often arrive close enough together to overlap", (t) => {
   const close = loads.flatMap(({ arrivals: { log } }) =>
     log.times.filter((time, index) => index > 0 && time - log.times[index - 1]! < 2_000),
   );
   t.true(close.length > 200, `${close.length} within 2 ms of the one before`);
 });
 
-test("a failure that takes one delete shrinks to it alone, at the beginning", (t) => {
+test("a failure that needs one delete shrinks to that delete at time zero", (t) => {
   const { counterexample } = fc.check(
     fc.property(written, (load) => callsOf(load).every(({ kind }) => kind !== "delete")),
     { seed: 1, numRuns: 200 },
@@ -44,7 +44,7 @@ test("a failure that takes one delete shrinks to it alone, at the beginning", (t
   t.is(callsOf(load!)[0]?.kind, "delete");
 });
 
-test("written requests may be given in any order", (t) => {
+test("explicit requests may be given in any order", (t) => {
   const [later, sooner] = [7, 3].map((at) => ({
     at,
     client: 0,
@@ -55,7 +55,7 @@ test("written requests may be given in any order", (t) => {
   t.deepEqual(log.calls, [sooner!.call, later!.call]);
 });
 
-test("drawn loads have a mix of some classes, at a rate within the bounds", (t) => {
+test("drawn workloads mix a subset of the classes at a rate within the bounds", (t) => {
   const drawn = fc.sample(drawnWorkloads({ perSecond: { min: 5, max: 9 } }), {
     numRuns: 60,
     seed: 1,
@@ -67,7 +67,7 @@ test("drawn loads have a mix of some classes, at a rate within the bounds", (t) 
   t.true(drawn.some(({ mix }) => mix.get === 0) && drawn.some(({ mix }) => mix.get > 0));
 });
 
-test("a load of nobody is refused", (t) => {
+test("rejects a workload without clients", (t) => {
   t.throws(() => writtenWorkloads({ clients: 0, duration: seconds(1) }), {
     message: "expected at least 1 client, got 0",
   });

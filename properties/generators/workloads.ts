@@ -1,4 +1,7 @@
-/** Loads as fast-check arbitraries: requests written down one by one, or drawn while a run goes on. */
+/**
+ * fast-check arbitraries for workloads: either explicit lists of requests, or parameters from which
+ * a run draws its requests.
+ */
 
 import fc from "fast-check";
 import { type WrittenRequest, writtenLog } from "../../sim/client/request-log/written-log.ts";
@@ -18,25 +21,25 @@ import {
 } from "./operations.ts";
 
 export interface WrittenOptions extends OperationOptions {
-  /** How many clients share the load. */
+  /** The number of clients that share the workload. */
   readonly clients: number;
-  /** Requests come before this. */
+  /** All requests arrive before this time. */
   readonly duration: Duration;
-  /** Most requests. Default 60. */
+  /** The maximum number of requests. Defaults to 60. */
   readonly most?: number;
 }
 
 /**
- * Requests one by one, with their times. Each load leaves out some of the classes altogether (swarm
- * testing: Groce and others, ISSTA 2012). Shrinks to fewer, earlier and simpler requests.
- * Throws a RangeError for less than a client.
+ * Generates explicit lists of timed requests. Each workload omits some operation classes entirely
+ * (swarm testing: Groce et al., ISSTA 2012). Shrinks to fewer, earlier and simpler requests. Throws
+ * a RangeError if there are no clients.
  */
 export function writtenWorkloads(options: WrittenOptions): fc.Arbitrary<RecordedWorkload> {
   const { clients, duration, most = 60 } = options;
   if (!(clients >= 1)) throw new RangeError(`expected at least 1 client, got ${clients}`);
-  return presentOf(options).chain((classes) => {
+  return classSubsets(options).chain((classes) => {
     const request = fc.record({
-      at: instants(duration),
+      at: arrivalTimes(duration),
       client: fc.nat(clients - 1),
       call: operations({ ...options, classes }),
     });
@@ -46,20 +49,23 @@ export function writtenWorkloads(options: WrittenOptions): fc.Arbitrary<Recorded
   });
 }
 
-/** Anywhere, or in one of eight bursts: requests that overlap say more than those that do not. */
-const instants = (duration: Duration): fc.Arbitrary<number> =>
+/**
+ * An arrival time is either uniform or in one of eight bursts, because concurrent requests expose
+ * more bugs.
+ */
+const arrivalTimes = (duration: Duration): fc.Arbitrary<number> =>
   fc.oneof(
     fc.nat(duration - 1),
     fc
-      .tuple(fc.nat(7), fc.nat(burst))
+      .tuple(fc.nat(7), fc.nat(burstLength))
       .map(([which, offset]) =>
         Math.min(duration - 1, Math.floor((which * duration) / 8) + offset),
       ),
   );
 
-const burst = ms(20);
+const burstLength = ms(20);
 
-/** Requests in any order, as a load. */
+/** Builds a workload from requests given in any order. */
 export const writtenWorkload = (
   requests: readonly WrittenRequest[],
   { table }: Pick<OperationOptions, "table"> = {},
@@ -75,17 +81,17 @@ export const writtenWorkload = (
 });
 
 export interface DrawnOptions extends OperationOptions {
-  /** Requests per second, all clients together. Default 10 to 200. */
+  /** Requests per second across all clients. Defaults to 10 to 200. */
   readonly perSecond?: { readonly min: number; readonly max: number };
 }
 
 /**
- * Loads whose requests a run draws from its seed: rates, mixes without some of the classes, and how
- * uneven keys are. For long runs; a failure shrinks no request.
+ * Generates workloads whose requests are drawn from the run's seed, with a random rate, operation
+ * mix and key skew. These suit long runs, but individual requests cannot be shrunk.
  */
 export function drawnWorkloads(options: DrawnOptions = {}): fc.Arbitrary<DrawnWorkload> {
   const { keys = 3, bytes = 100, table, perSecond = { min: 10, max: 200 } } = options;
-  const mixes = presentOf(options).chain((classes) =>
+  const mixes = classSubsets(options).chain((classes) =>
     fc.record(
       Object.fromEntries(classes.map((kind) => [kind, fc.integer({ min: 1, max: 10 })] as const)),
     ),
@@ -109,6 +115,6 @@ export function drawnWorkloads(options: DrawnOptions = {}): fc.Arbitrary<DrawnWo
     );
 }
 
-/** Some of the classes, at least one; the others are left out of the whole load. */
-const presentOf = ({ classes = singleItemClasses }: OperationOptions) =>
+/** A non-empty subset of the operation classes. The others are omitted from the whole workload. */
+const classSubsets = ({ classes = singleItemClasses }: OperationOptions) =>
   fc.noShrink(fc.subarray<OperationClass>([...classes], { minLength: 1 }));

@@ -1,12 +1,12 @@
 import test from "ava";
 import { readSample } from "../samples/read-sample.test-helper.ts";
-import { acknowledgedWritesSurvive, lostWrites } from "./acknowledged-writes-survive.ts";
+import { acknowledgedWritesSurvive, findLostWrites } from "./acknowledged-writes-survive.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 const lostIn = (...lines: string[]) =>
-  lostWrites(historyOf(...lines)).map(({ request }) => Number(request));
+  findLostWrites(historyOf(...lines)).map(({ request }) => Number(request));
 
-test("an audit that sees the last acknowledged write finds nothing lost", (t) => {
+test("nothing is lost if the final read returns the last acknowledged write", (t) => {
   const history = historyOf(
     "client-1 put k=1 0..5 ok",
     "client-2 put k=2 6..9 ok",
@@ -17,7 +17,7 @@ test("an audit that sees the last acknowledged write finds nothing lost", (t) =>
   t.is(checked, 2);
 });
 
-test("what was acknowledged after all that may have left the audited value is lost", (t) => {
+test("a write acknowledged after every possible source of the final value is lost", (t) => {
   const finding = acknowledgedWritesSurvive.judge(
     historyOf(
       "client-1 put k=1 0..5 ok",
@@ -32,32 +32,32 @@ test("what was acknowledged after all that may have left the audited value is lo
   t.regex(finding.reason, /^2 of 3 acknowledged writes lost, first r2 to k/);
 });
 
-test("of two concurrent writes either may be the one that is left", (t) => {
+test("either of two concurrent writes may be the final value", (t) => {
   const writes = ["client-1 put k=1 0..9 ok", "client-2 put k=2 1..8 ok"];
   t.deepEqual(lostIn(...writes, "audit get k -> 1 90..91 ok"), []);
   t.deepEqual(lostIn(...writes, "audit get k -> 2 90..91 ok"), []);
   t.deepEqual(lostIn(...writes, "audit get k -> nothing 90..91 ok"), [1, 2]);
 });
 
-test("a write that timed out may have overwritten what came later", (t) => {
+test("a timed-out write may overwrite later writes", (t) => {
   const later = ["client-2 put k=2 10..12 ok", "audit get k -> 1 90..91 ok"];
   t.deepEqual(lostIn("client-1 put k=1 0..5 info", ...later), []);
   t.deepEqual(lostIn("client-1 put k=1 0..5 ok", ...later), [2]);
 });
 
-test("a refused write explains nothing, and is not lost itself", (t) => {
+test("a rejected write cannot explain the final value and is not counted as lost", (t) => {
   const refused = "client-2 put k=2 6..7 fail";
   t.deepEqual(lostIn("client-1 put k=1 0..5 ok", refused, "audit get k -> 2 90..91 ok"), [1]);
   t.deepEqual(lostIn("client-1 put k=1 0..5 ok", refused, "audit get k -> 1 90..91 ok"), []);
 });
 
-test("a delete explains an absent item, and is lost where the item is back", (t) => {
+test("a delete explains an absent item, and is lost if the item reappears", (t) => {
   const writes = ["client-1 put k=1 0..5 ok", "client-2 delete k 6..9 ok"];
   t.deepEqual(lostIn(...writes, "audit get k -> nothing 90..91 ok"), []);
   t.deepEqual(lostIn(...writes, "audit get k -> 1 90..91 ok"), [2]);
 });
 
-test("a counter is at least what was acknowledged, and what timed out may come on top", (t) => {
+test("a counter includes all acknowledged increments and may include timed-out ones", (t) => {
   const adds = [
     "client-1 add 5 to k -> 5 0..1 ok",
     "client-1 add 2 to k 2..3 info",
@@ -69,7 +69,7 @@ test("a counter is at least what was acknowledged, and what timed out may come o
   t.deepEqual(lostIn(...adds, "audit get k -> nothing 90..91 ok"), [1, 3]);
 });
 
-test("one large add that is missing is one lost write", (t) => {
+test("one large missing increment counts as one lost write", (t) => {
   const adds = ["client-1 add 1 to k -> 1 0..1 ok", "client-1 add 5 to k -> 6 2..3 ok"];
   t.deepEqual(lostIn(...adds, "audit get k -> 1 90..91 ok"), [2]);
 });
@@ -88,7 +88,7 @@ test("a lost subtraction is found", (t) => {
   t.deepEqual(lostIn(...writes, "audit get k -> 7 90..91 ok"), []);
 });
 
-test("a write not acknowledged before the audit began need not be in it", (t) => {
+test("the final read need not reflect a write that was unacknowledged when it began", (t) => {
   const before = "client-1 put k=1 0..5 ok";
   const audit = "audit get k -> 1 90..91 ok";
   t.deepEqual(lostIn(before, "client-2 put k=2 89..95 ok", audit), []);
@@ -96,7 +96,7 @@ test("a write not acknowledged before the audit began need not be in it", (t) =>
   t.deepEqual(lostIn("client-1 put k=2 6..9 ok", audit, "client-2 put k=1 92..95 ok"), [1]);
 });
 
-test("keys that were never audited, or without an answer, are not judged", (t) => {
+test("keys without a successful final read are not checked", (t) => {
   const { verdict, checked } = acknowledgedWritesSurvive.judge(
     historyOf(
       "client-1 put a=1 0..5 ok",

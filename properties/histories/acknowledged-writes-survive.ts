@@ -3,28 +3,28 @@ import { toSeconds } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
-import { anyRegions } from "./any-regions.ts";
-import { partsByItem } from "./by-item.ts";
+import { splitHistoryByItem } from "./by-item.ts";
 import { fitsCounterBounds } from "./counter-bounds.ts";
+import { getRegionlessItemName } from "./global-item-name.ts";
 import { classifyFinalReads } from "./recovers-after-healing.ts";
-import { singly } from "./singly.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * Judged from outside: after everything has healed, every key is read once more. An acknowledged write
- * is lost if what that read sees can only stem from writes that were over before it began; of a
- * global table, in any Region. Queries and scans have no say.
+ * A black-box durability check. After all faults have healed, every key is read once more. An
+ * acknowledged write is lost if the final value can only come from writes that ended before it
+ * began. For a global table, writes in all Regions count. Queries and scans are ignored.
  */
 export const acknowledgedWritesSurvive: HistoryProperty = {
   kind: "history",
   needsAudit: true,
   name: "acknowledged-writes-survive",
-  statement: "No write that a client was told is done is missing after everything has healed.",
+  statement: "No acknowledged write is lost after all faults have healed.",
   source: "ATC '22, §5.1 (durability); claims W2, F1",
 
   judge(history) {
     let [acknowledged, unchecked, keys] = [0, 0, 0];
-    for (const part of partsByItem(history)) {
-      for (const { finalRead, writes } of itemsReadBack(part)) {
+    for (const part of splitHistoryByItem(history)) {
+      for (const { finalRead, writes } of listItemsReadBack(part)) {
         const { length } = writes.filter(
           (write) => write.key === finalRead.key && isAcknowledgedBefore(write, finalRead),
         );
@@ -33,12 +33,12 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
         else unchecked += length;
       }
     }
-    const lost = lostInParts(history);
+    const lost = summarizeLostWrites(history);
     const first = lost[0];
     if (first === undefined) {
       const unread = classifyFinalReads(history).failed.length;
       if (unread > 0) {
-        const reason = `${counted(unread, "item")} could not be read at the end`;
+        const reason = `${counted(unread, "item")} could not be read at the end of the run`;
         return { verdict: "unknown", checked: acknowledged, reason, isIncomplete: true };
       }
       const rest =
@@ -49,7 +49,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
         return {
           verdict: "unknown",
           checked: 0,
-          reason: `no acknowledged write was read at the end${rest}`,
+          reason: `no acknowledged write was covered by a final read${rest}`,
         };
       }
       const reason = `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost${rest}`;
@@ -58,7 +58,7 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
     return {
       verdict: "broken",
       checked: acknowledged,
-      reason: `${lost.length} of ${counted(acknowledged, "acknowledged write")} lost, first r${first.request} to ${first.key}, acknowledged at ${toSeconds(first.completed ?? first.invoked)} s`,
+      reason: `lost ${lost.length} of ${counted(acknowledged, "acknowledged write")}; the first was r${first.request} to ${first.key}, acknowledged at ${toSeconds(first.completed ?? first.invoked)} s`,
       ...(first.completed === undefined ? {} : { at: first.completed }),
       operations: lost.slice(0, 10).map(({ request }) => request),
     };
@@ -66,29 +66,32 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
 };
 
 /** Acknowledged writes that the final reads show to be missing, in the order of invocation. */
-export const lostWrites = (history: History): Operation[] =>
-  [...lostIn(history)].sort(byInvocation);
+export const findLostWrites = (history: History): Operation[] =>
+  [...collectLostWrites(history)].sort(byInvocation);
 
-type Lost = Pick<Operation, "request" | "key" | "invoked" | "completed">;
+type LostWrite = Pick<Operation, "request" | "key" | "invoked" | "completed">;
 
-/** What is to be told of them: the operations themselves would keep their part in memory. */
-export function lostInParts(history: History): readonly Lost[] {
-  const lost: Lost[] = [];
-  for (const part of partsByItem(history)) {
-    for (const { request, key, invoked, completed } of lostIn(part)) {
+/**
+ * Returns only summaries, because holding the operations would keep each part of the history in
+ * memory.
+ */
+export function summarizeLostWrites(history: History): readonly LostWrite[] {
+  const lost: LostWrite[] = [];
+  for (const part of splitHistoryByItem(history)) {
+    for (const { request, key, invoked, completed } of collectLostWrites(part)) {
       lost.push({ request, key, invoked, completed });
     }
   }
   return lost.sort(byInvocation);
 }
 
-const byInvocation = (one: Lost, two: Lost): number =>
+const byInvocation = (one: LostWrite, two: LostWrite): number =>
   one.invoked - two.invoked || one.request - two.request;
 
-const lostIn = (history: History): ReadonlySet<Operation> =>
+const collectLostWrites = (history: History): ReadonlySet<Operation> =>
   new Set(
-    itemsReadBack(history).flatMap(({ writes, finalRead }) =>
-      canCheck(writes, finalRead) ? lostOf(writes, finalRead) : [],
+    listItemsReadBack(history).flatMap(({ writes, finalRead }) =>
+      canCheck(writes, finalRead) ? findLostItemWrites(writes, finalRead) : [],
     ),
   );
 
@@ -98,17 +101,19 @@ interface ItemReadBack {
   readonly writes: readonly Operation[];
 }
 
-function itemsReadBack(history: History): readonly ItemReadBack[] {
-  const found = [...finalReads(history).values()];
+function listItemsReadBack(history: History): readonly ItemReadBack[] {
+  const found = [...findFinalReads(history).values()];
   const byItem = new Map<string, Operation[]>(
-    found.map((finalRead) => [anyRegions(finalRead), []]),
+    found.map((finalRead) => [getRegionlessItemName(finalRead), []]),
   );
-  for (const operation of singly(history.operations)) {
-    if (isWrite(operation)) byItem.get(anyRegions(operation))?.push(operation);
+  for (const operation of splitTransactions(history.operations)) {
+    if (isWrite(operation)) byItem.get(getRegionlessItemName(operation))?.push(operation);
   }
   return found.map((finalRead) => ({
     finalRead,
-    writes: byItem.get(anyRegions(finalRead))!.filter((write) => !isAfter(write, finalRead)),
+    writes: byItem
+      .get(getRegionlessItemName(finalRead))!
+      .filter((write) => !isAfter(write, finalRead)),
   }));
 }
 
@@ -124,8 +129,8 @@ const canCheck = (writes: readonly Operation[], { siblings }: Operation): boolea
         key === writes[0]!.key && (kind === "delete" || typeof argument === "number"),
     ));
 
-/** The first answered final read of each key. */
-export function finalReads({ operations }: History): Map<string, Operation> {
+/** Finds the first successful final read of each key. */
+export function findFinalReads({ operations }: History): Map<string, Operation> {
   const seen = new Map<string, Operation>();
   for (const operation of operations) {
     const { phase, kind, key, outcome } = operation;
@@ -139,27 +144,27 @@ export function finalReads({ operations }: History): Map<string, Operation> {
 const isAfter = (write: Operation, finalRead: Operation): boolean =>
   write.invoked > (finalRead.completed ?? finalRead.invoked);
 
-/** Whether the final read must have seen this write, or what came after it. */
+/** Whether the final read must reflect this write or a later one. */
 function isAcknowledgedBefore(write: Operation, finalRead: Operation | undefined): boolean {
   if (!isWrite(write) || write.outcome !== "ok" || finalRead === undefined) return false;
   return (write.completed ?? write.invoked) < finalRead.invoked;
 }
 
-function lostOf(writes: readonly Operation[], finalRead: Operation): Operation[] {
-  // Sums have no one write that made them: judged by their bounds.
-  if (writes.some(({ kind }) => kind === "update")) return lostAdds(writes, finalRead);
+function findLostItemWrites(writes: readonly Operation[], finalRead: Operation): Operation[] {
+  // No single write determines a counter's value, so it is checked against bounds.
+  if (writes.some(({ kind }) => kind === "update")) return findLostAdditions(writes, finalRead);
   const seen = finalRead.siblings ?? [finalRead.result];
-  const latest = Math.max(...seen.map((value) => latestMaker(writes, value)));
+  const latest = Math.max(...seen.map((value) => findLatestEffectTime(writes, value)));
   return writes.filter((write) => isAcknowledgedBefore(write, finalRead) && write.invoked > latest);
 }
 
-/** Latest instant at which a write that leaves what was seen may have taken effect. */
-function latestMaker(writes: readonly Operation[], seen: Value | undefined): number {
-  // Nothing was there before the first write.
+/** The latest time at which a write that produces `value` may have taken effect. */
+function findLatestEffectTime(writes: readonly Operation[], value: Value | undefined): number {
+  // The item was absent before the first write.
   let latest = Number.NEGATIVE_INFINITY;
   for (const { kind, argument, outcome, completed } of writes) {
-    const leaves = kind === "delete" ? undefined : argument;
-    if (leaves !== seen || outcome === "fail") continue;
+    const writtenValue = kind === "delete" ? undefined : argument;
+    if (writtenValue !== value || outcome === "fail") continue;
     const end = outcome === "ok" ? completed : undefined;
     latest = Math.max(latest, end ?? Number.POSITIVE_INFINITY);
   }
@@ -167,12 +172,12 @@ function latestMaker(writes: readonly Operation[], seen: Value | undefined): num
 }
 
 /** A sum does not show which additions it lacks, so the most recent ones are blamed. */
-function lostAdds(writes: readonly Operation[], finalRead: Operation): Operation[] {
+function findLostAdditions(writes: readonly Operation[], finalRead: Operation): Operation[] {
   const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalRead));
   const onlyAdds = writes.every(({ kind, argument }) => kind === "update" && Number(argument) > 0);
   if (!onlyAdds) return fitsCounterBounds(writes, finalRead) ? [] : acknowledged.slice(-1);
-  const least = acknowledged.reduce((sum, { argument }) => sum + Number(argument), 0);
-  let missing = least - Number(finalRead.result ?? 0);
+  const minTotal = acknowledged.reduce((sum, { argument }) => sum + Number(argument), 0);
+  let missing = minTotal - Number(finalRead.result ?? 0);
   let first = acknowledged.length;
   while (missing > 0 && first > 0) {
     first -= 1;

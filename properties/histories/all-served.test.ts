@@ -5,7 +5,7 @@ import { allServed } from "./all-served.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 
-test("answers and conditions that were false are service", (t) => {
+test("successes and failed conditions count as served", (t) => {
   const { verdict, checked } = allServed.judge(
     historyOf(
       "client-1 put k=1 0..5 ok",
@@ -18,7 +18,7 @@ test("answers and conditions that were false are service", (t) => {
   t.is(checked, 3);
 });
 
-test("a request refused for want of a leader was not served", (t) => {
+test("a request rejected because there is no leader is not served", (t) => {
   const finding = allServed.judge(
     historyOf(
       "client-1 put k=1 0..5 ok",
@@ -32,13 +32,13 @@ test("a request refused for want of a leader was not served", (t) => {
   t.is(finding.reason, "client-2 asked r2 (put k) at 0.006 s and got no-leader");
 });
 
-test("a request that nobody answered was not served", (t) => {
+test("a request without a response is not served", (t) => {
   const finding = allServed.judge(historyOf("client-1 get k 3.. info"));
   t.is(finding.verdict, "broken");
   t.is(finding.at, at(ms(3)));
 });
 
-test("an audit is nobody's request", (t) => {
+test("final reads do not count as requests", (t) => {
   const { verdict, checked } = allServed.judge(historyOf("audit get k 3.. info"));
   t.is(verdict, "unknown");
   t.is(checked, 0);

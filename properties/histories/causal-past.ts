@@ -1,74 +1,83 @@
 /**
- * What a client could know when it asked: what it had written and read, and what those had known whose
- * writes it read, and so on. Clients have several requests under way, so that there is no order of a
- * client's operations to count along. Instants take the place of counts: "all that client 3 knew at
- * 2.1 s". (Vector clocks: Fidge 1988, Mattern 1989.)
+ * Computes the causal past of a request: what its client had written and read, and transitively
+ * what the writers of those values had seen. It uses vector clocks (Fidge 1988, Mattern 1989). A
+ * client can have several requests in flight, so its operations cannot be numbered in order. The
+ * clocks therefore hold times instead of counters: "everything that client 3 had seen at 2.1 s".
  */
 
 import type { Operation } from "../../sim/client/history.ts";
 import { countBefore } from "../count-before.ts";
-import { type Known, knownBefore, note } from "./known-versions.ts";
+import {
+  findVersionBefore,
+  type ObservedVersion,
+  recordObservedVersion,
+} from "./known-versions.ts";
 
-/** By client: the instant up to which its knowledge is known; before all time: nothing of it. */
-type Clock = Float64Array;
+/**
+ * For each client, the time up to which its observations are in the causal past. Negative infinity
+ * means that none are.
+ */
+type VectorClock = Float64Array;
 
 interface ClockReading {
   readonly at: number;
-  readonly clock: Clock;
+  readonly clock: VectorClock;
 }
 
 export interface CausalPast {
-  /** An answered operation has told its client of a version. In the order of completion. */
+  /**
+   * Records that a completed operation showed its client a version. Call it in order of completion.
+   */
   learn(operation: Operation, item: string, version: number): void;
-  /** The newest version of an item in the past of an operation. */
-  newest(operation: Operation, item: string): Known | undefined;
+  /** The newest version of an item in the operation's causal past. */
+  newest(operation: Operation, item: string): ObservedVersion | undefined;
 }
 
-/** Instants that may be kept, some 80 MB of them. */
-const mostKept = 10_000_000;
+/** The maximum number of clock entries to keep, about 80 MB. */
+const maxClockEntries = 10_000_000;
 
-/** All are looked at together: as many as memory holds of a long run. */
-const mostOperations = 1 << 18;
+/** All operations are processed together, so their number is limited by memory. */
+const maxOperations = 1 << 18;
 
 /**
- * Undefined where so many clients ask so much that it would not fit into memory.
+ * Returns undefined if the clocks for this many clients and operations would not fit in memory.
  *
- * @param makers by item and version: the write that made it
+ * @param writers the write that created each version, by item and version
  */
-export function causalPast(
+export function createCausalPast(
   operations: readonly Operation[],
-  makers: ReadonlyMap<string, Operation>,
+  writers: ReadonlyMap<string, Operation>,
 ): CausalPast | undefined {
-  if (!isCausalityKnown(operations)) return undefined;
-  const clients = clientsOf(operations);
-  const nothing: Clock = new Float64Array(clients).fill(Number.NEGATIVE_INFINITY);
-  const learned = new Map<string, Map<number, Known[]>>();
+  if (!canTrackCausality(operations)) return undefined;
+  const clients = countClients(operations);
+  const emptyClock: VectorClock = new Float64Array(clients).fill(Number.NEGATIVE_INFINITY);
+  const learned = new Map<string, Map<number, ObservedVersion[]>>();
   const clocks = new Map<number, ClockReading[]>();
-  const clockAt = (client: number, instant: number): Clock => {
+  const clockAt = (client: number, instant: number): VectorClock => {
     const readings = clocks.get(client);
-    return readings?.[countBefore(readings, instant) - 1]?.clock ?? nothing;
+    return readings?.[countBefore(readings, instant) - 1]?.clock ?? emptyClock;
   };
   return {
     learn(operation, item, version) {
       const { client, completed = operation.invoked } = operation;
-      const known = learned.get(item) ?? new Map<number, Known[]>();
+      const known = learned.get(item) ?? new Map<number, ObservedVersion[]>();
       learned.set(item, known);
-      note(known, client, version, operation);
-      const maker = makers.get(`${item} ${version}`);
-      // DynamoDB itself, which removes what has expired, knows nothing.
-      if (maker === undefined || maker.client === client || maker.client < 0) return;
+      recordObservedVersion(known, client, version, operation);
+      const writer = writers.get(`${item} ${version}`);
+      // A TTL delete is made by DynamoDB itself and has no causal past.
+      if (writer === undefined || writer.client === client || writer.client < 0) return;
       const before = clockAt(client, Number.POSITIVE_INFINITY);
-      if (before[maker.client]! >= maker.invoked) return;
-      const clock = joined(before, clockAt(maker.client, maker.invoked), maker);
+      if (before[writer.client]! >= writer.invoked) return;
+      const clock = mergeClocks(before, clockAt(writer.client, writer.invoked), writer);
       const readings = clocks.get(client) ?? [];
       clocks.set(client, readings);
       readings.push({ at: completed, clock });
     },
     newest({ client, invoked }, item) {
       const clock = clockAt(client, invoked);
-      let newest: Known | undefined;
+      let newest: ObservedVersion | undefined;
       for (const [other, known] of learned.get(item) ?? []) {
-        const found = knownBefore(known, other === client ? invoked : clock[other]!);
+        const found = findVersionBefore(known, other === client ? invoked : clock[other]!);
         if (found !== undefined && found.version > (newest?.version ?? 0)) newest = found;
       }
       return newest;
@@ -76,16 +85,21 @@ export function causalPast(
   };
 }
 
-/** With all that the maker of a write knew when it asked for it. */
-function joined(own: Clock, others: Clock, { client, invoked }: Operation): Clock {
-  const both = own.map((until, other) => Math.max(until, others[other]!));
-  both[client] = invoked;
-  return both;
+/** Merges a clock with everything that a write's client had seen when it sent the write. */
+function mergeClocks(
+  readerClock: VectorClock,
+  writerClock: VectorClock,
+  { client, invoked }: Operation,
+): VectorClock {
+  const merged = readerClock.map((until, other) => Math.max(until, writerClock[other]!));
+  merged[client] = invoked;
+  return merged;
 }
 
-const clientsOf = (operations: readonly Operation[]): number =>
-  operations.reduce((most, { client }) => Math.max(most, client + 1), 0);
+const countClients = (operations: readonly Operation[]): number =>
+  operations.reduce((max, { client }) => Math.max(max, client + 1), 0);
 
-/** Not where there are too many clients and operations. */
-export const isCausalityKnown = (operations: readonly Operation[]): boolean =>
-  operations.length <= mostOperations && clientsOf(operations) * operations.length <= mostKept;
+/** False if there are too many clients and operations to track causality. */
+export const canTrackCausality = (operations: readonly Operation[]): boolean =>
+  operations.length <= maxOperations &&
+  countClients(operations) * operations.length <= maxClockEntries;

@@ -1,5 +1,5 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { endOf, possibleWrites } from "./possible-writes.ts";
+import { findPossibleWrites, getEffectDeadline } from "./possible-writes.ts";
 
 /**
  * Whether the final value of a number that was both set and added to can include every acknowledged write.
@@ -9,7 +9,11 @@ import { endOf, possibleWrites } from "./possible-writes.ts";
 export function fitsCounterBounds(writes: readonly Operation[], finalRead: Operation): boolean {
   const additions = writes.filter(({ kind, outcome }) => kind === "update" && outcome !== "fail");
   const sets = writes.filter(({ kind }) => kind !== "update");
-  const { writes: bases, untouched } = possibleWrites(sets, finalRead.invoked, endOf(finalRead));
+  const { writes: bases, untouched } = findPossibleWrites(
+    sets,
+    finalRead.invoked,
+    getEffectDeadline(finalRead),
+  );
   const found = Number(finalRead.result ?? 0);
   // Without subtractions, too high a value means a repeated write, not a lost one.
   const hasUpperBound = additions.some(({ argument }) => Number(argument) < 0);
@@ -17,9 +21,9 @@ export function fitsCounterBounds(writes: readonly Operation[], finalRead: Opera
   const fits = (base: number, from: number, until: number): boolean => {
     let [min, max] = [base, base];
     for (const addition of additions) {
-      if (endOf(addition) < from) continue;
+      if (getEffectDeadline(addition) < from) continue;
       const amount = Number(addition.argument);
-      const isCertain = addition.invoked > until && endOf(addition) < finalRead.invoked;
+      const isCertain = addition.invoked > until && getEffectDeadline(addition) < finalRead.invoked;
       if (isCertain || amount < 0) min += amount;
       if (isCertain || amount > 0) max += amount;
     }
@@ -27,6 +31,6 @@ export function fitsCounterBounds(writes: readonly Operation[], finalRead: Opera
   };
   return (
     (untouched && fits(0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY)) ||
-    bases.some((base) => fits(Number(base.argument ?? 0), base.invoked, endOf(base)))
+    bases.some((base) => fits(Number(base.argument ?? 0), base.invoked, getEffectDeadline(base)))
   );
 }

@@ -11,7 +11,7 @@ import { sumsAreConstant } from "./sums-are-constant.ts";
 
 const history = (...lines: string[]) => readSample(["# sample", ...lines].join("\n")).history;
 
-test("blind writes and weak reads say nothing about linearizability", (t) => {
+test("blind writes and weak reads give no evidence of linearizability", (t) => {
   const found = linearizable.judge(
     history("client-1 put k=1 0..1 ok", "client-1 get k -> 7 eventual 2..3 ok"),
   );

@@ -1,6 +1,6 @@
 /**
- * Capacity units as the published rules give them, from the sizes that a history speaks of, so that what
- * a system counts is held against something else.
+ * Computes capacity units from DynamoDB's published rules and the item sizes in a history, as an
+ * independent reference for the units that a system reports.
  */
 
 import {
@@ -10,38 +10,49 @@ import {
   type PartOperation,
 } from "../../sim/client/history.ts";
 import { readUnits, writeUnits } from "../rules/capacity-units.ts";
-import { mayLeave, type Possible, possibleWrites, writesByItem } from "./possible-writes.ts";
-import { requestsOf } from "./singly.ts";
+import {
+  findPossibleWrites,
+  groupWritesByItem,
+  mayProduce,
+  type PossibleStates,
+} from "./possible-writes.ts";
+import { mergeTokenAttempts } from "./single-item-operations.ts";
 
 /**
- * For each operation that is charged, in their order, the units that it may have consumed on the table
- * alone, the smallest first: one where the sizes are certain, none where nothing can be said.
+ * Maps each charged operation, in order, to the units that it may have consumed on the base table,
+ * in ascending order. The list has one value if the sizes are certain, and none if they are
+ * unknown.
  */
-export const expectedUnits = (history: History): Map<Operation, readonly number[]> =>
-  new Map(eachExpected(history));
+export const computeExpectedUnits = (history: History): Map<Operation, readonly number[]> =>
+  new Map(iterateExpectedUnits(history));
 
-/** The same one by one, for whoever does not keep them. */
-export function* eachExpected({
+/** Yields the expected units for one operation at a time, to save memory. */
+export function* iterateExpectedUnits({
   operations,
 }: History): Generator<[operation: Operation, units: readonly number[]], void> {
   // A transaction that is replayed with its token does not write again.
-  const single = requestsOf(operations).flatMap((each) =>
-    each.parts === undefined ? each : writesOf(each),
+  const single = mergeTokenAttempts(operations).flatMap((each) =>
+    each.parts === undefined ? each : listTransactionWrites(each),
   );
   const items = new Map(
-    [...writesByItem(single)].map(([key, writes]) => [key, knownOf(writes)] as const),
+    [...groupWritesByItem(single)].map(([key, writes]) => [key, indexWrites(writes)] as const),
   );
-  const of = (operation: Operation) => unitsOf(operation, items.get(operation.key) ?? nothingKnown);
+  const estimate = (operation: Operation) =>
+    estimateOperation(operation, items.get(operation.key) ?? noWrites);
   for (const operation of operations) {
     if (!isCharged(operation)) continue;
     const isTransaction = operation.parts !== undefined;
-    yield [operation, isTransaction ? ofTransaction(operation, of) : of(operation)];
+    yield [
+      operation,
+      isTransaction ? estimateTransaction(operation, estimate) : estimate(operation),
+    ];
   }
 }
 
 /**
- * Nothing is where the system counts no units. A failed condition is charged, alone or in a transaction. One that is told again that it was
- * cancelled may not be, and where others were in the way their number is not known.
+ * No operation is charged if the system reports no units. A failed condition is charged, whether
+ * alone or in a transaction. A retried cancellation may be free, and the cost of a cancellation
+ * caused by a conflict is unknown.
  */
 function isCharged({ outcome, error, units, reasons = [], attempt }: Operation): boolean {
   if (units === undefined) return false;
@@ -53,55 +64,67 @@ function isCharged({ outcome, error, units, reasons = [], attempt }: Operation):
   );
 }
 
-/** Twice what its actions would cost by themselves; nothing is said unless all of them are certain. */
-function ofTransaction(
+/**
+ * A transaction costs twice as much as its actions would alone. Returns no values unless every
+ * action's cost is certain.
+ */
+function estimateTransaction(
   transaction: Operation,
-  of: (operation: Operation) => readonly number[],
+  estimate: (operation: Operation) => readonly number[],
 ): readonly number[] {
   let units = 0;
-  for (const part of partsAsOperations(transaction)) {
-    const possible = of(part);
+  for (const part of toItemOperations(transaction)) {
+    const possible = estimate(part);
     if (possible.length !== 1) return [];
-    // Told again, it costs reads: the steps of 4 KB are those of 1 KB, four at a time.
+    // A replayed transaction is charged as reads, in 4 KB steps instead of 1 KB steps.
     units += 2 * (transaction.replayed === true ? Math.ceil(possible[0]! / 4) : possible[0]!);
   }
   return [units];
 }
 
-/** What a history says of one item. */
-interface Known {
+/** What the history shows about one item. */
+interface ItemWrites {
   readonly writes: readonly Operation[];
-  /** Sizes that it ever may have had, 0 for none; undefined: of some write it is not known. */
+  /**
+   * Every size that the item may have had. 0 means absent, and undefined means that a write's size
+   * is unknown.
+   */
   readonly sizes: readonly (number | undefined)[];
-  /** The writes by the value that they leave; under `anyNumber` sums nobody knows. */
+  /** The writes, keyed by resulting value. Updates with an unknown result are under `anyNumber`. */
   readonly makers: ReadonlyMap<unknown, readonly Operation[]>;
 }
 
-const nothingKnown: Known = { writes: [], sizes: [0], makers: new Map() };
+const noWrites: ItemWrites = { writes: [], sizes: [0], makers: new Map() };
 
-function knownOf(writes: readonly Operation[]): Known {
+function indexWrites(writes: readonly Operation[]): ItemWrites {
   const makers = new Map<unknown, Operation[]>();
   for (const write of writes) {
     if (write.outcome === "fail" || write.kind === "delete") continue;
-    const value = write.kind === "put" ? write.argument : sumOf(write);
+    const value = write.kind === "put" ? write.argument : getUpdateResult(write);
     const list = makers.get(value);
     if (list === undefined) makers.set(value, [write]);
     else list.push(write);
   }
-  return { writes, sizes: [...new Set([0, ...writes.map(sizeAfter)])], makers };
+  return { writes, sizes: [...new Set([0, ...writes.map(getSizeAfter)])], makers };
 }
 
-const sumOf = ({ outcome, result }: Operation): unknown => (outcome === "ok" ? result : anyNumber);
+const getUpdateResult = ({ outcome, result }: Operation): unknown =>
+  outcome === "ok" ? result : anyNumber;
 
-function unitsOf(operation: Operation, known: Known): readonly number[] {
-  if (isPaged(operation)) return ofPage(operation);
-  return operation.kind === "get" ? ofGet(operation, known) : ofWrite(operation, known);
+function estimateOperation(operation: Operation, itemWrites: ItemWrites): readonly number[] {
+  if (isPaged(operation)) return estimatePage(operation);
+  return operation.kind === "get"
+    ? estimateGet(operation, itemWrites)
+    : estimateWrite(operation, itemWrites);
 }
 
 const anyNumber = Symbol("any number");
 
-/** By the size of the value read: that of whichever write made it. */
-function ofGet({ result, consistency }: Operation, { makers }: Known): readonly number[] {
+/** A read's cost depends on the size given by the write that produced its value. */
+function estimateGet(
+  { result, consistency }: Operation,
+  { makers }: ItemWrites,
+): readonly number[] {
   if (result === undefined) return [readUnits(0, consistency ?? "strong")];
   const found = [
     ...(makers.get(result) ?? []),
@@ -111,37 +134,43 @@ function ofGet({ result, consistency }: Operation, { makers }: Known): readonly 
   return distinct(found.map(({ bytes }) => readUnits(bytes ?? 0, consistency ?? "strong")));
 }
 
-/** Writes of one item that are compared with one another; of more, any may have been the last. */
-const mostCompared = 2_000;
+/**
+ * If an item has more writes than this, they are not ordered, and any of them may have been the
+ * latest.
+ */
+const maxOrderedWrites = 2_000;
 
-/** By the larger of what was there and what is left, or would have been by a put that was refused. */
-function ofWrite(write: Operation, { writes, sizes }: Known): readonly number[] {
+/**
+ * A write's cost depends on the larger of the old and new item. A put whose condition failed is
+ * charged for the item that it would have written.
+ */
+function estimateWrite(write: Operation, { writes, sizes }: ItemWrites): readonly number[] {
   const leavesNothing = write.error === "condition-failed" && write.kind !== "put";
-  const after = leavesNothing ? 0 : sizeAfter(write);
+  const after = leavesNothing ? 0 : getSizeAfter(write);
   if (after === undefined || sizes.includes(undefined)) return [];
-  const given = (some: readonly (number | undefined)[]) =>
-    distinct(some.map((size) => writeUnits(size ?? 0, after)));
-  const whatever = given(sizes);
-  // What a transaction found that is told again is long gone.
-  const isOld = write.replayed === true || writes.length > mostCompared;
-  if (whatever.length === 1 || isOld) return whatever;
+  const unitsForSizes = (candidates: readonly (number | undefined)[]) =>
+    distinct(candidates.map((size) => writeUnits(size ?? 0, after)));
+  const allUnits = unitsForSizes(sizes);
+  // The item that a replayed transaction originally found may have been replaced long ago.
+  const isOld = write.replayed === true || writes.length > maxOrderedWrites;
+  if (allUnits.length === 1 || isOld) return allUnits;
   const others = writes.filter(({ request }) => request !== write.request);
   const { invoked, completed = invoked } = write;
-  return given(beforeWrite(write, possibleWrites(others, invoked, completed)));
+  return unitsForSizes(listPriorSizes(write, findPossibleWrites(others, invoked, completed)));
 }
 
-/** Sizes that the write may have found; a condition narrows them down. */
-function beforeWrite(
-  { condition: demanded, outcome }: Operation,
-  { writes, untouched }: Possible,
+/** Lists the sizes that the item may have had before the write. A condition narrows them down. */
+function listPriorSizes(
+  { condition: requested, outcome }: Operation,
+  { writes, untouched }: PossibleStates,
 ): readonly (number | undefined)[] {
-  const condition = outcome === "ok" ? demanded : undefined;
-  const sizes = (some: readonly Operation[]) => some.map(sizeAfter);
+  const condition = outcome === "ok" ? requested : undefined;
+  const sizes = (candidates: readonly Operation[]) => candidates.map(getSizeAfter);
   switch (condition?.kind) {
     case "absent":
       return [0];
     case "equals":
-      return sizes(writes.filter((write) => mayLeave(write, condition.value)));
+      return sizes(writes.filter((write) => mayProduce(write, condition.value)));
     case "exists":
     case "below":
     case "at-least":
@@ -152,11 +181,11 @@ function beforeWrite(
   }
 }
 
-const sizeAfter = ({ kind, bytes }: Operation): number | undefined =>
+const getSizeAfter = ({ kind, bytes }: Operation): number | undefined =>
   kind === "delete" ? 0 : bytes;
 
-/** Queries alone: what a scan is charged for the partitions that it touches is not published. */
-function ofPage({ kind, page, consistency }: Operation): readonly number[] {
+/** Only queries are estimated, because a scan's charge per partition is not documented. */
+function estimatePage({ kind, page, consistency }: Operation): readonly number[] {
   if (kind !== "query" || page === undefined) return [];
   const bytes = page.read?.bytes ?? page.items.reduce((sum, item) => sum + item.bytes, 0);
   return [readUnits(bytes, consistency ?? "strong")];
@@ -166,17 +195,21 @@ const distinct = (units: readonly number[]): readonly number[] =>
   [...new Set(units)].sort((one, other) => one - other);
 
 /**
- * What a transaction does with each item, as if it had been asked for by itself at the same time. A
- * condition check is a delete: both look at what is there, and leave nothing of their own.
+ * Converts each action of a transaction into a single-item operation with the same timing. A
+ * condition check becomes a delete, because both read the existing item and write no data.
  */
-export const partsAsOperations = (transaction: Operation): readonly Operation[] =>
-  (transaction.parts ?? []).map((part) => ({ ...transaction, ...part, kind: kindOf(part) }));
+export const toItemOperations = (transaction: Operation): readonly Operation[] =>
+  (transaction.parts ?? []).map((part) => ({
+    ...transaction,
+    ...part,
+    kind: toOperationKind(part),
+  }));
 
-/** Those that may have written something. */
-export const writesOf = (transaction: Operation): readonly Operation[] =>
-  partsAsOperations(transaction).filter(
+/** Lists the actions that may have written something, which excludes condition checks. */
+export const listTransactionWrites = (transaction: Operation): readonly Operation[] =>
+  toItemOperations(transaction).filter(
     (_, index) => transaction.parts?.[index]?.kind !== "condition-check",
   );
 
-const kindOf = ({ kind }: PartOperation): Operation["kind"] =>
+const toOperationKind = ({ kind }: PartOperation): Operation["kind"] =>
   kind === "condition-check" ? "delete" : kind;

@@ -1,38 +1,39 @@
-/** Versions of an item that somebody has come to know of, in the order in which that was. */
+/** A version of an item that a client has observed. Lists of these are in order of observation. */
 
 import type { Operation } from "../../sim/client/history.ts";
 import { countBefore } from "../count-before.ts";
 
-export interface Known {
+export interface ObservedVersion {
   readonly version: number;
-  /** By which operation, and when it had ended. */
+  /** The operation that observed the version. `at` is its completion time. */
   readonly by: Operation;
   readonly at: number;
 }
 
 /**
- * Notes come in the order of completion; only what is newer than all before is kept.
+ * Records an observed version if it is newer than all earlier ones. Call it in order of completion.
  *
- * @param since nobody will ask what was known before an earlier instant; absent: of any
+ * @param since the earliest time that later lookups will ask about; older entries are discarded.
+ * Defaults to keeping all.
  */
-export function note<Place>(
-  notes: Map<Place, Known[]>,
-  place: Place,
+export function recordObservedVersion<Key>(
+  observations: Map<Key, ObservedVersion[]>,
+  key: Key,
   version: number,
   by: Operation,
   since = Number.NEGATIVE_INFINITY,
 ): void {
-  let known = notes.get(place);
-  if (known === undefined) notes.set(place, (known = []));
-  const newest = known[known.length - 1];
+  let versions = observations.get(key);
+  if (versions === undefined) observations.set(key, (versions = []));
+  const newest = versions[versions.length - 1];
   if (newest === undefined || version > newest.version) {
-    known.push({ version, by, at: by.completed ?? by.invoked });
+    versions.push({ version, by, at: by.completed ?? by.invoked });
   }
-  while (known.length > 1 && known[1]!.at < since) known.shift();
+  while (versions.length > 1 && versions[1]!.at < since) versions.shift();
 }
 
-/** The newest that was known before an instant. */
-export const knownBefore = (
-  known: readonly Known[] | undefined,
+/** Returns the newest version observed before `instant`. */
+export const findVersionBefore = (
+  versions: readonly ObservedVersion[] | undefined,
   instant: number,
-): Known | undefined => known?.[countBefore(known, instant) - 1];
+): ObservedVersion | undefined => versions?.[countBefore(versions, instant) - 1];

@@ -2,7 +2,7 @@ import test from "ava";
 import type { History, PartOperation } from "../../sim/client/history.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { linearizable } from "./linearizable.ts";
-import { judgedInTheLog, linearizableInTheLog } from "./linearizable-in-the-log.ts";
+import { checkLogOrder, linearizableInTheLog } from "./linearizable-in-the-log.ts";
 
 const good = {
   "overlapping writes take the log's order, whichever began first": `
@@ -85,12 +85,12 @@ for (const [shows, [text, expected]] of Object.entries(bad)) {
   });
 }
 
-test("without positions nothing is known", (t) => {
+test("the verdict is unknown without log positions", (t) => {
   const { history } = readSample("# nothing\nclient-1 put k=1 0.. info");
   t.is(linearizableInTheLog.judge(history).verdict, "unknown");
 });
 
-/** Two puts, and a transaction that wrote one of the items once more. */
+/** Two puts, and a transaction that writes one of the items again. */
 function withTransaction(part: Partial<PartOperation>): History {
   const { operations } = readSample(
     "# two items\nclient-1 put k=1 0..1 ok at 1\nclient-1 put j=1 0..1 ok at 2\nclient-1 get k -> 5 9..9 ok at 7",
@@ -107,15 +107,15 @@ function withTransaction(part: Partial<PartOperation>): History {
   return { operations: [...operations, transaction] };
 }
 
-test("what a transaction wrote stands where the log has it, whether or not an answer says so", (t) => {
-  const { finding, isComplete } = judgedInTheLog(withTransaction({ position: 7 }));
+test("a transaction's write is ordered by its log position, even if no response reports it", (t) => {
+  const { finding, isComplete } = checkLogOrder(withTransaction({ position: 7 }));
   t.true(isComplete);
   t.is(finding.verdict, "holds", finding.reason);
   t.is(finding.checked, 4);
 });
 
-test("an item that a transaction wrote nobody knows where is left out, and that is said", (t) => {
-  const { finding, isComplete } = judgedInTheLog(withTransaction({}));
+test("an item that a transaction wrote at an unknown position is skipped and reported", (t) => {
+  const { finding, isComplete } = checkLogOrder(withTransaction({}));
   t.false(isComplete);
   t.is(finding.checked, 1);
   t.regex(finding.reason, /1 more were written at positions that no answer gives/);

@@ -1,87 +1,94 @@
 import type { History } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
-import type { Breach, ItemLine } from "../log-order/item-line.ts";
-import { linesOf } from "../log-order/lines-of.ts";
-import { placeLoose } from "../log-order/place-loose.ts";
-import { replayLine } from "../log-order/replay-line.ts";
+import type { ItemOrder, LogOrderViolation } from "../log-order/item-order.ts";
+import { replayItemOrder } from "../log-order/log-replay.ts";
+import { buildItemOrders } from "../log-order/order-builder.ts";
+import { checkUnpositioned } from "../log-order/unpositioned-operations.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
-import { inWords } from "./linearizable.ts";
+import { describeOperation } from "./linearizable.ts";
 
 /**
- * The same promise as `linearizable`, judged by what only a simulation knows: at which position of its
- * partition's log each write is, and which position each read saw. That order needs no search, and it
- * must be legal itself: a run may have some other legal order, so that no client can tell that
- * something went wrong, and still break this.
+ * Checks linearizability with information that only a simulation has: the log position of each
+ * write, and the position that each read observed. No search is needed, because that order must
+ * itself be valid. A run can fail this check even if another valid order exists and no client could
+ * detect the problem.
  */
 export const linearizableInTheLog: HistoryProperty = {
   kind: "history",
   name: "linearizable-in-the-log",
   statement:
-    "The log's own order of the writes and strong reads of a key keeps to real time and gives every answer.",
+    "The log's order of the writes and strongly consistent reads of a key respects real time and explains every response.",
   source: "Herlihy and Wing 1990; claim R3",
 
-  judge: (history) => judgedInTheLog(history).finding,
+  judge: (history) => checkLogOrder(history).finding,
 };
 
-export interface InTheLog {
+export interface LogOrderResult {
   readonly finding: Finding;
-  /** Whether every item was judged: none was written at a position that nobody knows. */
+  /** Whether every item was checked, which requires that all writes have known positions. */
   readonly isComplete: boolean;
 }
 
-export function judgedInTheLog({ operations }: History): InTheLog {
-  const lines = linesOf(operations);
-  const judged = lines.filter((line) => !line.isOpen && !hasUnknownOutcome(line));
-  return { finding: findingOf(judged, lines.length), isComplete: judged.length === lines.length };
+export function checkLogOrder({ operations }: History): LogOrderResult {
+  const lines = buildItemOrders(operations);
+  const checkable = lines.filter((line) => !line.isOpen && !hasUnknownOutcome(line));
+  return {
+    finding: createFinding(checkable, lines.length),
+    isComplete: checkable.length === lines.length,
+  };
 }
 
-/** What is wrong with it may be the work of a write of which nobody knows whether it happened. */
-const hasUnknownOutcome = (line: ItemLine): boolean =>
-  line.mayHaveMore && breachOf(line) !== undefined;
+/** Whether a write with an unknown outcome could explain the item's violation. */
+const hasUnknownOutcome = (line: ItemOrder): boolean =>
+  line.mayHaveMore && findViolation(line) !== undefined;
 
-function findingOf(judged: readonly ItemLine[], keys: number): Finding {
-  const count = (of: (line: ItemLine) => number): number =>
-    judged.reduce((sum, line) => sum + of(line), 0);
+function createFinding(checkable: readonly ItemOrder[], keys: number): Finding {
+  const count = (of: (line: ItemOrder) => number): number =>
+    checkable.reduce((sum, line) => sum + of(line), 0);
   const answered = count(({ placed, loose }) => placed.length + loose.length);
-  if (answered === 0) return { verdict: "unknown", checked: 0, reason: "no position is known" };
+  if (answered === 0)
+    return { verdict: "unknown", checked: 0, reason: "no operation has a known log position" };
   const absent = count((line) => line.absent);
   const checked = answered + absent;
-  const breaches = judged.flatMap((line) => breachOf(line) ?? []);
-  if (breaches.length > 0) return describe(breaches, checked);
+  const violations = checkable.flatMap((line) => findViolation(line) ?? []);
+  if (violations.length > 0) return describeEarliest(violations, checked);
   const reasons = [
-    `the log's order of ${counted(answered, "operation")} on ${counted(judged.length, "key")} is legal`,
+    `the log's order of ${counted(answered, "operation")} on ${counted(checkable.length, "key")} is a valid linearization`,
     ...(absent === 0
       ? []
-      : [`not in it, so never applied: ${counted(absent, "write")} with unknown outcome`]),
-    ...(keys === judged.length
+      : [`the log shows that ${counted(absent, "write")} with unknown outcome never took effect`]),
+    ...(keys === checkable.length
       ? []
-      : [`${keys - judged.length} more were written at positions that no answer gives`]),
+      : [`keys skipped because a write's log position is unknown: ${keys - checkable.length}`]),
   ];
   return { verdict: "holds", checked, reason: reasons.join("; ") };
 }
 
-interface Broken extends Breach {
+interface KeyViolation extends LogOrderViolation {
   readonly key: string;
 }
 
-function breachOf(line: ItemLine): Broken | undefined {
-  const breach = line.breach ?? replayLine(line) ?? placeLoose(line);
+function findViolation(line: ItemOrder): KeyViolation | undefined {
+  const breach = line.breach ?? replayItemOrder(line) ?? checkUnpositioned(line);
   return breach === undefined ? undefined : { key: line.name, ...breach };
 }
 
-function describe(breaches: readonly Broken[], checked: number): Finding {
-  const first = breaches.reduce((one, two) => (timeOf(two) < timeOf(one) ? two : one));
+function describeEarliest(violations: readonly KeyViolation[], checked: number): Finding {
+  const first = violations.reduce((one, two) =>
+    getViolationTime(two) < getViolationTime(one) ? two : one,
+  );
   const { key, operation, why, other } = first;
-  const named = other === undefined ? [operation] : [other, operation];
-  const next = other === undefined ? "" : `: ${inWords(other)}`;
+  const involved = other === undefined ? [operation] : [other, operation];
+  const next = other === undefined ? "" : `: ${describeOperation(other)}`;
   return {
     verdict: "broken",
     checked,
-    reason: `of ${key}, ${inWords(operation)} ${why}${next}`,
-    at: timeOf(first) as SimTime,
-    operations: named.map(({ request }) => request),
+    reason: `on ${key}, ${describeOperation(operation)} ${why}${next}`,
+    at: getViolationTime(first) as SimTime,
+    operations: involved.map(({ request }) => request),
   };
 }
 
-const timeOf = ({ operation: { completed, invoked } }: Broken): number => completed ?? invoked;
+const getViolationTime = ({ operation: { completed, invoked } }: KeyViolation): number =>
+  completed ?? invoked;

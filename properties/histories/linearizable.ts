@@ -2,25 +2,25 @@ import { isPaged, isStrong, isWeak, type Operation } from "../../sim/client/hist
 import { type SimTime, toSeconds } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 import { counted } from "../../sim/parts/counted.ts";
-import { check } from "../linearizability/check.ts";
-import { explain } from "../linearizability/explain.ts";
+import { checkLinearizable } from "../linearizability/check.ts";
+import { explainEarliestViolation } from "../linearizability/explain.ts";
 import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
-import { type Part, partOf } from "../linearizability/part.ts";
+import { createPart, type Part } from "../linearizability/part.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
 import { assumeLoggedOutcomes } from "./logged-outcomes.ts";
-import { singly } from "./singly.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * Weaker reads promise nothing of the kind and are left out. Judged item by item, so queries and
- * scans, which are no one item's, are left out too: see `queries-agree`. Of transactions, what they
- * did to each item is judged here, and whether that was one instant is not.
+ * Checks each item separately and ignores weaker reads, which are not guaranteed to be
+ * linearizable. Queries and scans span items and are left to `queries-agree`. For a transaction,
+ * the effect on each item is checked, but atomicity across items is not.
  */
 export const linearizable: HistoryProperty = {
   kind: "history",
   name: "linearizable",
   statement:
-    "Writes and strong reads of a key take effect one after the other, each between its call and its answer.",
+    "Writes and strongly consistent reads of a key appear to take effect one at a time, each between its request and its response.",
   source: "Herlihy and Wing 1990; claim R3",
 
   judge: ({ operations }) => checkHistory(operations),
@@ -29,16 +29,24 @@ export const linearizable: HistoryProperty = {
 /** Returns an item's writes in the order of the system's final log. */
 type LogReader = (item: string) => readonly LoggedWrite[];
 
-/** The same check. It searches only where the log's own order is not legal. */
+/**
+ * The same check, using the log as a hint. It searches only if the log's own order is not a valid
+ * linearization.
+ */
 export const linearizableGivenLog = (readLog: LogReader): HistoryProperty => ({
   ...linearizable,
   judge: ({ operations }) => checkHistory(operations, readLog),
 });
 
 function checkHistory(operations: readonly Operation[], readLog?: LogReader): Finding {
-  const parts = partsOf(operations);
+  const parts = splitIntoKeyHistories(operations);
   const checked = parts.reduce((sum, { calls }) => sum + calls.length, 0);
-  if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to judge was asked" };
+  if (checked === 0)
+    return {
+      verdict: "unknown",
+      checked,
+      reason: "the history has no writes or strongly consistent reads to check",
+    };
   if (!parts.some(({ calls }) => calls.some(observesState))) {
     return {
       verdict: "unknown",
@@ -49,28 +57,28 @@ function checkHistory(operations: readonly Operation[], readLog?: LogReader): Fi
   const firstAttempts = new Map<number, number>();
   for (const { request, retryOf } of readLog ? operations : [])
     if (retryOf !== undefined) firstAttempts.set(request, retryOf);
-  const open = parts.filter(
+  const unresolved = parts.filter(
     (part) =>
       readLog === undefined || !isLegalInLoggedOrder(part, readLog(part.name), firstAttempts),
   );
-  const answer = checkWithLoggedOutcomes(operations) ?? check(open, keyValue);
+  const answer = checkWithLoggedOutcomes(operations) ?? checkLinearizable(unresolved, keyValue);
   switch (answer.verdict) {
     case "holds":
       return {
         verdict: "holds",
         checked,
-        reason: `a legal order of ${counted(checked, "operation")} on ${counted(parts.length, "key")} was found`,
+        reason: `found a valid linearization of ${counted(checked, "operation")} on ${counted(parts.length, "key")}`,
       };
     case "unknown":
       return {
         verdict: "unknown",
         checked,
-        reason: `undecided within the budget: ${answer.open.length} of ${counted(parts.length, "key")}`,
+        reason: `the search budget ran out with ${answer.open.length} of ${counted(parts.length, "key")} undecided`,
       };
     case "broken":
-      return describe(
-        explain(
-          answer.broken.map((index) => open[index]!),
+      return describeViolation(
+        explainEarliestViolation(
+          answer.broken.map((index) => unresolved[index]!),
           keyValue,
         ),
         checked,
@@ -78,10 +86,13 @@ function checkHistory(operations: readonly Operation[], readLog?: LogReader): Fi
   }
 }
 
-/** A legal order under one assumption about unknown outcomes is a legal order. Undefined: none was found. */
+/**
+ * A linearization under one assumption about unknown outcomes is valid for the history. Returns
+ * undefined if none was found.
+ */
 function checkWithLoggedOutcomes(operations: readonly Operation[]) {
-  const assumed = assumeLoggedOutcomes(singly(operations));
-  const answer = assumed && check(partsOf(assumed), keyValue);
+  const assumed = assumeLoggedOutcomes(splitTransactions(operations));
+  const answer = assumed && checkLinearizable(splitIntoKeyHistories(assumed), keyValue);
   return answer?.verdict === "holds" ? answer : undefined;
 }
 
@@ -89,62 +100,65 @@ function checkWithLoggedOutcomes(operations: readonly Operation[]) {
 export const observesState = ({ kind, condition, outcome }: Operation): boolean =>
   outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
 
-/** The operations that can be judged, item by item. */
-export function partsOf(operations: readonly Operation[]): Part<Operation>[] {
+/** Groups the checkable operations by item. */
+export function splitIntoKeyHistories(operations: readonly Operation[]): Part<Operation>[] {
   const byKey = new Map<string, Operation[]>();
-  for (const each of singly(operations)) {
-    if (!isJudged(each)) continue;
+  for (const each of splitTransactions(operations)) {
+    if (!isCheckable(each)) continue;
     const operation =
-      each.siblings === undefined ? each : { ...each, result: inOne(each.siblings) };
+      each.siblings === undefined ? each : { ...each, result: joinSiblings(each.siblings) };
     const list = byKey.get(operation.key);
     if (list === undefined) byKey.set(operation.key, [operation]);
     else list.push(operation);
   }
   return [...byKey].map(([key, list]) =>
-    partOf(
+    createPart(
       key,
-      list.map((call) => ({ call, invoked: call.invoked, returned: returnOf(call) })),
+      list.map((call) => ({ call, invoked: call.invoked, returned: getReturnTime(call) })),
     ),
   );
 }
 
-/** No write leaves several values at once, and so none leaves this text. */
-const inOne = (siblings: readonly Value[]): string => siblings.join(" beside ");
+/** Joins siblings into a value that no single write can have produced. */
+const joinSiblings = (siblings: readonly Value[]): string => siblings.join(" beside ");
 
-/** What nobody knows may still happen, as may a weak write after its answer; what was refused did not, unless for a condition it saw. */
-function isJudged(operation: Operation): boolean {
+/**
+ * A write with an unknown outcome may still take effect, and so may a weak write after its
+ * response. A rejected write had no effect, but a failed condition did observe the item.
+ */
+function isCheckable(operation: Operation): boolean {
   const { kind, outcome, error } = operation;
   if (isPaged({ kind })) return false;
   if (kind === "get") return isStrong(operation) && outcome === "ok";
   return outcome !== "fail" || error === "condition-failed";
 }
 
-function returnOf(operation: Operation): number {
+function getReturnTime(operation: Operation): number {
   const { outcome, completed } = operation;
   const isOpen = outcome === "info" || completed === undefined;
   return isOpen || isWeak(operation) ? Number.POSITIVE_INFINITY : completed;
 }
 
-function describe(
-  { part, breach }: ReturnType<typeof explain<Operation>>,
+function describeViolation(
+  { part, breach }: ReturnType<typeof explainEarliestViolation<Operation>>,
   checked: number,
 ): Finding {
-  const named = (breach.core.length > 0 ? breach.core : [breach.stuck]).map(
+  const involved = (breach.core.length > 0 ? breach.core : [breach.stuck]).map(
     (index) => part.calls[index]!,
   );
   const stuck = part.calls[breach.stuck]!;
   return {
     verdict: "broken",
     checked,
-    reason: `${part.name} has no legal order: ${named.map(inWords).join("; ")}`,
+    reason: `the history of ${part.name} is not linearizable: ${involved.map(describeOperation).join("; ")}`,
     at: (stuck.completed ?? stuck.invoked) as SimTime,
-    operations: named.map(({ request }) => request),
+    operations: involved.map(({ request }) => request),
     order: breach.order.map((index) => part.calls[index]!.request),
   };
 }
 
-/** "read r7 returned 3 (client-1, 0.5 to 0.502 s)" */
-export function inWords({
+/** For example, "read r7 returned 3 (client-1, 0.5 to 0.502 s)". */
+export function describeOperation({
   kind,
   request,
   process,
@@ -155,9 +169,9 @@ export function inWords({
   outcome,
   error,
 }: Operation): string {
-  const what =
+  const summary =
     kind === "get"
       ? `read r${request} returned ${result ?? "nothing"}`
-      : `${kind} r${request}${argument === undefined ? "" : ` of ${argument}`} ${outcome === "ok" ? "was done" : (error ?? outcome)}`;
-  return `${what} (${process}, ${toSeconds(invoked)} to ${completed === undefined ? "?" : toSeconds(completed)} s)`;
+      : `${kind} r${request}${argument === undefined ? "" : ` of ${argument}`} ${outcome === "ok" ? "succeeded" : (error ?? outcome)}`;
+  return `${summary} (${process}, ${toSeconds(invoked)} to ${completed === undefined ? "?" : toSeconds(completed)} s)`;
 }

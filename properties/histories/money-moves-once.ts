@@ -1,10 +1,13 @@
 import type { History, Operation } from "../../sim/client/history.ts";
-import { accountOf } from "../../sim/client/moving-money.ts";
+import { parseAccount } from "../../sim/client/transfer-steps.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
-import { openingOf } from "./sums-are-constant.ts";
+import { findOpeningBalance } from "./sums-are-constant.ts";
 
-/** What an account should hold: so much, and of transfers whose outcome is unknown any part. */
+/**
+ * An account's expected balance. `sure` includes the acknowledged transfers, and transfers with an
+ * unknown outcome may change it by `least` to `most`.
+ */
 interface Account {
   readonly key: string;
   sure: number;
@@ -14,20 +17,20 @@ interface Account {
 }
 
 /**
- * A customer means one transfer, however often it is sent. Those that were acknowledged moved their
- * money once; those of which nobody knows, once or not at all; the others not at all. Judged by what
- * the final reads find when all is over.
+ * A customer intends one transfer, however often it is retried. An acknowledged transfer must move
+ * its money once, one with an unknown outcome at most once, and any other not at all. Balances are
+ * taken from the final reads.
  */
 export const moneyMovesOnce: HistoryProperty = {
   kind: "history",
   name: "money-moves-once",
-  statement: "Every account holds what acknowledged transfers, each counted once, have left in it.",
+  statement: "Every account's final balance reflects each acknowledged transfer exactly once.",
   source: "claim U3",
 
   judge(history): Finding {
-    const opening = openingOf(history);
-    const transfers = transfersOf(history);
-    const accounts = accountsOf(history, transfers, opening ?? 0).filter(
+    const opening = findOpeningBalance(history);
+    const transfers = collectTransfers(history);
+    const accounts = computeAccounts(history, transfers, opening ?? 0).filter(
       // An account that is missing although a transfer changed it counts as empty.
       ({ found, sure }) => found !== undefined || sure !== opening,
     );
@@ -39,16 +42,16 @@ export const moneyMovesOnce: HistoryProperty = {
       };
     }
     const done = transfers.filter(({ isDone }) => isDone).length;
-    const seen = `${counted(done, "acknowledged transfer")}, ${transfers.length - done} with unknown outcome`;
+    const summary = `${counted(done, "acknowledged transfer")}, ${transfers.length - done} with unknown outcome`;
     for (const { key, sure, least, most, found = 0 } of accounts) {
       if (found >= sure + least && found <= sure + most) continue;
-      const reason = `${key} holds ${found}, expected ${sure + least} to ${sure + most} (${seen})`;
+      const reason = `${key} has a balance of ${found}, expected ${sure + least} to ${sure + most} (${summary})`;
       return { verdict: "broken", checked: transfers.length, reason };
     }
     return {
       verdict: "holds",
       checked: transfers.length,
-      reason: `${counted(accounts.length, "account")} as expected after ${seen}`,
+      reason: `balances are correct in ${counted(accounts.length, "account")} (${summary})`,
     };
   },
 };
@@ -58,43 +61,43 @@ interface Transfer {
   readonly changes: readonly { readonly key: string; readonly amount: number }[];
 }
 
-/** By the number of their first attempt; those that certainly came to nothing are left out. */
-function transfersOf({ operations }: History): readonly Transfer[] {
+/** Groups attempts into transfers, omitting those that definitely had no effect. */
+function collectTransfers({ operations }: History): readonly Transfer[] {
   const byFirst = new Map<string, Operation[]>();
   for (const operation of operations) {
-    const first = nameOf(operation);
+    const first = getTransferId(operation);
     if (first !== undefined) byFirst.set(first, [...(byFirst.get(first) ?? []), operation]);
   }
   return [...byFirst.values()].flatMap((attempts) => {
     const isDone = attempts.some(({ outcome }) => outcome === "ok");
     const isOpen = attempts.some(({ outcome }) => outcome === "info") && !isSettled(attempts);
-    return isDone || isOpen ? [{ isDone, changes: changesOf(attempts[0]!) }] : [];
+    return isDone || isOpen ? [{ isDone, changes: listBalanceChanges(attempts[0]!) }] : [];
   });
 }
 
 /**
- * What a customer means as one: all attempts at a transaction; of a transfer by single requests all
- * puts to one account under its number.
+ * Identifies the transfer that an operation belongs to. All attempts of a transaction share one ID,
+ * as do all puts to one account with the same transfer number.
  */
-function nameOf({ kind, key, retryOf, request, argument, condition }: Operation) {
+function getTransferId({ kind, key, retryOf, request, argument, condition }: Operation) {
   if (kind === "transact-write") return `r${retryOf ?? request}`;
   if (kind !== "put" || condition?.kind !== "equals") return undefined;
-  return `${key} ${accountOf(argument).marks[0]}`;
+  return `${key} ${parseAccount(argument).marks[0]}`;
 }
 
-function changesOf({ parts, key, argument, condition }: Operation): Transfer["changes"] {
+function listBalanceChanges({ parts, key, argument, condition }: Operation): Transfer["changes"] {
   if (parts !== undefined) {
     return parts.map((part) => ({ key: part.key, amount: Number(part.argument) }));
   }
-  const before = condition?.kind === "equals" ? accountOf(condition.value).balance : 0;
-  return [{ key, amount: accountOf(argument).balance - before }];
+  const before = condition?.kind === "equals" ? parseAccount(condition.value).balance : 0;
+  return [{ key, amount: parseAccount(argument).balance - before }];
 }
 
-/** With a token, what one attempt is told of the transaction is true of all. */
+/** With an idempotency token, a cancellation reported to one attempt applies to all attempts. */
 const isSettled = (attempts: readonly Operation[]): boolean =>
   attempts.some(({ token, error }) => token !== undefined && error === "transaction-canceled");
 
-function accountsOf(
+function computeAccounts(
   { operations }: History,
   transfers: readonly Transfer[],
   opening: number,
@@ -102,7 +105,7 @@ function accountsOf(
   const accounts = new Map<string, Account>();
   for (const { kind, key, phase, outcome, result } of operations) {
     if (kind !== "get" || phase !== "audit" || outcome !== "ok" || accounts.has(key)) continue;
-    const found = result === undefined ? undefined : accountOf(result).balance;
+    const found = result === undefined ? undefined : parseAccount(result).balance;
     accounts.set(key, { key, sure: opening, most: 0, least: 0, found });
   }
   for (const { isDone, changes } of transfers) {

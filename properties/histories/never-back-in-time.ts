@@ -2,64 +2,75 @@ import type { Operation } from "../../sim/client/history.ts";
 import { toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
-import { type BackInTime, type Guarantee, sessionReads } from "./session-reads.ts";
-import type { ReadType } from "./shown-items.ts";
+import type { ReadType } from "./read-results.ts";
+import {
+  checkSessionGuarantees,
+  type SessionGuarantee,
+  type SessionViolation,
+} from "./session-reads.ts";
 
-const where: Readonly<Record<ReadType, string>> = {
-  strong: "A strong read",
-  eventual: "An eventual read",
-  index: "A read of a global index",
+const readDescriptions: Readonly<Record<ReadType, string>> = {
+  strong: "A strongly consistent read",
+  eventual: "An eventually consistent read",
+  index: "A GSI read",
 };
 
-const terry =
+const citation =
   "claim U4; Terry et al., Session Guarantees for Weakly Consistent Replicated Data, 1994";
 
-/** Two of the four session guarantees (Terry et al., PDIS 1994), for one type of read. */
+/** Checks read-your-writes and monotonic reads (Terry et al., PDIS 1994) for one type of read. */
 export const neverBackInTime = (type: ReadType): HistoryProperty => ({
   kind: "history",
   name: `${type}-reads-never-go-back`,
-  statement: `${where[type]} never shows less than its client has written, or read in that way, before.`,
-  source: terry,
-  judge: ({ operations }) => judgeReads(operations, type, ["read-your-writes", "monotonic-reads"]),
+  statement: `${readDescriptions[type]} never returns an older version than its client has written, or has seen in an earlier read of that type.`,
+  source: citation,
+  judge: ({ operations }) => checkReads(operations, type, ["read-your-writes", "monotonic-reads"]),
 });
 
-/** What clients learn from one another counts, too: who reads a write knows what its writer knew. */
+/**
+ * Causal consistency includes indirect knowledge: a client that reads a write depends on everything
+ * that its writer had seen.
+ */
 export const causalReads = (type: ReadType): HistoryProperty => ({
   kind: "history",
   name: `${type}-reads-are-causal`,
-  statement: `${where[type]} never shows less than what led to anything that its client knows.`,
+  statement: `${readDescriptions[type]} never returns a version older than one in its client's causal past.`,
   source: "claim U4; Ahamad et al., Causal Memory, 1995",
-  judge: ({ operations }) => judgeReads(operations, type, ["causal"]),
+  judge: ({ operations }) => checkReads(operations, type, ["causal"]),
 });
 
-/** The other two of the four. */
+/** Checks the other two session guarantees: monotonic writes and writes-follow-reads. */
 export const writesInOrder: HistoryProperty = {
   kind: "history",
   name: "writes-in-order",
   statement:
-    "A write stands behind all that its client has written to the item, or read of it, before.",
-  source: terry,
+    "A write is ordered after every version of the item that its client has already written or read.",
+  source: citation,
 
   judge({ operations }) {
-    const { followed, found, unplaced } = sessionReads(operations);
+    const { followed, found, unplaced } = checkSessionGuarantees(operations);
     const checked = Object.values(followed).reduce((sum, count) => sum + count, 0);
     if (checked === 0 && unplaced === 0) {
-      return { verdict: "unknown", checked, reason: "nobody wrote an item that it knew" };
+      return {
+        verdict: "unknown",
+        checked,
+        reason: "no client wrote an item that it had already read or written",
+      };
     }
     const late = found.filter(
       ({ guarantee }) => guarantee === "monotonic-writes" || guarantee === "writes-follow-reads",
     );
-    const wrong = "before what their client knew";
-    return findingOf(late, { checked, unplaced }, "write", wrong);
+    const problem = "took effect before a version that the client had already seen";
+    return createFinding(late, { checked, unplaced }, "write", problem);
   },
 };
 
-function judgeReads(
+function checkReads(
   operations: readonly Operation[],
   type: ReadType,
-  guarantees: readonly Guarantee[],
+  guarantees: readonly SessionGuarantee[],
 ): Finding {
-  const { seen, found, unplaced, isCausalKnown } = sessionReads(operations);
+  const { seen, found, unplaced, isCausalKnown } = checkSessionGuarantees(operations);
   if (!isCausalKnown && guarantees.includes("causal")) {
     return {
       verdict: "unknown",
@@ -70,24 +81,28 @@ function judgeReads(
   }
   const checked = seen[type];
   if (checked === 0 && unplaced === 0) {
-    return { verdict: "unknown", checked, reason: `no ${type} read was answered` };
+    return { verdict: "unknown", checked, reason: `no ${type} read succeeded` };
   }
-  const back = found.filter((one) => one.type === type && guarantees.includes(one.guarantee));
-  const wrong = "older than what their client knew";
-  return findingOf(back, { checked, unplaced }, "read", wrong);
+  const violations = found.filter((one) => one.type === type && guarantees.includes(one.guarantee));
+  const problem = "returned an older version than the client had already seen";
+  return createFinding(violations, { checked, unplaced }, "read", problem);
 }
 
-function findingOf(
-  found: readonly BackInTime[],
+function createFinding(
+  found: readonly SessionViolation[],
   { checked, unplaced }: { readonly checked: number; readonly unplaced: number },
-  what: string,
-  wrong: string,
+  noun: string,
+  problem: string,
 ): Finding {
   const [first] = found;
-  const reason = `${found.length} of ${counted(checked, what)} ${wrong}`;
+  const reason = `${found.length} of ${counted(checked, noun)} ${problem}`;
   if (first === undefined && unplaced > 0) {
-    const why = `${counted(unplaced, "answer does", "answers do")} not say which write was shown or made`;
-    return { verdict: "unknown", checked, reason: checked === 0 ? why : `${reason}; ${why}` };
+    const explanation = `${counted(unplaced, "response does", "responses do")} not include a version`;
+    return {
+      verdict: "unknown",
+      checked,
+      reason: checked === 0 ? explanation : `${reason}; ${explanation}`,
+    };
   }
   if (first === undefined) return { verdict: "holds", checked, reason };
   const { operation, item, version, known, by, guarantee } = first;
@@ -96,8 +111,8 @@ function findingOf(
     verdict: "broken",
     checked,
     reason:
-      `${reason}, first ${item} by ${process} (r${request}, ${toSeconds(invoked)} s): ` +
-      `version ${version} after ${known} (${guarantee})`,
+      `${reason}; the first was on ${item}, by ${process} (r${request}, ${toSeconds(invoked)} s): ` +
+      `version ${version} after version ${known} violates ${guarantee}`,
     at: completed ?? invoked,
     operations: [by.request, request],
   };

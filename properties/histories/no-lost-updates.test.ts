@@ -1,11 +1,11 @@
 import test from "ava";
 import { readSample } from "../samples/read-sample.test-helper.ts";
-import { lostIncrements, noLostUpdates } from "./no-lost-updates.ts";
+import { countLostIncrements, noLostUpdates } from "./no-lost-updates.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 const judge = (...lines: string[]) => noLostUpdates.judge(historyOf(...lines));
 
-test("a counter that holds every acknowledged increment has lost none", (t) => {
+test("a counter that includes every acknowledged increment has lost none", (t) => {
   const finding = judge(
     "client-1 put counter-0=1 0..5 ok",
     "client-2 put counter-0=2 if equals 1 6..9 ok",
@@ -17,7 +17,7 @@ test("a counter that holds every acknowledged increment has lost none", (t) => {
   t.is(finding.checked, 3);
 });
 
-test("two that put the same number have lost one", (t) => {
+test("two puts of the same number lose one increment", (t) => {
   const lines = [
     "client-1 put counter-0=1 0..5 ok",
     "client-2 put counter-0=2 6..9 ok",
@@ -27,10 +27,10 @@ test("two that put the same number have lost one", (t) => {
   const finding = judge(...lines);
   t.is(finding.verdict, "broken");
   t.is(finding.reason, "1 of 3 acknowledged increments lost, in 1 counter");
-  t.is(lostIncrements(historyOf(...lines)), 1);
+  t.is(countLostIncrements(historyOf(...lines)), 1);
 });
 
-test("what nobody knows may have counted, or not", (t) => {
+test("an increment with an unknown outcome may or may not count", (t) => {
   const lines = ["client-1 put counter-0=1 0..5 ok", "client-2 put counter-0=2 6.. info"];
   t.is(judge(...lines, "audit get counter-0 -> 1 90..91 ok").verdict, "holds");
   t.is(judge(...lines, "audit get counter-0 -> 2 90..91 ok").verdict, "holds");
@@ -39,7 +39,7 @@ test("what nobody knows may have counted, or not", (t) => {
   t.is(more.reason, "counter-0 holds 3, more than the 1 acknowledged and 1 with unknown outcome");
 });
 
-test("one counter's loss is not made up for by another's doubt", (t) => {
+test("unknown outcomes on one counter do not offset a loss on another", (t) => {
   const finding = judge(
     "client-1 put counter-0=1 0..5 ok",
     "client-2 put counter-0=1 0..5 ok",
@@ -50,8 +50,8 @@ test("one counter's loss is not made up for by another's doubt", (t) => {
   t.is(finding.verdict, "broken");
 });
 
-test("without an audit, or without counters, nothing is known", (t) => {
+test("the verdict is unknown without final reads or without counters", (t) => {
   t.is(judge("client-1 put counter-0=1 0..5 ok").verdict, "unknown");
   t.is(judge("client-1 put k=1 0..5 ok", "audit get k -> 1 90..91 ok").verdict, "unknown");
-  t.is(lostIncrements(historyOf("client-1 put k=1 0..5 ok")), undefined);
+  t.is(countLostIncrements(historyOf("client-1 put k=1 0..5 ok")), undefined);
 });

@@ -4,8 +4,8 @@ import { at, ms } from "../../sim/kernel/time.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { noStaleReads } from "./no-stale-reads.ts";
 
-/** Versions as a log would give them: each put's value is its version here, and each read's. */
-function historyOf(...lines: string[]): History {
+/** Builds a history in which each put's and each read's value is also its log version. */
+function parseVersionedHistory(...lines: string[]): History {
   const { history } = readSample(["# by hand", ...lines].join("\n"));
   return {
     operations: history.operations.map((operation) => ({
@@ -15,9 +15,9 @@ function historyOf(...lines: string[]): History {
   };
 }
 
-test("a read that finds what was acknowledged, or something newer, is not stale", (t) => {
+test("a read that returns the acknowledged write or a newer one is not stale", (t) => {
   const finding = noStaleReads.judge(
-    historyOf(
+    parseVersionedHistory(
       "client-1 put k=1 0..5 ok",
       "client-1 put k=2 6..9 ok",
       "client-2 get k -> 1 eventual 8..12 ok",
@@ -29,10 +29,10 @@ test("a read that finds what was acknowledged, or something newer, is not stale"
   t.is(finding.checked, 3);
 });
 
-test("a read that misses what was acknowledged before it began is stale, strong or not", (t) => {
+test("a read that misses a previously acknowledged write is stale at any consistency level", (t) => {
   for (const kind of ["", " eventual"]) {
     const finding = noStaleReads.judge(
-      historyOf(
+      parseVersionedHistory(
         "client-1 put k=1 0..5 ok",
         "client-1 put k=2 6..9 ok",
         `client-2 get k -> 1${kind} 10..12 ok`,
@@ -44,9 +44,9 @@ test("a read that misses what was acknowledged before it began is stale, strong 
   }
 });
 
-test("an older write that is acknowledged late makes nothing of a newer one stale", (t) => {
+test("an older write that is acknowledged late does not make a newer value stale", (t) => {
   const finding = noStaleReads.judge(
-    historyOf(
+    parseVersionedHistory(
       "client-1 put k=2 0..5 ok",
       "client-2 put k=1 0..9 ok",
       "client-2 get k -> 2 10..12 ok",
@@ -55,8 +55,11 @@ test("an older write that is acknowledged late makes nothing of a newer one stal
   t.is(finding.verdict, "holds");
 });
 
-test("other keys and writes of unknown outcome have no say; without reads nothing is known", (t) => {
+test("other keys and unknown outcomes are ignored, and the verdict is unknown without reads", (t) => {
   const lines = ["client-1 put other=5 0..5 ok", "client-1 put k=2 6.. info"];
-  t.is(noStaleReads.judge(historyOf(...lines)).verdict, "unknown");
-  t.is(noStaleReads.judge(historyOf(...lines, "client-2 get k 10..12 ok")).verdict, "holds");
+  t.is(noStaleReads.judge(parseVersionedHistory(...lines)).verdict, "unknown");
+  t.is(
+    noStaleReads.judge(parseVersionedHistory(...lines, "client-2 get k 10..12 ok")).verdict,
+    "holds",
+  );
 });

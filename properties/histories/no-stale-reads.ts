@@ -2,15 +2,19 @@ import type { Operation } from "../../sim/client/history.ts";
 import { toMs } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
-import { acknowledgedWrites, lastBefore, versionsShown } from "../staleness/acknowledged.ts";
-import { freshnessOf } from "../staleness/by-value.ts";
-import { withoutPositions } from "./positions.ts";
-import { writesByItem } from "./possible-writes.ts";
-import { singly } from "./singly.ts";
+import {
+  createVersionResolver,
+  findLastAcknowledgedBefore,
+  indexAcknowledgedWrites,
+} from "../staleness/acknowledged-writes.ts";
+import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import { findItemsWithoutPositions } from "./positions.ts";
+import { groupWritesByItem } from "./possible-writes.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * Reads of either kind against acknowledged writes: what the caller was told is done before it asked
- * must be in the answer. Weaker than linearizable, and it can be asked of eventual reads as well.
+ * Every read must reflect the writes acknowledged before it began. This is weaker than
+ * linearizability and also applies to eventually consistent reads.
  */
 export const noStaleReads: HistoryProperty = {
   kind: "history",
@@ -22,40 +26,43 @@ export const noStaleReads: HistoryProperty = {
     const reads = operations.filter(
       ({ kind, outcome, phase }) => kind === "get" && outcome === "ok" && phase === "load",
     );
-    if (reads.length === 0) return { verdict: "unknown", checked: 0, reason: "nobody read" };
-    const judged = reads.map(freshnessIn(operations));
-    const stale = reads.filter((_, index) => judged[index] === "stale");
-    const open = judged.filter((freshness) => freshness === "unknown").length;
-    const checked = reads.length - open;
-    const reason = `${stale.length} of ${counted(reads.length, "read")} without what was acknowledged before`;
+    if (reads.length === 0) return { verdict: "unknown", checked: 0, reason: "no read succeeded" };
+    const results = reads.map(createFreshnessClassifier(operations));
+    const stale = reads.filter((_, index) => results[index] === "stale");
+    const undecided = results.filter((freshness) => freshness === "unknown").length;
+    const checked = reads.length - undecided;
+    const reason = `${stale.length} of ${counted(reads.length, "read")} missed a previously acknowledged write`;
     const [first] = stale;
     if (first === undefined) {
-      if (open === 0) return { verdict: "holds", checked, reason };
-      const why = `of ${open} nobody can tell: answers do not say which write they show`;
-      return { verdict: "unknown", checked, reason: `${reason}; ${why}` };
+      if (undecided === 0) return { verdict: "holds", checked, reason };
+      const explanation = `${undecided} could not be checked, because the responses do not identify a write`;
+      return { verdict: "unknown", checked, reason: `${reason}; ${explanation}` };
     }
     const { request, key, invoked } = first;
     return {
       verdict: "broken",
       checked,
-      reason: `${reason}, first r${request} of ${key} at ${toMs(invoked)} ms`,
+      reason: `${reason}; the first was r${request} of ${key} at ${toMs(invoked)} ms`,
       at: first.completed ?? invoked,
       operations: stale.slice(0, 10).map((read) => read.request),
     };
   },
 };
 
-/** By the positions of an item's writes, or by their values where there are none. */
-function freshnessIn(
+/**
+ * Classifies reads by the log positions of an item's writes, or by their values if there are no
+ * positions.
+ */
+function createFreshnessClassifier(
   operations: readonly Operation[],
-): (read: Operation) => ReturnType<typeof freshnessOf> {
-  const unplaced = withoutPositions(operations);
-  const writes = unplaced.size === 0 ? undefined : writesByItem(singly(operations));
-  const known = acknowledgedWrites(operations);
-  const shown = versionsShown(operations);
+): (read: Operation) => ReturnType<typeof classifyFreshness> {
+  const unplaced = findItemsWithoutPositions(operations);
+  const writes = unplaced.size === 0 ? undefined : groupWritesByItem(splitTransactions(operations));
+  const known = indexAcknowledgedWrites(operations);
+  const shown = createVersionResolver(operations);
   return (read) => {
-    if (unplaced.has(read.key)) return freshnessOf(read, writes?.get(read.key) ?? []);
-    const last = lastBefore(known.get(read.key), read.invoked);
+    if (unplaced.has(read.key)) return classifyFreshness(read, writes?.get(read.key) ?? []);
+    const last = findLastAcknowledgedBefore(known.get(read.key), read.invoked);
     return last !== undefined && last.newest > shown(read) ? "stale" : "fresh";
   };
 }

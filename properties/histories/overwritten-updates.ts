@@ -1,41 +1,42 @@
 /**
- * Additions to an item of a global table that were acknowledged in one Region and overwritten by another
- * one's: the last writer wins, with a sum that lacks them. The table's promise allows it, its users lose it.
+ * Counts increments to a global table that were acknowledged in one Region and then overwritten
+ * from another. Last writer wins permits this, but the application loses those increments.
  */
 
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
-import { finalReads } from "./acknowledged-writes-survive.ts";
-import { anyRegions } from "./any-regions.ts";
-import { singly } from "./singly.ts";
+import { findFinalReads } from "./acknowledged-writes-survive.ts";
+import { getRegionlessItemName } from "./global-item-name.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * The least number of them that explains what the final reads found; undefined: nobody added to an item in
- * several Regions. Items are left out where another write was under way at the same time.
+ * Returns the minimum number of overwritten increments that explains the final reads, or undefined
+ * if no item was incremented in several Regions. Items whose last put overlapped another write are
+ * skipped.
  */
-export function overwrittenUpdates(history: History): number | undefined {
+export function countOverwrittenUpdates(history: History): number | undefined {
   const byItem = new Map<string, Operation[]>();
-  for (const operation of singly(history.operations)) {
+  for (const operation of splitTransactions(history.operations)) {
     if (!isWrite(operation) || operation.outcome === "fail") continue;
-    const item = anyRegions(operation);
+    const item = getRegionlessItemName(operation);
     if (item === operation.key) continue;
     const writes = byItem.get(item);
     if (writes === undefined) byItem.set(item, [operation]);
     else writes.push(operation);
   }
   let missing: number | undefined;
-  const counted = new Set<string>();
-  for (const finalRead of byItem.size === 0 ? [] : finalReads(history).values()) {
-    const item = anyRegions(finalRead);
-    const sums = additionsTo(byItem.get(item) ?? []);
-    if (sums === undefined || counted.has(item)) continue;
-    counted.add(item);
-    missing = (missing ?? 0) + fewest(sums.added, sums.total - Number(finalRead.result ?? 0));
+  const countedItems = new Set<string>();
+  for (const finalRead of byItem.size === 0 ? [] : findFinalReads(history).values()) {
+    const item = getRegionlessItemName(finalRead);
+    const sums = listAdditions(byItem.get(item) ?? []);
+    if (sums === undefined || countedItems.has(item)) continue;
+    countedItems.add(item);
+    missing = (missing ?? 0) + countMinLost(sums.added, sums.total - Number(finalRead.result ?? 0));
   }
   return missing;
 }
 
-/** What was added in several Regions since the last put, and the sum that it should have come to. */
-function additionsTo(writes: readonly Operation[]) {
+/** Returns the increments made in several Regions since the last put, and the expected total. */
+function listAdditions(writes: readonly Operation[]) {
   const updates = writes.filter(({ kind }) => kind === "update");
   if (new Set(updates.map(({ key }) => key)).size < 2) return undefined;
   if (writes.some(({ outcome, kind }) => outcome === "info" || kind === "delete")) return undefined;
@@ -44,25 +45,27 @@ function additionsTo(writes: readonly Operation[]) {
     (one, other) => (one === undefined || other.invoked > one.invoked ? other : one),
     undefined,
   );
-  const [begun, over] = [last?.invoked ?? -1, last?.completed ?? -1];
-  // What was there before the run was put into each Region, at once.
-  const isAlike = ({ kind, argument, completed }: Operation): boolean =>
-    kind === "put" && argument === last?.argument && completed !== undefined && completed <= over;
-  const others = writes.filter((write) => write !== last && !isAlike(write));
-  if (others.some(({ invoked, completed = 0 }) => invoked <= over && completed >= begun)) {
+  const [putStart, putEnd] = [last?.invoked ?? -1, last?.completed ?? -1];
+  // Initial data is put into every Region at the same time.
+  const isSamePut = ({ kind, argument, completed }: Operation): boolean =>
+    kind === "put" && argument === last?.argument && completed !== undefined && completed <= putEnd;
+  const others = writes.filter((write) => write !== last && !isSamePut(write));
+  if (others.some(({ invoked, completed = 0 }) => invoked <= putEnd && completed >= putStart)) {
     return undefined;
   }
-  const added = updates.filter(({ invoked }) => invoked > over).map((one) => Number(one.argument));
+  const added = updates
+    .filter(({ invoked }) => invoked > putEnd)
+    .map((one) => Number(one.argument));
   if (added.some((amount) => !(amount > 0))) return undefined;
   return { added, total: added.reduce((sum, amount) => sum + amount, Number(last?.argument ?? 0)) };
 }
 
-function fewest(added: readonly number[], missing: number): number {
-  let left = missing;
+function countMinLost(added: readonly number[], missing: number): number {
+  let remaining = missing;
   let count = 0;
   for (const amount of added.toSorted((one, other) => other - one)) {
-    if (!(left > 0)) break;
-    left -= amount;
+    if (!(remaining > 0)) break;
+    remaining -= amount;
     count += 1;
   }
   return count;

@@ -1,25 +1,31 @@
-/** Whether answers say where in one order an item's writes are; not every store has such an order. */
+/**
+ * Determines whether responses give each write's position in a per-item order. Not every database
+ * has such an order.
+ */
 
 import type { Operation } from "../../sim/client/history.ts";
-import { singly } from "./singly.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * Whether an answered request says by which write the value that it left or read was made. No value has
- * no position to tell; 0 beside a value says that it is not known.
+ * Whether a response identifies the write that produced its value. An absent item needs no
+ * position, and version 0 with a value means that the position is unknown.
  */
-export function saysPosition({ kind, result, version }: Operation): boolean {
+export function hasPosition({ kind, result, version }: Operation): boolean {
   if (version === undefined) return false;
   const hasValue = kind === "put" || kind === "update" || (kind === "get" && result !== undefined);
   return version > 0 || !hasValue;
 }
 
-/** Items of which an answered request does not say it: nobody can compare their writes by positions. */
-export function withoutPositions(operations: readonly Operation[]): ReadonlySet<string> {
+/**
+ * Finds the items that have a response without a position. Their writes cannot be compared by
+ * position.
+ */
+export function findItemsWithoutPositions(operations: readonly Operation[]): ReadonlySet<string> {
   const items = new Set<string>();
-  for (const operation of singly(operations)) {
+  for (const operation of splitTransactions(operations)) {
     const { kind, outcome, key } = operation;
-    const isOfAnItem = kind !== "query" && kind !== "scan";
-    if (isOfAnItem && outcome === "ok" && !saysPosition(operation)) items.add(key);
+    const isSingleItem = kind !== "query" && kind !== "scan";
+    if (isSingleItem && outcome === "ok" && !hasPosition(operation)) items.add(key);
   }
   return items;
 }

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Operation, PageAsked } from "../../sim/client/history.ts";
+import type { Operation, PageRange } from "../../sim/client/history.ts";
 import { itemName } from "../../sim/client/item-key.ts";
 import type { Page, RequestId, SortKey } from "../../sim/client/operation.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
@@ -39,8 +39,11 @@ const remove = (sort: SortKey, ...times: Times) =>
 const add = (sort: SortKey, by: number, ...times: Times) =>
   operation(times, { kind: "update", ...place(sort), argument: by, result: by });
 
-/** Items as "1=10 2=20", then where the page ended if there is more. */
-function query(found: string, times: Times, range: Partial<PageAsked> = {}): Operation {
+/**
+ * Builds a query from items written as "1=10 2=20", followed by the page's end key if there are
+ * more pages.
+ */
+function query(found: string, times: Times, range: Partial<PageRange> = {}): Operation {
   const [items = "", last] = found.split(" | ");
   const page: Page = {
     items: items
@@ -125,7 +128,7 @@ const good: Record<string, readonly Operation[]> = {
 };
 
 for (const [shows, history] of Object.entries(good)) {
-  test(`right: ${shows}`, (t) => {
+  test(`accepts: ${shows}`, (t) => {
     const { verdict, reason } = queriesAgree.judge({ operations: history });
     t.is(verdict, "holds", reason);
   });
@@ -181,7 +184,7 @@ const bad: Record<string, readonly [says: RegExp, history: readonly Operation[]]
 };
 
 for (const [shows, [says, history]] of Object.entries(bad)) {
-  test(`wrong: ${shows}`, (t) => {
+  test(`rejects: ${shows}`, (t) => {
     const { verdict, reason, operations } = queriesAgree.judge({ operations: history });
     t.is(verdict, "broken");
     t.regex(reason, says);
@@ -190,7 +193,7 @@ for (const [shows, [says, history]] of Object.entries(bad)) {
   });
 }
 
-test("eventual queries, scans and queries without an answer are not judged", (t) => {
+test("eventually consistent queries, scans and queries without a response are not checked", (t) => {
   const stale = query("", [9, 10]);
   const history = [
     ...written(),
@@ -203,7 +206,7 @@ test("eventual queries, scans and queries without an answer are not judged", (t)
   t.is(checked, 0);
 });
 
-test("other tables and other partition keys have nothing to do with it", (t) => {
+test("other tables and partition keys are ignored", (t) => {
   const elsewhere = { key: "orders/k/2", item: { table: "orders", key: "k", sort: 2 } };
   const other = { ...put(2, 20, 0, 5), ...elsewhere };
   const history = [put(1, 10, 0, 5), other, query("1=10", [9, 10])];

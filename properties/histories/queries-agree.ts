@@ -3,35 +3,37 @@ import type { SortKey } from "../../sim/client/operation.ts";
 import { toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
-import { itemOf, partitionName } from "./possible-writes.ts";
-import { type Collection, faultOf } from "./query-fault.ts";
-import { singly } from "./singly.ts";
+import { getCollectionName, getOperationItem } from "./possible-writes.ts";
+import { type CollectionWrites, findPageError } from "./query-page-errors.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * Strong queries, page by page and item by item: a page need not show one instant, but each item on
- * it, or missing from it, must be as some order of the writes allows. Order, bounds and limit are
- * exact. Where a page before ended is known by its last item alone; what lies between that and the
- * first item of the next may have been missing from either. Eventual queries and scans are left out.
+ * Checks strongly consistent queries item by item. A page need not be a snapshot, but each item's
+ * presence and value must be consistent with some order of the writes. Sort order, key conditions
+ * and limits are checked exactly.
+ *
+ * Only the last item shows where a page ended, so an item between two pages could belong to either.
+ * Eventually consistent queries and scans are ignored.
  */
 export const queriesAgree: HistoryProperty = {
   kind: "history",
   name: "queries-agree",
   statement:
-    "A strong query gives the items of its partition key that match, in the order of their sort keys, none missing and none stale.",
+    "A strongly consistent query returns all matching items in sort key order, with no missing or stale items.",
   source: "claim K1; developer guide, key conditions of queries",
 
   judge({ operations }) {
-    const queries = operations.filter(isJudged);
+    const queries = operations.filter(isCheckable);
     if (queries.length === 0) {
-      return { verdict: "unknown", checked: 0, reason: "no strong query was answered" };
+      return { verdict: "unknown", checked: 0, reason: "no strongly consistent query succeeded" };
     }
-    const collections = collectionsOf(singly(operations));
-    const before = pagesBefore(queries);
+    const collections = groupCollections(splitTransactions(operations));
+    const before = findPrecedingPages(queries);
     let items = 0;
     for (const query of queries) {
       items += query.page?.items.length ?? 0;
-      const collection = collections.get(partitionName(query)) ?? new Map();
-      const fault = faultOf(query, before.get(query) ?? [], collection);
+      const collection = collections.get(getCollectionName(query)) ?? new Map();
+      const fault = findPageError(query, before.get(query) ?? [], collection);
       if (fault === undefined) continue;
       const { request, process, completed, invoked, key } = query;
       return {
@@ -45,13 +47,16 @@ export const queriesAgree: HistoryProperty = {
     return {
       verdict: "holds",
       checked: queries.length,
-      reason: `${counted(queries.length, "page")} with ${counted(items, "item")}, all as written`,
+      reason: `checked ${counted(queries.length, "page")} with ${counted(items, "item")}; all match the writes`,
     };
   },
 };
 
-/** Queries by an index are about keys that are not the items' own; of a filter nobody knows what it leaves. */
-const isJudged = (operation: Operation): boolean =>
+/**
+ * Index queries use other keys, and the result of a filter cannot be predicted, so neither is
+ * checked.
+ */
+const isCheckable = (operation: Operation): boolean =>
   operation.kind === "query" &&
   isStrong(operation) &&
   operation.outcome === "ok" &&
@@ -59,15 +64,15 @@ const isJudged = (operation: Operation): boolean =>
   operation.range?.index === undefined &&
   operation.range?.isPart !== true;
 
-/** By the partition's name: its items' writes by sort key. */
-function collectionsOf(operations: readonly Operation[]): Map<string, Collection> {
+/** Groups writes by item collection and then by sort key. */
+function groupCollections(operations: readonly Operation[]): Map<string, CollectionWrites> {
   const collections = new Map<string, Map<SortKey | undefined, Operation[]>>();
   for (const operation of operations) {
     if (!isWrite(operation)) continue;
-    const name = partitionName(operation);
+    const name = getCollectionName(operation);
     const collection = collections.get(name) ?? new Map<SortKey | undefined, Operation[]>();
     collections.set(name, collection);
-    const { sort } = itemOf(operation);
+    const { sort } = getOperationItem(operation);
     const list = collection.get(sort);
     if (list === undefined) collection.set(sort, [operation]);
     else list.push(operation);
@@ -76,24 +81,25 @@ function collectionsOf(operations: readonly Operation[]): Map<string, Collection
 }
 
 /**
- * The pages that a page goes on from, the nearest first, back to one with items on it or to the
- * beginning; none at all where one of them is not known.
+ * Maps each page to its preceding pages, nearest first, back to the first non-empty page or the
+ * start of the query. The list is empty if the previous page is unknown.
  */
-function pagesBefore(queries: readonly Operation[]): Map<Operation, readonly Operation[]> {
-  const ending = new Map<string, Operation>();
+function findPrecedingPages(queries: readonly Operation[]): Map<Operation, readonly Operation[]> {
+  const pagesByCursor = new Map<string, Operation>();
   const before = new Map<Operation, readonly Operation[]>();
   for (const query of queries) {
     const { startAfter } = query.range!;
-    const previous = startAfter === undefined ? undefined : ending.get(placeOf(query, startAfter));
+    const previous =
+      startAfter === undefined ? undefined : pagesByCursor.get(getCursorKey(query, startAfter));
     if (previous !== undefined) {
       const earlier = previous.page!.items.length > 0 ? [] : (before.get(previous) ?? []);
       before.set(query, [previous, ...earlier]);
     }
     const last = query.page?.last;
-    if (last !== undefined) ending.set(placeOf(query, last), query);
+    if (last !== undefined) pagesByCursor.set(getCursorKey(query, last), query);
   }
   return before;
 }
 
-const placeOf = (query: Operation, token: string): string =>
+const getCursorKey = (query: Operation, token: string): string =>
   JSON.stringify([query.client, query.key, query.range?.wanted, query.range?.backwards, token]);

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Operation, PageAsked } from "../../sim/client/history.ts";
+import type { Operation, PageRange } from "../../sim/client/history.ts";
 import { itemName } from "../../sim/client/item-key.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
@@ -31,8 +31,8 @@ const remove = (key: string, from: number, until: number): Operation =>
     result: undefined,
   });
 
-/** Keys of one letter, then where the page ends if there is more: "ab |b". */
-function page(text: string, from: number, asked: Partial<PageAsked> = {}): Operation {
+/** Builds a page from one-letter keys, followed by its end key if there are more pages: "ab |b". */
+function page(text: string, from: number, asked: Partial<PageRange> = {}): Operation {
   const [keys = "", last] = text.split(" |");
   const items = [...keys].map((key) => ({ key, sort: undefined, value: 1, bytes: 10 }));
   const range = { wanted: undefined, backwards: false, limit: undefined, startAfter: undefined };
@@ -51,7 +51,7 @@ function page(text: string, from: number, asked: Partial<PageAsked> = {}): Opera
 const judge = (...operations: readonly Operation[]) => scansAreWhole.judge({ operations });
 const here = ["a", "b", "c"].map((key) => put(key, 0, 1));
 
-test("a scan of one page or of several shows everything", (t) => {
+test("a scan that returns every item passes, in one page or several", (t) => {
   t.is(judge(...here, page("abc", 5)).verdict, "holds");
   const first = page("ab |b", 5);
   const second = page("c", 7, { pageOf: first.request, startAfter: "b" });
@@ -60,13 +60,13 @@ test("a scan of one page or of several shows everything", (t) => {
   t.is(found.reason, "1 scan of 2 pages, no item missing");
 });
 
-test("an item that was there all the while must be shown", (t) => {
+test("an item that existed throughout the scan must be returned", (t) => {
   const found = judge(...here, page("ac", 5));
   t.is(found.verdict, "broken");
   t.regex(found.reason, /lacks t\/b, which was there all the while/);
 });
 
-test("an item that came or went while the scan lasted may be shown or not", (t) => {
+test("an item created or deleted during the scan may be omitted", (t) => {
   const first = page("a |a", 5);
   const second = page("c", 9, { pageOf: first.request, startAfter: "a" });
   t.is(judge(...here, remove("b", 7, 8), first, second).verdict, "holds");
@@ -75,25 +75,25 @@ test("an item that came or went while the scan lasted may be shown or not", (t) 
   t.is(judge(...here, remove("b", 2, 3), page("ac", 5)).verdict, "holds");
 });
 
-test("no item is shown twice, and no page holds more than its limit", (t) => {
+test("no item is returned twice, and no page exceeds its limit", (t) => {
   const first = page("ab |b", 5);
   const second = page("bc", 7, { pageOf: first.request, startAfter: "b" });
   t.regex(judge(...here, first, second).reason, /shows t\/b twice/);
   t.regex(judge(...here, page("abc", 5, { limit: 2 })).reason, /a page of 3 items/);
 });
 
-test("a scan that did not come to its end, and an eventual one, say nothing", (t) => {
+test("incomplete and eventually consistent scans are not checked", (t) => {
   t.is(judge(...here, page("a |a", 5)).verdict, "unknown");
   t.is(judge(...here, { ...page("a", 5), consistency: "eventual" }).verdict, "unknown");
 });
 
-test("items of other tables are not missing", (t) => {
+test("items of other tables do not count as missing", (t) => {
   const item = { key: "z", table: "u" };
   const other = { ...put("z", 0, 1), key: itemName(item), item };
   t.is(judge(...here, other, page("abc", 5)).verdict, "holds");
 });
 
-test("a scan may not show a deleted item or one that was never written", (t) => {
+test("a scan may not return a deleted item or one that was never written", (t) => {
   const deleted = [put("a", 0, 1), remove("a", 2, 3), page("a", 10)];
   t.is(scansAreWhole.judge({ operations: deleted }).verdict, "broken");
   t.is(scansAreWhole.judge({ operations: [put("a", 0, 1), page("ab", 10)] }).verdict, "broken");

@@ -1,39 +1,49 @@
 import { isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
-import { type ItemKey, itemKeyOf, itemName } from "../../sim/client/item-key.ts";
+import { type ItemKey, itemName, toItemKey } from "../../sim/client/item-key.ts";
 import type { PageItem } from "../../sim/client/operation.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
-import { isPossible, itemOf, possibleWrites, writesByItem } from "./possible-writes.ts";
-import { singly } from "./singly.ts";
+import {
+  findPossibleWrites,
+  getOperationItem,
+  groupWritesByItem,
+  isPossibleValue,
+} from "./possible-writes.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
- * A scan that came to its end, all its pages together: every item that must have been there all the
- * while is on one of them, none is on two, and no page holds more than was asked for. Between its
- * first page and its last a strong scan may see an item before or after a write, as each page is of
- * an instant of its own; an eventual one is left out.
+ * Checks all pages of a completed, strongly consistent scan together. Every item that existed
+ * throughout must appear exactly once, and no page may exceed its limit. Each page is read at a
+ * different time, so a scan may or may not see a concurrent write. Eventually consistent scans are
+ * ignored.
  */
 export const scansAreWhole: HistoryProperty = {
   kind: "history",
   name: "scans-are-whole",
-  statement: "A strong scan shows every item that was there all the while, and shows it once.",
+  statement:
+    "A strongly consistent scan returns every item that existed throughout the scan, exactly once.",
   source: "claim K1; developer guide, Scan",
 
   judge({ operations }) {
-    const scans = wholeScans(operations);
+    const scans = listCompleteScans(operations);
     if (scans.length === 0) {
-      return { verdict: "unknown", checked: 0, reason: "no strong scan came to its end" };
+      return {
+        verdict: "unknown",
+        checked: 0,
+        reason: "no strongly consistent scan ran to completion",
+      };
     }
-    const single = singly(operations);
-    const writes = writesByItem(single);
-    const items = itemsByTable(single);
+    const single = splitTransactions(operations);
+    const writes = groupWritesByItem(single);
+    const items = groupItemsByTable(single);
     for (const pages of scans) {
-      const what = faultOf(pages, items, writes);
-      if (what === undefined) continue;
+      const error = findScanError(pages, items, writes);
+      if (error === undefined) continue;
       const { request, process, invoked } = pages[0]!;
       return {
         verdict: "broken",
         checked: scans.length,
-        reason: `scan r${request} (${process}) ${what}`,
+        reason: `scan r${request} (${process}) ${error}`,
         at: pages.at(-1)?.completed ?? invoked,
         operations: pages.map((page) => page.request).slice(0, 9),
       };
@@ -42,20 +52,20 @@ export const scansAreWhole: HistoryProperty = {
     return {
       verdict: "holds",
       checked: scans.length,
-      reason: `${counted(scans.length, "scan")} of ${counted(pages, "page")}, no item missing`,
+      reason: `checked ${counted(scans.length, "scan")} with ${counted(pages, "page")}; no item is missing`,
     };
   },
 };
 
-/** The pages of each scan in their order, of those whose last page says that there is no more. */
-function wholeScans(operations: readonly Operation[]): readonly (readonly Operation[])[] {
+/** Lists the pages, in order, of each scan that reached its last page. */
+function listCompleteScans(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   const byFirst = new Map<number, Operation[]>();
   for (const operation of operations) {
     const { kind, outcome, page, range } = operation;
     if (kind !== "scan" || !isStrong(operation) || outcome !== "ok" || page === undefined) {
       continue;
     }
-    // Of an index, or of one part among several, nobody knows what belongs to it.
+    // The expected items of an index scan or of one parallel scan segment are unknown.
     if (range?.index !== undefined || range?.isPart === true) continue;
     const first = range?.pageOf ?? operation.retryOf ?? operation.request;
     const pages = byFirst.get(first);
@@ -67,47 +77,50 @@ function wholeScans(operations: readonly Operation[]): readonly (readonly Operat
   );
 }
 
-/** The items that were ever written, by table. */
-function itemsByTable(operations: readonly Operation[]): ReadonlyMap<string, readonly ItemKey[]> {
+/** Lists all items that were ever written, by table. */
+function groupItemsByTable(
+  operations: readonly Operation[],
+): ReadonlyMap<string, readonly ItemKey[]> {
   const byTable = new Map<string, Map<string, ItemKey>>();
   for (const operation of operations.filter(isWrite)) {
-    const item = itemOf(operation);
+    const item = getOperationItem(operation);
     const items = byTable.get(item.table ?? "") ?? new Map<string, ItemKey>();
     byTable.set(item.table ?? "", items.set(operation.key, item));
   }
   return new Map([...byTable].map(([table, items]) => [table, [...items.values()]]));
 }
 
-function faultOf(
+function findScanError(
   pages: readonly Operation[],
   items: ReadonlyMap<string, readonly ItemKey[]>,
   writes: ReadonlyMap<string, readonly Operation[]>,
 ): string | undefined {
-  const { table } = itemOf(pages[0]!);
-  const shown = new Set<string>();
+  const { table } = getOperationItem(pages[0]!);
+  const returned = new Set<string>();
   const [from, until] = [pages[0]!.invoked, pages.at(-1)!.completed ?? Number.POSITIVE_INFINITY];
   for (const { page, range } of pages) {
     const { limit = Number.POSITIVE_INFINITY } = range!;
     const found = page!.items.length;
-    if (found > limit) return `has a page of ${counted(found, "item")}, expected at most ${limit}`;
+    if (found > limit)
+      return `returned a page of ${counted(found, "item")}, expected at most ${limit}`;
     for (const item of page!.items) {
-      const name = nameOf(item, table);
-      if (shown.has(name)) return `shows ${name} twice`;
-      shown.add(name);
-      if (!isPossible(possibleWrites(writes.get(name) ?? [], from, until), item.value)) {
-        return `shows ${name} as ${item.value}, a value that it did not have during the scan`;
+      const name = getItemName(item, table);
+      if (returned.has(name)) return `returned ${name} twice`;
+      returned.add(name);
+      if (!isPossibleValue(findPossibleWrites(writes.get(name) ?? [], from, until), item.value)) {
+        return `returned ${name} as ${item.value}, a value that it did not have during the scan`;
       }
     }
   }
   const missing = (items.get(table ?? "") ?? []).find((item) => {
     const name = itemName(item);
-    if (shown.has(name)) return false;
-    return !isPossible(possibleWrites(writes.get(name) ?? [], from, until), undefined);
+    if (returned.has(name)) return false;
+    return !isPossibleValue(findPossibleWrites(writes.get(name) ?? [], from, until), undefined);
   });
   return missing === undefined
     ? undefined
-    : `lacks ${itemName(missing)}, which was there all the while`;
+    : `omitted ${itemName(missing)}, which existed throughout the scan`;
 }
 
-const nameOf = ({ key, sort }: PageItem, table: string | undefined): string =>
-  itemName(itemKeyOf({ key, sort, table }));
+const getItemName = ({ key, sort }: PageItem, table: string | undefined): string =>
+  itemName(toItemKey({ key, sort, table }));

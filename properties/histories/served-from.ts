@@ -2,7 +2,7 @@ import { type Duration, toSeconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 
-/** Of the attempts made at or after `from`, while the load lasts, at least `share` are answered. */
+/** Checks that at least `share` of the workload's attempts made at or after `from` are served. */
 export const servedFrom = (options: {
   readonly from: Duration;
   readonly share: number;
@@ -10,7 +10,7 @@ export const servedFrom = (options: {
   kind: "history",
   isNumeric: true,
   name: `served from ${toSeconds(options.from)} s`,
-  statement: `From ${toSeconds(options.from)} s on, ${percentText(options.share)} of the attempts are answered.`,
+  statement: `From ${toSeconds(options.from)} s on, at least ${formatPercent(options.share)} of attempts are served.`,
   source: "ATC '22, §6.3 (availability: requests that succeed over requests processed)",
 
   judge({ operations }) {
@@ -18,18 +18,18 @@ export const servedFrom = (options: {
     const attempts = operations.filter(({ phase, invoked }) => phase === "load" && invoked >= from);
     const checked = attempts.length;
     if (checked === 0) {
-      const reason = `nobody asked for anything from ${toSeconds(from)} s on`;
+      const reason = `the workload sent no requests after ${toSeconds(from)} s`;
       return { verdict: "unknown", checked, reason };
     }
     const unserved = attempts.filter(
       ({ outcome, error }) => outcome !== "ok" && error !== "condition-failed",
     );
     const served = checked - unserved.length;
-    const reason = `${percentText(served / checked)} of ${counted(checked, "attempt")} answered`;
+    const reason = `served ${formatPercent(served / checked)} of ${counted(checked, "attempt")}`;
     if (served >= checked * share) return { verdict: "holds", checked, reason };
     const { request, invoked } = unserved[0]!;
     return { verdict: "broken", checked, reason, at: invoked, operations: [request] };
   },
 });
 
-const percentText = (share: number): string => `${Number((share * 100).toFixed(2))} %`;
+const formatPercent = (share: number): string => `${Number((share * 100).toFixed(2))} %`;

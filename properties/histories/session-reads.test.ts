@@ -3,11 +3,11 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { causalReads, neverBackInTime, writesInOrder } from "./never-back-in-time.ts";
-import { sessionReads } from "./session-reads.ts";
+import { checkSessionGuarantees } from "./session-reads.ts";
 
 let requests = 0;
 
-/** One answered operation of client 0 on item "x", from `from` to `until`. */
+/** Builds a successful operation of client 0 on item "x", lasting from `from` to `until`. */
 function operation(
   kind: "put" | "get",
   from: number,
@@ -41,7 +41,7 @@ function operation(
 
 const eventual = { consistency: "eventual" } as const;
 
-/** A page of a global index that shows "x" as of a version. */
+/** Builds a GSI page that returns the given version of "x". */
 const indexPage = (from: number, until: number, version: number): Operation =>
   operation("get", from, until, 0, {
     kind: "query",
@@ -71,11 +71,11 @@ const indexPage = (from: number, until: number, version: number): Operation =>
     },
   });
 
-/** What broke, but for what is causal only. */
+/** Lists the violations of the session guarantees, excluding causal ones. */
 const inSession = (history: readonly Operation[]) =>
-  sessionReads(history).found.filter(({ guarantee }) => guarantee !== "causal");
+  checkSessionGuarantees(history).found.filter(({ guarantee }) => guarantee !== "causal");
 
-test("a read behind its client's own write must show it", (t) => {
+test("a read after its client's own write must return that write", (t) => {
   const history = [operation("put", 0, 10, 5), operation("get", 11, 20, 4, eventual)];
   t.deepEqual(
     inSession(history).map(({ guarantee, type, version, known }) => [
@@ -86,13 +86,13 @@ test("a read behind its client's own write must show it", (t) => {
   t.is(neverBackInTime("eventual").judge({ operations: history }).verdict, "broken");
 });
 
-test("a read that began before the write was answered may show less", (t) => {
+test("a read that began before the write was acknowledged may return an older version", (t) => {
   const history = [operation("put", 0, 10, 5), operation("get", 9, 20, 4, eventual)];
-  t.deepEqual(sessionReads(history).found, []);
+  t.deepEqual(checkSessionGuarantees(history).found, []);
   t.is(neverBackInTime("eventual").judge({ operations: history }).verdict, "holds");
 });
 
-test("a read must not show less than one of its type before it", (t) => {
+test("a read must not return an older version than an earlier read of the same type", (t) => {
   const history = [indexPage(0, 10, 7), indexPage(11, 20, 6)];
   t.deepEqual(
     inSession(history).map(({ guarantee, type }) => [guarantee, type]),
@@ -100,7 +100,7 @@ test("a read must not show less than one of its type before it", (t) => {
   );
 });
 
-test("a slow read is held to what was known when it began, however much is known by its answer", (t) => {
+test("a slow read is checked against what its client had seen when it began", (t) => {
   const later = Array.from({ length: 20 }, (_, at) =>
     operation("put", 30 + 10 * at, 35 + 10 * at, 10 + at),
   );
@@ -112,12 +112,12 @@ test("a slow read is held to what was known when it began, however much is known
   );
 });
 
-test("an index is not held to what other reads have shown, nor to other clients' writes", (t) => {
+test("an index read is not checked against other types of read or other clients' writes", (t) => {
   const others = operation("put", 0, 10, 9, { client: 1 });
   t.deepEqual(inSession([others, operation("get", 0, 10, 9), indexPage(11, 20, 6)]), []);
 });
 
-test("a write stands behind its client's earlier writes, and behind what it had read", (t) => {
+test("a write is ordered after its client's earlier writes and reads", (t) => {
   const late = [
     operation("put", 0, 10, 5),
     operation("get", 11, 12, 8, eventual),
@@ -136,9 +136,9 @@ test("a write stands behind its client's earlier writes, and behind what it had 
   t.is(writesInOrder.judge({ operations: late.slice(0, 1) }).verdict, "unknown");
 });
 
-test("who reads a write knows what its writer knew", (t) => {
+test("a client that reads a write depends on everything its writer had seen", (t) => {
   const story = (begun: number) => [
-    // Client 0 writes x, then y; client 1 reads y, and then x as it was before.
+    // Client 0 writes x and then y. Client 1 reads y and then the old value of x.
     operation("put", 0, 10, 5),
     operation("put", begun, begun + 5, 6, { key: "y" }),
     operation("get", 30, 31, 6, { key: "y", client: 1 }),
@@ -148,11 +148,11 @@ test("who reads a write knows what its writer knew", (t) => {
   t.is(verdict, "broken");
   t.regex(reason, /1 of 1 read .* version 4 after 5 \(causal\)/);
   t.is(neverBackInTime("eventual").judge({ operations: story(11) }).verdict, "holds");
-  // The second write was asked for before the first was answered: neither led to the other.
+  // The second write began before the first was acknowledged, so neither caused the other.
   t.is(causalReads("eventual").judge({ operations: story(9) }).verdict, "holds");
 });
 
-test("knowledge passes through a third client, by a write of which nobody was told", (t) => {
+test("causality passes through a third client, via an unacknowledged write", (t) => {
   const nobodyKnows = { completed: undefined, outcome: "info", version: 0, position: 7 } as const;
   const story = [
     operation("put", 0, 10, 5),
@@ -165,12 +165,12 @@ test("knowledge passes through a third client, by a write of which nobody was to
   t.is(causalReads("strong").judge({ operations: story.toSpliced(3, 1) }).verdict, "holds");
 });
 
-test("of reads of which there are none nothing is known", (t) => {
+test("the verdict is unknown for a type of read that never occurs", (t) => {
   const { verdict } = neverBackInTime("index").judge({ operations: [operation("get", 0, 1, 1)] });
   t.is(verdict, "unknown");
 });
 
-test("too many clients with too many requests are not judged for what is causal", (t) => {
+test("causality is not checked with too many clients and requests", (t) => {
   const crowd = [operation("put", 0, 1, 1), operation("get", 2, 3, 1, { client: 6_000_000 })];
   t.is(causalReads("strong").judge({ operations: crowd }).verdict, "unknown");
   t.is(neverBackInTime("strong").judge({ operations: crowd }).verdict, "holds");

@@ -1,81 +1,92 @@
 /**
- * What one client sees, against what it wrote and read before: the four session guarantees (Terry et
- * al., PDIS 1994) and causality, by item and version, in the order of the clients' clocks.
+ * The four session guarantees (Terry et al., PDIS 1994) and causal consistency. Each compares the
+ * item versions that a client sees with those it wrote and read earlier, ordered by client time.
  */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { partsByItem } from "./by-item.ts";
-import { type CausalPast, causalPast, isCausalityKnown } from "./causal-past.ts";
-import { type Known, knownBefore, note } from "./known-versions.ts";
-import { saysPosition } from "./positions.ts";
-import { itemsShown, type ReadType, readTypeOf, readTypes } from "./shown-items.ts";
+import { splitHistoryByItem } from "./by-item.ts";
+import { type CausalPast, canTrackCausality, createCausalPast } from "./causal-past.ts";
+import {
+  findVersionBefore,
+  type ObservedVersion,
+  recordObservedVersion,
+} from "./known-versions.ts";
+import { hasPosition } from "./positions.ts";
+import { getReadType, listReturnedItems, type ReadType, readTypes } from "./read-results.ts";
 
-export type Guarantee =
+export type SessionGuarantee =
   | "read-your-writes"
   | "monotonic-reads"
   | "monotonic-writes"
   | "writes-follow-reads"
   | "causal";
 
-/** An operation that has an older version of an item than its client knew already. */
-export interface BackInTime {
-  readonly guarantee: Guarantee;
-  /** Of the read; for a write that does not follow a read, of that one. A write after a write: none. */
+/** An operation whose item version is older than one that its client had already seen. */
+export interface SessionViolation {
+  readonly guarantee: SessionGuarantee;
+  /**
+   * The type of the read, or for writes-follow-reads, of the earlier read. Undefined for monotonic
+   * writes.
+   */
   readonly type: ReadType | undefined;
   readonly operation: Operation;
   readonly item: string;
   readonly version: number;
-  /** What the client knew, and by which operation. */
+  /** The newer version that the client had seen. `by` is the operation that saw it. */
   readonly known: number;
   readonly by: Operation;
 }
 
 export interface SessionReads {
-  /** Items seen, by type of read. */
+  /** The number of items read, by type of read. */
   readonly seen: Readonly<Record<ReadType, number>>;
-  /** Writes that their client had read the item before, by type of read; and those it had written. */
+  /**
+   * The number of writes whose client had already read the item, by type of read, or had already
+   * written it.
+   */
   readonly followed: Readonly<Record<ReadType | "write", number>>;
-  readonly found: readonly BackInTime[];
-  /** Answers that do not say which write they show or made, and so are not judged. */
+  readonly found: readonly SessionViolation[];
+  /** The number of responses that have no version and so cannot be checked. */
   readonly unplaced: number;
-  /** Whether causality was judged: not where there are too many clients and operations. */
+  /** Whether causality was checked. It is skipped if there are too many clients and operations. */
   readonly isCausalKnown: boolean;
 }
 
-/** What clients have come to know so far, by client and item. */
-interface Memory extends Omit<SessionReads, "isCausalKnown" | "unplaced"> {
+/** The versions that each client has observed so far, by client and item. */
+interface SessionState extends Omit<SessionReads, "isCausalKnown" | "unplaced"> {
   readonly seen: Record<ReadType, number>;
   readonly followed: Record<ReadType | "write", number>;
-  readonly found: BackInTime[];
-  readonly written: Map<string, Known[]>;
-  /** By type of read, too. */
-  readonly read: Map<string, Known[]>;
+  readonly found: SessionViolation[];
+  readonly written: Map<string, ObservedVersion[]>;
+  /** Also keyed by type of read. */
+  readonly read: Map<string, ObservedVersion[]>;
   readonly past: CausalPast | undefined;
-  /** The earliest invocation of the operations that are still to come. */
+  /** The earliest invocation time among the remaining operations. */
   since: number;
 }
 
 /**
- * Only what had ended before an operation began counts, and for monotonic reads only reads of the same
- * type. What is causal is wider: it counts what the client learned in any way, also through others.
- * An item that an index does not show is not judged: it may be under another key by then.
+ * Finds violations of the session guarantees. An operation is compared only with those that
+ * completed before it began, and for monotonic reads only with reads of the same type. Causal
+ * consistency also counts what the client learned through other clients. An item missing from an
+ * index page is not checked, because its index key may have changed.
  */
-export function sessionReads(operations: readonly Operation[]): SessionReads {
-  const answered = inOrderOfAnswers(operations);
-  return readsOf(answered, causalPast(answered, makersOf(operations)));
+export function checkSessionGuarantees(operations: readonly Operation[]): SessionReads {
+  const answered = sortByCompletion(operations);
+  return replaySessions(answered, createCausalPast(answered, indexWritesByVersion(operations)));
 }
 
-/** How much of it there was. */
+/** Counts of the checked reads and the violations. */
 export interface SessionCounts extends Pick<SessionReads, "seen" | "unplaced" | "isCausalKnown"> {
-  count(type: ReadType | undefined, guarantee: Guarantee): number;
+  count(type: ReadType | undefined, guarantee: SessionGuarantee): number;
 }
 
 /**
- * Counts of a history of any length. Where it is too long for causality, an item is judged without the
- * others.
+ * Works for a history of any length. If it is too long to track causality, each item is checked
+ * separately.
  */
 export function countSessionReads(operations: readonly Operation[]): SessionCounts {
-  const isCausalKnown = isCausalityKnown(operations.filter(isAnswered));
+  const isCausalKnown = canTrackCausality(operations.filter(isAnswered));
   const seen = { strong: 0, eventual: 0, index: 0 };
   const counts = new Map<string, number>();
   let unplaced = 0;
@@ -87,10 +98,10 @@ export function countSessionReads(operations: readonly Operation[]): SessionCoun
       counts.set(name, (counts.get(name) ?? 0) + 1);
     }
   };
-  if (isCausalKnown) add(sessionReads(operations));
+  if (isCausalKnown) add(checkSessionGuarantees(operations));
   else {
-    for (const part of partsByItem({ operations })) {
-      add(readsOf(inOrderOfAnswers(part.operations), undefined));
+    for (const part of splitHistoryByItem({ operations })) {
+      add(replaySessions(sortByCompletion(part.operations), undefined));
     }
   }
   const count: SessionCounts["count"] = (type, guarantee) =>
@@ -98,111 +109,126 @@ export function countSessionReads(operations: readonly Operation[]): SessionCoun
   return { seen, unplaced, isCausalKnown, count };
 }
 
-const emptyReads = (): Pick<Memory, "seen" | "followed" | "found"> => ({
+const createEmptyResult = (): Pick<SessionState, "seen" | "followed" | "found"> => ({
   seen: { strong: 0, eventual: 0, index: 0 },
   followed: { strong: 0, eventual: 0, index: 0, write: 0 },
   found: [],
 });
 
-function readsOf(answered: readonly Operation[], past: CausalPast | undefined): SessionReads {
-  const memory: Memory = {
-    ...emptyReads(),
+function replaySessions(
+  answered: readonly Operation[],
+  past: CausalPast | undefined,
+): SessionReads {
+  const state: SessionState = {
+    ...createEmptyResult(),
     written: new Map(),
     read: new Map(),
     past,
     since: Number.NEGATIVE_INFINITY,
   };
-  const earliest = earliestFrom(answered);
+  const earliest = computeEarliestInvocations(answered);
   for (const [place, operation] of answered.entries()) {
-    memory.since = earliest[place]!;
-    const type = readTypeOf(operation);
+    state.since = earliest[place]!;
+    const type = getReadType(operation);
     if (type !== undefined) {
-      for (const { item, version } of itemsShown(operation)) {
-        onShown(memory, type, { operation, item, version });
+      for (const { item, version } of listReturnedItems(operation)) {
+        onRead(state, type, { operation, item, version });
       }
     } else if (isWrite(operation)) {
       const { key: item, version = 0 } = operation;
-      if (version > 0) onWritten(memory, { operation, item, version });
+      if (version > 0) onWrite(state, { operation, item, version });
     }
   }
-  const { seen, followed, found } = memory;
-  const unplaced = answered.filter(isUnplaced).length;
+  const { seen, followed, found } = state;
+  const unplaced = answered.filter(lacksPosition).length;
   return { seen, followed, found, unplaced, isCausalKnown: past !== undefined };
 }
 
-/** By place: the earliest invocation from there on. */
-function earliestFrom(answered: readonly Operation[]): Float64Array {
+/** For each index, the earliest invocation time of the operations from that index on. */
+function computeEarliestInvocations(answered: readonly Operation[]): Float64Array {
   const earliest = new Float64Array(answered.length);
-  let least = Number.POSITIVE_INFINITY;
+  let min = Number.POSITIVE_INFINITY;
   for (let place = answered.length - 1; place >= 0; place -= 1) {
-    least = Math.min(least, answered[place]!.invoked);
-    earliest[place] = least;
+    min = Math.min(min, answered[place]!.invoked);
+    earliest[place] = min;
   }
   return earliest;
 }
 
-const isUnplaced = (operation: Operation): boolean =>
-  (operation.kind === "get" || isWrite(operation)) && !saysPosition(operation);
+const lacksPosition = (operation: Operation): boolean =>
+  (operation.kind === "get" || isWrite(operation)) && !hasPosition(operation);
 
-type Shown = Pick<BackInTime, "operation" | "item" | "version">;
+type ItemObservation = Pick<SessionViolation, "operation" | "item" | "version">;
 
-function onShown(memory: Memory, type: ReadType, shown: Shown): void {
-  const { written, read, past } = memory;
-  const { operation, item, version } = shown;
+function onRead(state: SessionState, type: ReadType, observation: ItemObservation): void {
+  const { written, read, past } = state;
+  const { operation, item, version } = observation;
   const { client, invoked } = operation;
   const place = `${client} ${item}`;
-  const own = `${type} ${place}`;
-  memory.seen[type] += 1;
-  compare(memory, "read-your-writes", type, shown, knownBefore(written.get(place), invoked));
-  compare(memory, "monotonic-reads", type, shown, knownBefore(read.get(own), invoked));
-  compare(memory, "causal", type, shown, past?.newest(operation, item));
-  note(read, own, version, operation, memory.since);
+  const readKey = `${type} ${place}`;
+  state.seen[type] += 1;
+  compare(
+    state,
+    "read-your-writes",
+    type,
+    observation,
+    findVersionBefore(written.get(place), invoked),
+  );
+  compare(
+    state,
+    "monotonic-reads",
+    type,
+    observation,
+    findVersionBefore(read.get(readKey), invoked),
+  );
+  compare(state, "causal", type, observation, past?.newest(operation, item));
+  recordObservedVersion(read, readKey, version, operation, state.since);
   past?.learn(operation, item, version);
 }
 
-function onWritten(memory: Memory, made: Shown): void {
-  const { written, read, past, followed } = memory;
-  const { operation, item, version } = made;
+function onWrite(state: SessionState, write: ItemObservation): void {
+  const { written, read, past, followed } = state;
+  const { operation, item, version } = write;
   const { client, invoked } = operation;
   const place = `${client} ${item}`;
-  const before = knownBefore(written.get(place), invoked);
+  const before = findVersionBefore(written.get(place), invoked);
   if (before !== undefined) followed.write += 1;
-  compare(memory, "monotonic-writes", undefined, made, before);
+  compare(state, "monotonic-writes", undefined, write, before);
   for (const type of readTypes) {
-    const seen = knownBefore(read.get(`${type} ${place}`), invoked);
+    const seen = findVersionBefore(read.get(`${type} ${place}`), invoked);
     if (seen !== undefined) followed[type] += 1;
-    compare(memory, "writes-follow-reads", type, made, seen);
+    compare(state, "writes-follow-reads", type, write, seen);
   }
-  note(written, place, version, operation, memory.since);
+  recordObservedVersion(written, place, version, operation, state.since);
   past?.learn(operation, item, version);
 }
 
 function compare(
-  { found }: Memory,
-  guarantee: Guarantee,
+  { found }: SessionState,
+  guarantee: SessionGuarantee,
   type: ReadType | undefined,
-  shown: Shown,
-  known: Known | undefined,
+  observation: ItemObservation,
+  known: ObservedVersion | undefined,
 ): void {
-  if (known === undefined || known.version <= shown.version) return;
-  found.push({ guarantee, type, ...shown, known: known.version, by: known.by });
+  if (known === undefined || known.version <= observation.version) return;
+  found.push({ guarantee, type, ...observation, known: known.version, by: known.by });
 }
 
 const isAnswered = ({ outcome, completed }: Operation): boolean =>
   outcome === "ok" && completed !== undefined;
 
-const inOrderOfAnswers = (operations: readonly Operation[]): readonly Operation[] =>
+const sortByCompletion = (operations: readonly Operation[]): readonly Operation[] =>
   operations
     .filter(isAnswered)
     .sort((left, right) => (left.completed ?? 0) - (right.completed ?? 0));
 
-/** By item and version: also writes that nobody was told of. */
-function makersOf(operations: readonly Operation[]): ReadonlyMap<string, Operation> {
-  const makers = new Map<string, Operation>();
+/** Indexes writes by item and version, including writes that were never acknowledged. */
+function indexWritesByVersion(operations: readonly Operation[]): ReadonlyMap<string, Operation> {
+  const writers = new Map<string, Operation>();
   for (const operation of operations) {
     if (!isWrite(operation)) continue;
     const position = operation.position ?? operation.version ?? 0;
-    if (position > 0) makers.set(`${operation.key} ${position}`, operation);
+    if (position > 0) writers.set(`${operation.key} ${position}`, operation);
   }
-  return makers;
+  return writers;
 }

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { SortKey } from "../../sim/client/operation.ts";
-import { compareSorts, isWanted } from "./sort-order.ts";
+import { compareSortKeys, matchesSortCondition } from "./sort-order.ts";
 
-test("texts are in the order of their UTF-8 bytes, which is not that of UTF-16", (t) => {
+test("strings sort by UTF-8 bytes, not by UTF-16 code units", (t) => {
   const texts = [
     "",
     "Z",
@@ -19,17 +19,17 @@ test("texts are in the order of their UTF-8 bytes, which is not that of UTF-16",
   const byBytes = [...texts].sort((one, other) =>
     Buffer.compare(Buffer.from(one), Buffer.from(other)),
   );
-  t.deepEqual([...texts].reverse().sort(compareSorts), byBytes);
+  t.deepEqual([...texts].reverse().sort(compareSortKeys), byBytes);
   t.true("\uffff" > "\u{10000}", "or there is nothing to tell");
 });
 
-test("numbers are in the order of their size", (t) => {
-  t.deepEqual([10, 9, -1, 0.5].sort(compareSorts), [-1, 0.5, 9, 10]);
+test("numbers sort by value", (t) => {
+  t.deepEqual([10, 9, -1, 0.5].sort(compareSortKeys), [-1, 0.5, 9, 10]);
 });
 
-test("each comparison takes in the sort keys it says", (t) => {
-  const among = (keys: readonly SortKey[], wanted: Parameters<typeof isWanted>[0]) =>
-    keys.filter((sort) => isWanted(wanted, sort));
+test("each sort key condition matches the expected keys", (t) => {
+  const among = (keys: readonly SortKey[], wanted: Parameters<typeof matchesSortCondition>[0]) =>
+    keys.filter((sort) => matchesSortCondition(wanted, sort));
   const numbers = [1, 2, 3];
   t.deepEqual(among(numbers, { kind: "all" }), [1, 2, 3]);
   t.deepEqual(among(numbers, { kind: "equals", value: 2 }), [2]);

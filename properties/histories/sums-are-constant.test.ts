@@ -71,17 +71,17 @@ const sums = (...more: readonly Operation[]) =>
 const once = (...more: readonly Operation[]) =>
   moneyMovesOnce.judge({ operations: [...opened, ...more] }).verdict;
 
-test("a look at all accounts that finds less than was paid in breaks the sum", (t) => {
+test("a snapshot of all accounts with less than the deposited total fails", (t) => {
   t.is(sums(looked(99, 101)), "holds");
   t.is(sums(looked(99, 100)), "broken");
 });
 
-test("so does the audit, also of accounts that keep the numbers of transfers", (t) => {
+test("final reads with the wrong total fail, even if accounts store transfer numbers", (t) => {
   t.is(sums(...audit("99 t5", "101 t5 t2")), "holds");
   t.is(sums(...audit("99 t5", 100)), "broken");
 });
 
-test("nobody who looked at all accounts is no verdict", (t) => {
+test("the verdict is unknown without a snapshot of all accounts", (t) => {
   t.is(sums(looked(100)), "unknown");
   t.is(sumsAreConstant.judge({ operations: [] }).verdict, "unknown");
 });
@@ -93,14 +93,14 @@ test("an acknowledged transfer moves its money once, however many attempts it to
   t.is(once(lost, again, ...audit(98, 102)), "broken");
 });
 
-test("a transfer of unknown outcome may have moved its money or not", (t) => {
+test("a transfer with an unknown outcome may or may not have moved its money", (t) => {
   const lost = transfer(10, { outcome: "info" });
   t.is(once(lost, ...audit(99, 101)), "holds");
   t.is(once(lost, ...audit(100, 100)), "holds");
   t.is(once(lost, ...audit(98, 102)), "broken");
 });
 
-test("a cancelled transfer moves nothing, whatever its first attempt was told", (t) => {
+test("a canceled transfer moves nothing, regardless of its first attempt's response", (t) => {
   const lost = transfer(10, { outcome: "info", token: "t10" });
   const told = { outcome: "fail", error: "transaction-canceled", token: "t10" } as const;
   const again = transfer(11, { attempt: 1, retryOf: lost.request, ...told });
@@ -108,7 +108,7 @@ test("a cancelled transfer moves nothing, whatever its first attempt was told", 
   t.is(once(transfer(12), lost, again, ...audit(98, 102)), "broken");
 });
 
-test("two puts under one transfer's number count once", (t) => {
+test("two puts with the same transfer number count once", (t) => {
   const debit = (request: number, outcome: Operation["outcome"]) =>
     operation(request, {
       kind: "put",

@@ -16,45 +16,49 @@ import type {
   Transaction,
   TransactionReport,
 } from "../transactions/transaction-history.ts";
-import { requestsOf } from "./singly.ts";
+import { mergeTokenAttempts } from "./single-item-operations.ts";
 
-type One = Transaction<RegisterOperation>;
-type Touch = Pick<Operation, "kind" | "key" | "argument" | "result" | "version">;
+type RegisterTransaction = Transaction<RegisterOperation>;
+type ItemAccess = Pick<Operation, "kind" | "key" | "argument" | "result" | "version">;
 
 /**
- * Transactions together with single requests, each of those a transaction of its own. The position
- * of a write in its partition's log is the version that it makes, so that nothing has to be guessed;
- * where an answer does not tell it (nobody answered, or another coordinator finished), it is found by
- * the value, if that is the only one. Where a system tells no positions at all, values have to do, and
- * the verdict is unknown if one was written to an item more than once. Eventual reads, queries and scans promise nothing of the kind,
- * and what is read of a key that is also deleted is not looked at: where no item is, there is no
- * version. Real time is not asked for: the protocol does not promise it.
+ * Checks transactions together with single-item requests, each of which counts as its own
+ * transaction. Real-time order is not required, because the protocol does not guarantee it.
+ *
+ * A write's log position is its version. If the response lacks the position (there was no response,
+ * or another coordinator finished), the write is identified by its value, provided that is unique.
+ * If a system reports no positions at all, only values are used, and the verdict is unknown if a
+ * value was written to an item twice.
+ *
+ * Eventually consistent reads, queries and scans are ignored. So are reads that find no item under
+ * a key that is deleted in the history, because they have no version.
  */
 export const transactionsSerializable: HistoryProperty = {
   kind: "history",
   name: "transactions-serializable",
-  statement: "Transactions and single requests are as if they had run one after the other.",
+  statement:
+    "Transactions and single-item requests behave as if they ran one at a time, in some order.",
   source: "ATC '23, §3.1, §3.2 (serializable with every single operation); claim T1",
 
   judge(history) {
-    const transactions = transactionsOf(history);
+    const transactions = buildTransactions(history);
     const checked = transactions.filter(({ operations }) => operations.length > 1).length;
     if (checked === 0) {
-      return { verdict: "unknown", checked, reason: "no transaction of several items to judge" };
+      return { verdict: "unknown", checked, reason: "the history has no multi-item transactions" };
     }
-    const hasPositions = !requestsOf(history.operations).some(hasNoPositions);
+    const hasPositions = !mergeTokenAttempts(history.operations).some(hasNoPositions);
     const { models, anomalies } = hasPositions
       ? checkKnownVersions({ transactions })
-      : reportByValues(transactions);
+      : checkByValues(transactions);
     const verdict = models.serializable;
     if (!hasPositions && verdict === "unknown") {
       const reason =
-        "answers do not say in which order the writes of an item were, and neither do their values";
+        "neither the responses nor the values determine the order of each item's writes";
       return { verdict, checked, reason };
     }
     const worst = anomalies.find(({ rulesOut }) => rulesOut !== undefined);
     if (verdict !== "broken" || worst === undefined) {
-      const reason = `${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single request")}`;
+      const reason = `checked ${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single-item request")}`;
       return { verdict: verdict === "broken" ? "unknown" : verdict, checked, reason };
     }
     const first = transactions[worst.transactions[0] ?? 0];
@@ -71,14 +75,14 @@ export const transactionsSerializable: HistoryProperty = {
 };
 
 /**
- * The check by values also binds each client to the order of its own transactions, which is not asked for:
- * what breaks only that is looked at again, as if each transaction had a client of its own.
+ * The value-based check also enforces each client's session order, which is not required here.
+ * After a failure, it is therefore repeated as if each transaction had its own client.
  */
-function reportByValues(transactions: readonly One[]): TransactionReport {
+function checkByValues(transactions: readonly RegisterTransaction[]): TransactionReport {
   const report = checkRegisters({ transactions });
   if (report.models.serializable !== "broken") return report;
   return checkRegisters({
-    transactions: transactions.map((one, process) => ({ ...one, process })),
+    transactions: transactions.map((transaction, process) => ({ ...transaction, process })),
   });
 }
 
@@ -87,9 +91,9 @@ const hasNoPositions = ({ outcome, kind, parts, version }: Operation): boolean =
   !isPaged({ kind }) &&
   (parts ?? [{ version }]).some((part) => part.version === undefined);
 
-function transactionsOf({ operations }: History): readonly One[] {
-  const deleted = deletedKeys(operations);
-  const requests = requestsOf(operations);
+function buildTransactions({ operations }: History): readonly RegisterTransaction[] {
+  const deleted = findDeletedKeys(operations);
+  const requests = mergeTokenAttempts(operations);
   // An unanswered update can leave any number, so a value does not prove that an unanswered put wrote it.
   const ambiguous = new Set(
     requests
@@ -100,12 +104,12 @@ function transactionsOf({ operations }: History): readonly One[] {
   );
   return requests.flatMap((operation) => {
     const { request, process, invoked, completed, outcome } = operation;
-    const touches = (operation.parts ?? [operation]).flatMap((part) =>
+    const accesses = (operation.parts ?? [operation]).flatMap((part) =>
       outcome === "info" && part.kind === "put" && ambiguous.has(part.key)
         ? []
-        : touchOf(operation, part, deleted),
+        : toRegisterOperations(operation, part, deleted),
     );
-    if (touches.length === 0) return [];
+    if (accesses.length === 0) return [];
     const end = outcome === "ok" ? completed : undefined;
     return [
       {
@@ -114,30 +118,30 @@ function transactionsOf({ operations }: History): readonly One[] {
         invoked,
         completed: end ?? Number.POSITIVE_INFINITY,
         status: outcome,
-        operations: touches,
+        operations: accesses,
       },
     ];
   });
 }
 
-function deletedKeys(operations: readonly Operation[]): ReadonlySet<string> {
+function findDeletedKeys(operations: readonly Operation[]): ReadonlySet<string> {
   const keys = operations.flatMap((operation) =>
     (operation.parts ?? [operation]).filter(({ kind }) => kind === "delete").map(({ key }) => key),
   );
   return new Set(keys);
 }
 
-function touchOf(
+function toRegisterOperations(
   operation: Operation,
-  part: Touch | PartOperation,
+  part: ItemAccess | PartOperation,
   deleted: ReadonlySet<string>,
 ): RegisterOperation[] {
   const { outcome, parts } = operation;
   const { kind, key, argument, result, version } = part;
   const isOk = outcome === "ok";
   if (kind === "get") {
-    const isJudged = parts !== undefined || isStrong(operation);
-    if (!isOk || !isJudged || (result === undefined && deleted.has(key))) return [];
+    const isCheckable = parts !== undefined || isStrong(operation);
+    if (!isOk || !isCheckable || (result === undefined && deleted.has(key))) return [];
     if (operation.siblings !== undefined) return [];
     return [{ kind: "read", key, value: result ?? null, version }];
   }

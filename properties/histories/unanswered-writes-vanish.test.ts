@@ -5,7 +5,7 @@ import { unansweredWritesVanish } from "./unanswered-writes-vanish.ts";
 const judged = (lines: string) =>
   unansweredWritesVanish.judge(readSample(`# sample\n${lines}`).history).verdict;
 
-test("a write without an answer that is there at the end is found", (t) => {
+test("detects an unacknowledged write that is present at the end", (t) => {
   t.is(judged("client-1  put k=2  1..  info\naudit  get k -> 2  9..10  ok"), "broken");
   t.is(judged("client-1  put k=2  1..  info\naudit  get k -> 1  9..10  ok"), "holds");
   t.is(judged("client-1  put k=2  1..3  ok\naudit  get k -> 2  9..10  ok"), "unknown");

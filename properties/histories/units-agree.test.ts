@@ -1,10 +1,10 @@
 import test from "ava";
 import type { Operation, PartOperation } from "../../sim/client/history.ts";
-import { bill } from "../metrics/cost-measures.ts";
+import { measureConsumption } from "../metrics/cost-measures.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { unitsAgree } from "./units-agree.ts";
 
-/** Lines with their item size in bytes (0: none said) and the units counted. */
+/** Each line has an operation, its item size in bytes (0 if unknown) and the units reported. */
 function history(...lines: readonly (readonly [string, number, number])[]) {
   const { operations } = readSample(["# sizes", ...lines.map(([line]) => line)].join("\n")).history;
   return {
@@ -28,24 +28,25 @@ const right = history(
   ["client-1 get n -> 5 eventual 14..15 ok", 0, 0.5],
 );
 
-test("reads count 4 KB of what was read, writes 1 KB of the larger image", (t) => {
+test("reads are charged per 4 KB read, and writes per 1 KB of the larger image", (t) => {
   const { verdict, checked, reason } = unitsAgree.judge(right);
   t.is(verdict, "holds", reason);
   t.is(checked, 10);
 });
 
-test("the bill predicted from sizes is the one counted, and has a price", (t) => {
+test("the units predicted from sizes match the reported units and are priced", (t) => {
   const { operations } = right;
-  const { units, predictedUnits, predictedWriteUnits, unitsUncertain, onDemandCost } = bill({
-    operations,
-  });
+  const { units, predictedUnits, predictedWriteUnits, unitsUncertain, onDemandCost } =
+    measureConsumption({
+      operations,
+    });
   t.is(units?.value, 18.5);
   t.is(predictedUnits?.value, 18.5);
   t.is(predictedWriteUnits?.value, 14);
   t.is(unitsUncertain?.value, 0);
-  // 14 write units at 625 billionths of a dollar, 4.5 read units at 125, rounded.
+  // 14 WCU at 625 billionths of a dollar plus 4.5 RCU at 125 billionths, rounded.
   t.is(onDemandCost?.value, 9.313);
-  t.deepEqual(bill({ operations: [] }), {});
+  t.deepEqual(measureConsumption({ operations: [] }), {});
 });
 
 for (const [shows, index, units, says] of [
@@ -53,7 +54,7 @@ for (const [shows, index, units, says] of [
   ["a strong read charged as an eventual one", 2, 1, /r3 \(get k\) consumed 1 units, expected 2/],
   ["a missing item read for nothing", 7, 0, /r8 \(get k\) consumed 0 units, expected 1/],
 ] as const) {
-  test(`wrong: ${shows}`, (t) => {
+  test(`rejects: ${shows}`, (t) => {
     const operations = right.operations.map((operation, place) =>
       place === index ? { ...operation, units } : operation,
     );
@@ -70,7 +71,7 @@ const doubtful = (units: number) =>
     ["client-1 put k=3 6..7 ok", 1_000, units],
   );
 
-test("what a write of unknown outcome may have left is counted as not certain", (t) => {
+test("a size that depends on a write with an unknown outcome counts as uncertain", (t) => {
   for (const units of [1, 9]) {
     const finding = unitsAgree.judge(doubtful(units));
     t.is(finding.verdict, "holds");
@@ -78,10 +79,10 @@ test("what a write of unknown outcome may have left is counted as not certain", 
     t.regex(finding.reason, /for 1 the size is not certain/);
   }
   t.is(unitsAgree.judge(doubtful(4)).verdict, "broken");
-  t.is(bill(doubtful(1)).predictedUnits?.value, 10);
+  t.is(measureConsumption(doubtful(1)).predictedUnits?.value, 10);
 });
 
-test("without sizes nothing is known", (t) => {
+test("the verdict is unknown without item sizes", (t) => {
   const { verdict } = unitsAgree.judge(history(["client-1 put k=1 0..1 ok", 0, 1]));
   t.is(verdict, "unknown");
 });
@@ -128,7 +129,7 @@ for (const [what, operation, expected] of [
     4,
   ],
 ] as const) {
-  test(`${what} costs ${expected} units, and no others`, (t) => {
+  test(`${what} costs exactly ${expected} units`, (t) => {
     const judged = (units: number) =>
       unitsAgree.judge({ operations: [asked({ ...operation, units })] });
     t.is(judged(expected).verdict, "holds");
@@ -137,7 +138,7 @@ for (const [what, operation, expected] of [
   });
 }
 
-test("a transaction that others cancelled is not predicted", (t) => {
+test("the cost of a transaction canceled by a conflict is not predicted", (t) => {
   const about = { kind: "transact-write", key: "", parts: three } as const;
   const operations = [asked({ ...about, ...cancelledBy("TransactionConflict"), units: 3 })];
   t.is(unitsAgree.judge({ operations }).verdict, "unknown");

@@ -1,26 +1,26 @@
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
-import { expectedUnits } from "./expected-units.ts";
+import { computeExpectedUnits } from "./expected-units.ts";
 
 /**
- * H7: what an answer says was consumed on the table is arithmetic over sizes. What was there before a
- * write is often not certain; then the units must be among those possible, and the answer counts as not
- * known. So do scans, which may be charged for every partition that they touch. Indexes are left out: a
- * history does not say what they show.
+ * Checks claim H7: the base table capacity in each response follows from item sizes. If the size
+ * before a write is uncertain, the units must be one of the possible values, and the response is
+ * counted as uncertain. Scans are also uncertain, because they may be charged for every partition
+ * that they touch. Indexes are excluded, because the history does not show their contents.
  */
 export const unitsAgree: HistoryProperty = {
   kind: "history",
   name: "units-counted-equal-units-computed",
   statement:
-    "Every answer's capacity units are those computed from sizes: reads by 4 KB, writes by 1 KB of the larger image.",
+    "Each response's consumed capacity matches the item size: reads in 4 KB steps, and writes in 1 KB steps of the larger of the old and new item.",
   source: "claim H7; developer guide, read and write operations",
 
   judge(history) {
-    const expected = expectedUnits(history);
-    let known = 0;
+    const expected = computeExpectedUnits(history);
+    let certain = 0;
     for (const [operation, units] of expected) {
       const { request, kind, key, completed, invoked } = operation;
-      if (units.length === 1) known += 1;
+      if (units.length === 1) certain += 1;
       const consumed = (operation.units ?? 0) - (operation.localIndexUnits ?? 0);
       if (units.length === 0 || units.includes(consumed)) continue;
       return {
@@ -31,18 +31,18 @@ export const unitsAgree: HistoryProperty = {
         operations: [request],
       };
     }
-    const open = expected.size - known;
-    if (known === 0) {
+    const uncertain = expected.size - certain;
+    if (certain === 0) {
       return {
         verdict: "unknown",
         checked: 0,
-        reason: `${counted(open, "answer")} of unknown size`,
+        reason: `the item size is unknown for ${counted(uncertain, "response")}`,
       };
     }
     return {
       verdict: "holds",
-      checked: known,
-      reason: `the units are as computed for ${counted(known, "answer")}; for ${open} the size is not certain`,
+      checked: certain,
+      reason: `consumed capacity is correct in ${counted(certain, "response")}; responses with an uncertain item size: ${uncertain}`,
     };
   },
 };

@@ -1,16 +1,17 @@
 /**
- * Stores without one order of an item's writes: their answers carry no position. What is right is never
- * broken then, and what is wrong never holds; with positions the same histories are told apart.
+ * Tests databases that have no per-item write order, so their responses carry no log position.
+ * Without positions, a correct history must never fail and an incorrect one must never pass. With
+ * positions, the same histories are decided.
  */
 
 import test from "ava";
 import type { History, Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { HistoryProperty } from "../property.ts";
-import { stalenessCurves } from "../staleness/curves.ts";
-import { staleness } from "../staleness/staleness-measures.ts";
+import { computeStalenessCurves } from "../staleness/curves.ts";
+import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { linearizable } from "./linearizable.ts";
 import { linearizableInTheLog } from "./linearizable-in-the-log.ts";
 import { causalReads, neverBackInTime, writesInOrder } from "./never-back-in-time.ts";
@@ -26,8 +27,11 @@ const judges: readonly HistoryProperty[] = [
   writesInOrder,
 ];
 
-/** One item; each request takes effect at an instant between its call and its answer. */
-function drawn(random: RandomStream, isStale: boolean): History {
+/**
+ * Draws a history of one item, in which each request takes effect between its invocation and its
+ * response.
+ */
+function drawHistory(random: RandomStream, isStale: boolean): History {
   const asked = Array.from({ length: 12 }, (_, index) => {
     const invoked = random.below(60);
     const completed = invoked + 1 + random.below(12);
@@ -42,7 +46,7 @@ function drawn(random: RandomStream, isStale: boolean): History {
       const removes = kind === "delete";
       const changes = kind === "put" || (removes && versions.at(-1) !== undefined);
       if (changes) versions.push(removes ? undefined : index);
-      // A replica that trails shows any of the item's earlier versions.
+      // A lagging replica returns any earlier version of the item.
       const behind = kind === "get" && isStale ? random.below(versions.length) : 0;
       const version = versions.length - 1 - behind;
       const result = versions[version];
@@ -75,10 +79,10 @@ const strongly = ({ operations }: History): History => ({
   ),
 });
 
-test("a right history without positions breaks nothing [long]", (t) => {
-  const random = streamsOf(1)("right");
+test("a correct history without positions fails no check [long]", (t) => {
+  const random = createStreams(1)("right");
   for (let round = 0; round < 1_000; round += 1) {
-    const right = drawn(random, false);
+    const right = drawHistory(random, false);
     for (const history of [right, strongly(right)]) {
       for (const judge of judges) {
         const { reason, verdict } = judge.judge(history);
@@ -90,11 +94,11 @@ test("a right history without positions breaks nothing [long]", (t) => {
   }
 });
 
-test("what positions show to be broken never holds without them, and values show some of it [long]", (t) => {
-  const random = streamsOf(2)("stale");
+test("a history that fails with positions never passes without them, and values expose some failures [long]", (t) => {
+  const random = createStreams(2)("stale");
   const count = { broken: 0, told: 0 };
   for (let round = 0; round < 1_000; round += 1) {
-    const stale = drawn(random, true);
+    const stale = drawHistory(random, true);
     for (const judge of judges) {
       if (judge.judge(stale).verdict !== "broken") continue;
       const { verdict, reason } = judge.judge(withoutPositions(stale));
@@ -107,8 +111,8 @@ test("what positions show to be broken never holds without them, and values show
   t.true(count.broken > 300 && count.told > count.broken / 3, JSON.stringify(count));
 });
 
-test("figures of staleness are absent where nothing says which write a read shows", (t) => {
-  const { operations } = withoutPositions(drawn(streamsOf(3)("figures"), true));
-  t.deepEqual(staleness(operations), {});
-  t.deepEqual(stalenessCurves(operations), []);
+test("staleness metrics are omitted if reads cannot be traced to writes", (t) => {
+  const { operations } = withoutPositions(drawHistory(createStreams(3)("figures"), true));
+  t.deepEqual(computeStalenessMetrics(operations), {});
+  t.deepEqual(computeStalenessCurves(operations), []);
 });

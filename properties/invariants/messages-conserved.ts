@@ -1,21 +1,24 @@
 import type { Invariant, World } from "../property.ts";
 
-/** Counting what is in flight means walking the queue: looked at now and then, and at the end. */
+/**
+ * Counting in-flight messages walks the event queue, so the check runs only once per this many
+ * steps, and at the end.
+ */
 const interval = 20_000;
 
-/** The simulator's own books: no message comes from nowhere, none vanishes. */
+/** Checks the simulator's own accounting: no message appears or vanishes. */
 export const messagesConserved: Invariant = {
   kind: "invariant",
   name: "messages-conserved",
-  statement: "Every message sent or copied is delivered, dropped, or still in flight.",
-  source: "a law of the simulator itself",
+  statement: "Every message that was sent or duplicated is delivered, dropped or still in flight.",
+  source: "an invariant of the simulator itself",
 
   watch(world) {
     let steps = 0;
     let checked = 0;
-    const look = (): string | undefined => {
+    const check = (): string | undefined => {
       checked += 1;
-      return imbalance(world);
+      return findImbalance(world);
     };
     return {
       get checked() {
@@ -23,15 +26,15 @@ export const messagesConserved: Invariant = {
       },
       after() {
         steps += 1;
-        return steps % interval === 0 ? look() : undefined;
+        return steps % interval === 0 ? check() : undefined;
       },
-      atEnd: look,
+      atEnd: check,
     };
   },
 };
 
-function imbalance(world: World): string | undefined {
+function findImbalance(world: World): string | undefined {
   const { sent, copied, delivered, dropped, inFlight } = world.traffic();
   if (sent + copied === delivered + dropped + inFlight) return undefined;
-  return `${sent} sent and ${copied} copied, but ${delivered} delivered, ${dropped} dropped and ${inFlight} in flight`;
+  return `message counts do not balance: ${sent} sent and ${copied} duplicated, but ${delivered} delivered, ${dropped} dropped and ${inFlight} in flight`;
 }

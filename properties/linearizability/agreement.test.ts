@@ -1,7 +1,7 @@
 import test from "ava";
-import { streamsOf } from "../../sim/kernel/random/random.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
 import { isLinearizable } from "./brute-force.ts";
-import { check } from "./check.ts";
+import { checkLinearizable } from "./check.ts";
 import { illegal } from "./model.ts";
 import { keyValue } from "./models/key-value.ts";
 import { randomPart } from "./random-part.test-helper.ts";
@@ -9,13 +9,13 @@ import { replay } from "./replay.ts";
 
 const rounds = 8_000;
 
-test(`the quick check agrees with trying every order on ${rounds} random histories [long]`, (t) => {
-  const random = streamsOf(20_220_711)("agreement");
+test(`the fast checker agrees with brute force on ${rounds} random histories [long]`, (t) => {
+  const random = createStreams(20_220_711)("agreement");
   const count = { holds: 0, broken: 0, open: 0, conditional: 0, refused: 0 };
   for (let round = 0; round < rounds; round += 1) {
     const part = randomPart(random);
     const expected = isLinearizable(part, keyValue) ? "holds" : "broken";
-    const { verdict } = check([part], keyValue);
+    const { verdict } = checkLinearizable([part], keyValue);
     if (verdict !== expected) t.fail(`round ${round}: ${verdict}, expected ${expected}`);
     count[expected] += 1;
     if (part.calls.some(({ outcome }) => outcome === "info")) count.open += 1;
@@ -27,12 +27,12 @@ test(`the quick check agrees with trying every order on ${rounds} random histori
     t.true(times > rounds / 5, `${what}: ${times}`);
 });
 
-test("the orders it finds replay, and with their first two calls exchanged only where that is legal", (t) => {
-  const random = streamsOf(20_220_712)("orders");
+test("found orders pass replay, and swapping their first two calls passes only if that is legal", (t) => {
+  const random = createStreams(20_220_712)("orders");
   let spoilt = 0;
   for (let round = 0; round < 1_000; round += 1) {
     const part = randomPart(random);
-    const answer = check([part], keyValue);
+    const answer = checkLinearizable([part], keyValue);
     if (answer.verdict !== "holds") continue;
     const [order] = answer.orders;
     t.is(replay(part, keyValue, order!), undefined);
@@ -45,24 +45,26 @@ test("the orders it finds replay, and with their first two calls exchanged only 
   t.true(spoilt > 100, `${spoilt} orders were spoilt`);
 });
 
-test("several parts are broken by the broken ones alone", (t) => {
-  const random = streamsOf(20_220_713)("parts");
+test("only the non-linearizable parts of a history are reported as broken", (t) => {
+  const random = createStreams(20_220_713)("parts");
   const parts = Array.from({ length: 40 }, () => randomPart(random));
   const expected = [...parts.keys()].filter((index) => !isLinearizable(parts[index]!, keyValue));
-  const answer = check(parts, keyValue);
+  const answer = checkLinearizable(parts, keyValue);
   t.is(answer.verdict, "broken");
   t.deepEqual(answer.verdict === "broken" ? answer.broken : [], expected);
 });
 
-test("a check without a budget is undecided, and says about what", (t) => {
-  const part = randomPart(streamsOf(1)("budget"));
-  t.deepEqual(check([part, part], keyValue, { steps: 0, words: 0 }), {
+test("a check with no budget is undecided and lists the undecided parts", (t) => {
+  const part = randomPart(createStreams(1)("budget"));
+  t.deepEqual(checkLinearizable([part, part], keyValue, { steps: 0, words: 0 }), {
     verdict: "unknown",
     open: [0, 1],
   });
 });
 
-/** The definition, pair by pair: none comes before one that had returned when it was invoked. */
+/**
+ * Applies the definition to each pair: no call precedes one that returned before it was invoked.
+ */
 function isLegal(part: ReturnType<typeof randomPart>, order: readonly number[]): boolean {
   let item = keyValue.initial;
   for (const [place, index] of order.entries()) {

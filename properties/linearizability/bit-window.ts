@@ -1,6 +1,6 @@
 /**
- * A set of small numbers that mostly fills up from below. Only the interval from the first word that
- * is not full to the last word in use tells two such sets apart, and only that is copied out.
+ * A bit set of small integers that mostly fills from the bottom. Only the window from the first
+ * non-full word to the last used word distinguishes two sets, so only that window is copied.
  */
 export class BitWindow {
   private readonly words: Int32Array;
@@ -19,7 +19,7 @@ export class BitWindow {
     const word = index >>> 5;
     this.words[word]! |= 1 << (index & 31);
     if (word > this.high) this.high = word;
-    while (this.words[this.low] === full) this.low += 1;
+    while (this.words[this.low] === fullWord) this.low += 1;
   }
 
   remove(index: number): void {
@@ -29,12 +29,15 @@ export class BitWindow {
     while (this.high >= 0 && this.words[this.high] === 0) this.high -= 1;
   }
 
-  /** Words that `copyInto` writes at most, now. */
+  /** An upper bound on the number of words that `copyInto` currently writes. */
   get span(): number {
     return Math.max(0, this.high - this.low + 1) + 2;
   }
 
-  /** Writes the window from `start` on; returns where it ended. Equal sets write equal windows. */
+  /**
+   * Writes the window at offset `start` and returns the end offset. Equal sets produce equal
+   * windows.
+   */
   copyInto(record: Int32Array, start: number): number {
     record[start] = this.low;
     record[start + 1] = this.high;
@@ -47,4 +50,4 @@ export class BitWindow {
   }
 }
 
-const full = -1;
+const fullWord = -1;

@@ -1,18 +1,21 @@
-/** What a check may use. Never seconds: the verdict must be the same on every machine. */
+/**
+ * The resources that a check may use. It is never limited by wall-clock time, so the verdict is the
+ * same on every machine.
+ */
 export interface Budget {
-  /** Calls tried, over all parts. */
+  /** The number of calls tried, over all parts. */
   readonly steps: number;
-  /** Words of four bytes for configurations remembered, held at any one time. */
+  /** The memory for visited configurations at any one time, in four-byte words. */
   readonly words: number;
 }
 
-/** What is left of a budget. */
-export interface Allowance {
+/** The remaining part of a budget. */
+export interface RemainingBudget {
   steps: number;
   words: number;
 }
 
-/** Some ten seconds of one processor, and 160 MB, at the most. */
-export const ordinaryBudget: Budget = { steps: 40_000_000, words: 40_000_000 };
+/** At most about ten CPU seconds and 160 MB. */
+export const defaultBudget: Budget = { steps: 40_000_000, words: 40_000_000 };
 
-export const isSpent = ({ steps, words }: Allowance): boolean => steps <= 0 || words <= 0;
+export const isSpent = ({ steps, words }: RemainingBudget): boolean => steps <= 0 || words <= 0;

@@ -1,77 +1,89 @@
 import type { Footprint, Model } from "./model.ts";
+import type { NumberedFootprint } from "./numbered-footprint.ts";
 import type { Part } from "./part.ts";
 import type { StateTable } from "./state-table.ts";
-import type { Trace } from "./trace.ts";
-import { placesOf, returnsAsSeen, zonesOf } from "./zones.ts";
+import { computeZones, rankCalls, tightenReturnTimes } from "./zones.ts";
 
 /**
- * The calls that an order may have to contain, numbered: first those it owes, then the unfinished
- * ones that might matter, each in the order of invocation. Unfinished reads are left out: whatever
- * they would have answered is allowed.
+ * The calls that a linearization may contain. The required calls are numbered first, then the
+ * unfinished calls that might matter, each in order of invocation. Unfinished reads are omitted,
+ * because any result would be allowed.
  */
 export interface Candidates<Call> {
-  /** How many are owed: lower numbers are, the others are not. */
+  /**
+   * The number of required calls. Candidates below this number are required, and the rest are
+   * optional.
+   */
   readonly owed: number;
   readonly calls: readonly Call[];
-  /** Index in the part, by number. */
+  /** Each candidate's index in the part. */
   readonly indices: Int32Array;
   readonly invoked: Float64Array;
-  /** For an unfinished call that is owed: when it must have taken effect. */
+  /**
+   * Return times. For a required but unfinished call, the time by which it must have taken effect.
+   */
   readonly returned: Float64Array;
-  /** 1 for calls without an answer: there is no point in taking them where they change nothing. */
+  /**
+   * 1 for calls without a response. The search need not take them where they would change nothing.
+   */
   readonly unanswered: Uint8Array;
-  readonly traces: readonly Trace[];
-  /** The order to try them in, least first. */
+  readonly traces: readonly NumberedFootprint[];
+  /** The order in which to try the candidates, lowest value first. */
   readonly places: Int32Array;
-  /** For an unfinished one the last before it that does the same in every state; or `noTwin`. */
+  /**
+   * For an unfinished call, the previous unfinished call that has the same effect in every state,
+   * or `noTwin`.
+   */
   readonly twins: Int32Array;
-  readonly unfinished: Unfinished;
+  readonly unfinished: OptionalCalls;
 }
 
-/** The candidates not owed, sorted by when to think of them. */
-export interface Unfinished {
-  /** Those with an effect in some states alone, by state. */
+/** The optional candidates, indexed by when the search should consider them. */
+export interface OptionalCalls {
+  /** The calls that have an effect only in certain states, by state. */
   readonly tied: ReadonlyMap<number, readonly number[]>;
-  /** All others; and of these the ones that make a given state, */
+  /** All other calls. `making` indexes them by the state that they produce. */
   readonly free: readonly number[];
   readonly making: ReadonlyMap<number, readonly number[]>;
-  /** and the ones that make any state, or one in which some tied one has an effect. */
+  /**
+   * The `free` calls that may produce any state, or a state in which a `tied` call has an effect.
+   */
   readonly vague: readonly number[];
 }
 
 export const noTwin = -1;
 
-export function candidatesOf<Call>(
+export function buildCandidates<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   states: StateTable<unknown, Call>,
 ): Candidates<Call> {
-  const traces = part.calls.map((call) => traceOf(model.footprint(call), states));
-  const zones = zonesOf(part, traces, states.size);
-  const returned = returnsAsSeen(part, zones);
-  const places = placesOf(part, traces, zones);
-  const { indices, owed } = numbered(returned, traces, states.size);
+  const traces = part.calls.map((call) => numberFootprint(model.footprint(call), states));
+  const zones = computeZones(part, traces, states.size);
+  const returned = tightenReturnTimes(part, zones);
+  const places = rankCalls(part, traces, zones);
+  const { indices, owed: required } = numberCandidates(returned, traces, states.size);
   const calls = Array.from(indices, (index) => part.calls[index]!);
-  const ownTraces = Array.from(indices, (index) => traces[index]!);
+  const candidateTraces = Array.from(indices, (index) => traces[index]!);
   return {
-    owed,
+    owed: required,
     calls,
     indices,
     invoked: Float64Array.from(indices, (index) => part.invoked[index]!),
     returned: Float64Array.from(indices, (index) => returned[index]!),
     unanswered: Uint8Array.from(indices, (index) => (part.returned[index] === Infinity ? 1 : 0)),
-    traces: ownTraces,
+    traces: candidateTraces,
     places: Int32Array.from(indices, (index) => places[index]!),
-    twins: twinsOf(calls, owed, model),
-    unfinished: sortedOut(ownTraces, owed),
+    twins: findTwins(calls, required, model),
+    unfinished: indexOptionalCalls(candidateTraces, required),
   };
 }
 
-function sortedOut(traces: readonly Trace[], owed: number): Unfinished {
+function indexOptionalCalls(traces: readonly NumberedFootprint[], required: number): OptionalCalls {
   const tied = new Map<number, number[]>();
   const making = new Map<number, number[]>();
   const free: number[] = [];
-  for (let candidate = owed; candidate < traces.length; candidate += 1) {
+  for (let candidate = required; candidate < traces.length; candidate += 1) {
     const { watches, needs, makes } = traces[candidate]!;
     if (!needs) free.push(candidate);
     for (const state of needs ? watches! : []) push(tied, state, candidate);
@@ -90,31 +102,39 @@ function push(lists: Map<number, number[]>, state: number, candidate: number): v
   else list.push(candidate);
 }
 
-function traceOf<Call>(
+function numberFootprint<Call>(
   { isReadOnly, watches, needs, leaves, lowers }: Footprint<unknown>,
   states: StateTable<unknown, Call>,
-): Trace {
+): NumberedFootprint {
   const makes = isReadOnly ? [] : leaves?.map((state) => states.numberOf(state));
   const watched = watches?.map((state) => states.numberOf(state));
   return { isReadOnly, watches: watched, needs, makes, lowers: lowers && !isReadOnly };
 }
 
-function numbered(returned: Float64Array, traces: readonly Trace[], stateCount: number) {
-  const owed: number[] = [];
+function numberCandidates(
+  returned: Float64Array,
+  traces: readonly NumberedFootprint[],
+  stateCount: number,
+) {
+  const required: number[] = [];
   const unfinished: number[] = [];
-  const isSought = soughtStates(traces, stateCount);
+  const isUseful = findUsefulStates(traces, stateCount);
   traces.forEach(({ makes }, index) => {
-    if (returned[index]! < Number.POSITIVE_INFINITY) owed.push(index);
-    else if (makes === undefined || makes.some(isSought)) unfinished.push(index);
+    if (returned[index]! < Number.POSITIVE_INFINITY) required.push(index);
+    else if (makes === undefined || makes.some(isUseful)) unfinished.push(index);
   });
-  return { indices: Int32Array.from(owed.concat(unfinished)), owed: owed.length };
+  return { indices: Int32Array.from(required.concat(unfinished)), owed: required.length };
 }
 
 /**
- * The states that are of use to somebody: those that calls watch, or all, where calls depend on
- * not meeting some state. A write that makes another does nothing but stand in the way.
+ * Returns a predicate for the states that can help a linearization: those that some call watches,
+ * or all states if a call depends on avoiding one. An optional write that produces any other state
+ * can be ignored.
  */
-function soughtStates(traces: readonly Trace[], stateCount: number): (state: number) => boolean {
+function findUsefulStates(
+  traces: readonly NumberedFootprint[],
+  stateCount: number,
+): (state: number) => boolean {
   const isWatched = new Uint8Array(stateCount);
   for (const { watches, needs } of traces) {
     if (watches === undefined || (watches.length > 0 && !needs)) return () => true;
@@ -123,14 +143,14 @@ function soughtStates(traces: readonly Trace[], stateCount: number): (state: num
   return (state) => isWatched[state] === 1;
 }
 
-function twinsOf<Call>(
+function findTwins<Call>(
   calls: readonly Call[],
-  owed: number,
+  required: number,
   model: Model<unknown, Call>,
 ): Int32Array {
   const twins = new Int32Array(calls.length).fill(noTwin);
   const latest = new Map<string, number>();
-  for (let number = owed; number < calls.length; number += 1) {
+  for (let number = required; number < calls.length; number += 1) {
     const signature = model.signature(calls[number]!);
     twins[number] = latest.get(signature) ?? noTwin;
     latest.set(signature, number);

@@ -1,42 +1,42 @@
 /**
- * Checks the parts of a history in turns, so that one hard part does not keep the others waiting:
- * each turn gives every open part twice as long as the one before. It ends when all parts are
- * decided, when a turn has found broken ones, or when the budget is spent.
+ * Checks the parts of a history in rounds, so that one hard part does not block the others. Each
+ * round doubles the step limit of every undecided part. It stops when all parts are decided, a
+ * round finds a violation, or the budget runs out.
  */
 
 import { assert } from "../../sim/kernel/assert.ts";
-import { type Budget, isSpent, ordinaryBudget } from "./budget.ts";
+import { type Budget, defaultBudget, isSpent } from "./budget.ts";
 import { Inspection } from "./inspection.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
-import { quickOrder } from "./quick-order.ts";
+import { guessOrder } from "./quick-order.ts";
 import { replay } from "./replay.ts";
 
-/** Calls by index. */
+/** A sequence of call indexes. */
 export type Order = readonly number[] | Int32Array;
 
-export type Answer =
-  /** For each part a legal order of its calls, by index: replayed, and found right. */
+export type LinearizabilityResult =
+  /** A legal order for each part, verified by replay. */
   | { readonly verdict: "holds"; readonly orders: readonly Order[] }
-  /** Parts that have none, by index. */
+  /** The indexes of the parts that are not linearizable. */
   | { readonly verdict: "broken"; readonly broken: readonly number[] }
-  /** Parts left undecided, by index. */
+  /** The indexes of the undecided parts. */
   | { readonly verdict: "unknown"; readonly open: readonly number[] };
 
-/** Steps in the first turn: several times what healthy histories take. */
+/** The step limit of the first round is several times what a correct history needs. */
 const stepsPerCall = 20;
 const stepsPerPart = 1_000;
 
-export function check<State, Call>(
+export function checkLinearizable<State, Call>(
   parts: readonly Part<Call>[],
   model: Model<State, Call>,
-  budget: Budget = ordinaryBudget,
-): Answer {
+  budget: Budget = defaultBudget,
+): LinearizabilityResult {
   const allowance = { ...budget };
   const orders: Order[] = parts.map(() => []);
-  const begun = new Map<number, Inspection<Call>>();
+  const inspections = new Map<number, Inspection<Call>>();
   let open: readonly number[] = [...parts.keys()].filter((index) => {
-    const order = isSpent(allowance) ? undefined : quickOrder(parts[index]!, model);
+    const order = isSpent(allowance) ? undefined : guessOrder(parts[index]!, model);
     if (order === undefined || replay(parts[index]!, model, order) !== undefined) return true;
     allowance.steps -= order.length;
     orders[index] = order;
@@ -47,12 +47,13 @@ export function check<State, Call>(
     const broken: number[] = [];
     open = open.filter((index) => {
       const part = parts[index]!;
-      const inspection = begun.get(index) ?? new Inspection(part, model);
-      begun.set(index, inspection);
+      const inspection = inspections.get(index) ?? new Inspection(part, model);
+      inspections.set(index, inspection);
       inspection.turn(effort * (stepsPerCall * part.calls.length + stepsPerPart), allowance);
       if (inspection.verdict === "open") return true;
-      begun.delete(index);
-      if (inspection.verdict === "holds") orders[index] = proven(part, model, inspection.order());
+      inspections.delete(index);
+      if (inspection.verdict === "holds")
+        orders[index] = verifyOrder(part, model, inspection.order());
       else broken.push(index);
       return false;
     });
@@ -61,13 +62,13 @@ export function check<State, Call>(
   return { verdict: "holds", orders };
 }
 
-/** The order, once more from the beginning, by code that shares nothing with the search. */
-function proven<State, Call>(
+/** Verifies the order by replaying it with code that is independent of the search. */
+function verifyOrder<State, Call>(
   part: Part<Call>,
   model: Model<State, Call>,
   order: readonly number[],
 ): readonly number[] {
-  const wrong = replay(part, model, order);
-  assert(wrong === undefined, `the order found for ${part.name} is no proof: ${wrong}`);
+  const error = replay(part, model, order);
+  assert(error === undefined, `the linearization found for ${part.name} is invalid: ${error}`);
   return order;
 }

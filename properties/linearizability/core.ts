@@ -1,48 +1,50 @@
-import { finishedCalls } from "./extract.ts";
-import { minimised } from "./minimised.ts";
+import { listFinishedCalls } from "./extract.ts";
+import { minimize } from "./minimize.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
-/** Whether these calls alone are known to contradict one another. */
+/** Whether these calls alone are known to contradict each other. */
 export type Contradicts = (calls: readonly number[]) => boolean;
 
-/** How many calls that had returned when `stuck` was invoked are tried as the other side. */
-const suspects = 16;
+/**
+ * How many of the calls that returned before `stuck` was invoked are tried as the conflicting call.
+ */
+const maxSuspects = 16;
 
 /**
- * Most contradictions are between one answer, the write that it stems from, and one call that had
- * returned before and shows that write to be gone. Looks for those alone; undefined if it is not
- * that simple.
+ * Finds a minimal contradiction of the most common form: a result, the write that produced it, and
+ * an earlier call that shows that the write was already overwritten. Returns undefined if the
+ * violation has another form.
  */
-export function coreAround<Call>(
+export function findSimpleCore<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   stuck: number,
   contradicts: Contradicts,
 ): readonly number[] | undefined {
-  const makers = makersFor(part, model, stuck);
-  const before = finishedCalls(part).filter(
+  const producers = findProducers(part, model, stuck);
+  const before = listFinishedCalls(part).filter(
     (index) => part.returned[index]! < part.invoked[stuck]!,
   );
-  for (const suspect of [stuck, ...before.slice(-suspects).reverse()]) {
-    const wanted = new Set([...makers, suspect, stuck]);
-    const calls = finishedCalls(part).filter((index) => wanted.has(index));
-    if (contradicts(calls)) return minimised(calls, contradicts);
+  for (const suspect of [stuck, ...before.slice(-maxSuspects).reverse()]) {
+    const selected = new Set([...producers, suspect, stuck]);
+    const calls = listFinishedCalls(part).filter((index) => selected.has(index));
+    if (contradicts(calls)) return minimize(calls, contradicts);
   }
   return undefined;
 }
 
-/** The finished writes that had left a state which the call asks for. */
-function makersFor<Call>(
+/** Lists the finished writes that produced a state that the call watches. */
+function findProducers<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   call: number,
 ): readonly number[] {
   const { watches } = model.footprint(part.calls[call]!);
-  const sought = new Set((watches ?? []).map((state) => model.keyOf(state)));
-  return finishedCalls(part).filter((index) => {
+  const watchedKeys = new Set((watches ?? []).map((state) => model.keyOf(state)));
+  return listFinishedCalls(part).filter((index) => {
     const { isReadOnly, leaves } = model.footprint(part.calls[index]!);
     if (isReadOnly || part.returned[index]! > part.returned[call]!) return false;
-    return leaves?.some((state) => sought.has(model.keyOf(state))) ?? false;
+    return leaves?.some((state) => watchedKeys.has(model.keyOf(state))) ?? false;
   });
 }

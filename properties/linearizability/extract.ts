@@ -1,41 +1,50 @@
 import type { Part } from "./part.ts";
 
-/** A part made from some calls of another. */
-export interface Extract<Call> {
+/** A part built from a subset of another part's calls. */
+export interface Subhistory<Call> {
   readonly part: Part<Call>;
-  /** Index in the other, by index here. */
+  /** Maps each index in this part to its index in the original part. */
   readonly indices: readonly number[];
 }
 
-/** The calls at these indices, in the order of invocation, finished only where `isOwed` says so. */
+/**
+ * Extracts the calls at these indexes, in order of invocation. A call stays finished only if
+ * `isRequired` returns true.
+ */
 export function extract<Call>(
   { name, calls, invoked, returned }: Part<Call>,
   indices: readonly number[],
-  isOwed: (index: number) => boolean,
-): Extract<Call> {
+  isRequired: (index: number) => boolean,
+): Subhistory<Call> {
   const part = {
     name,
     calls: indices.map((index) => calls[index]!),
     invoked: Float64Array.from(indices, (index) => invoked[index]!),
-    returned: Float64Array.from(indices, (index) => (isOwed(index) ? returned[index]! : Infinity)),
+    returned: Float64Array.from(indices, (index) =>
+      isRequired(index) ? returned[index]! : Infinity,
+    ),
   };
   return { part, indices };
 }
 
 /**
- * The part as far as the last of `owed` returns, with none but these finished: all others may have
- * taken effect as their answers say, late, or not at all. If it has no legal order, nor has `part`.
+ * Extracts the prefix that ends when the last `required` call returns, with only those calls
+ * finished. Any other call may take effect with its recorded result at any later time, or never. If
+ * this prefix has no legal order, neither does `part`.
  */
-export function owing<Call>(part: Part<Call>, owed: readonly number[]): Extract<Call> {
+export function extractPrefix<Call>(
+  part: Part<Call>,
+  required: readonly number[],
+): Subhistory<Call> {
   const { invoked, returned } = part;
-  const end = owed.reduce((latest, index) => Math.max(latest, returned[index]!), -Infinity);
-  const isOwed = new Set(owed);
+  const end = required.reduce((latest, index) => Math.max(latest, returned[index]!), -Infinity);
+  const isRequired = new Set(required);
   const indices = [...invoked.keys()].filter((index) => invoked[index]! <= end);
-  return extract(part, indices, (index) => isOwed.has(index));
+  return extract(part, indices, (index) => isRequired.has(index));
 }
 
-/** Indices of the finished calls, in the order of return. */
-export function finishedCalls({ returned }: Pick<Part<unknown>, "returned">): number[] {
+/** Lists the indexes of the finished calls, in order of return. */
+export function listFinishedCalls({ returned }: Pick<Part<unknown>, "returned">): number[] {
   const finished = [...returned.keys()].filter((index) => returned[index] !== Infinity);
   return finished.sort((one, two) => returned[one]! - returned[two]! || one - two);
 }

@@ -1,36 +1,36 @@
-import { type Allowance, isSpent } from "./budget.ts";
-import { finishedCalls, owing } from "./extract.ts";
+import { isSpent, type RemainingBudget } from "./budget.ts";
+import { extractPrefix, listFinishedCalls } from "./extract.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 import { Search } from "./search.ts";
 
-/** How far into a part legal orders are easily found. */
+/** The longest prefix of a part for which a legal order was found quickly. */
 export interface Frontier {
-  /** How many calls, in the order of return, have a legal order by themselves. */
+  /** The number of calls in the prefix, counted in order of return. */
   readonly reached: number;
-  /** Such an order, by index of call; it may have some that returned later. */
+  /** A legal order of the prefix, as call indexes. It may include calls that returned later. */
   readonly order: readonly number[];
 }
 
 /**
- * Tries ever shorter steps from the longest beginning that has an order to the shortest of which
- * none is found within `patience` steps. Of a broken part that is where it breaks, unless orders
- * are hard to find before.
+ * Binary-searches for the longest prefix that can be linearized within `maxSteps` steps. For a
+ * non-linearizable part, that is where the violation occurs, unless an earlier prefix is hard to
+ * solve.
  */
-export function frontierOf<Call>(
+export function findFrontier<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
-  patience: number,
-  allowance: Allowance,
+  maxSteps: number,
+  allowance: RemainingBudget,
 ): Frontier {
-  const byReturn = finishedCalls(part);
+  const byReturn = listFinishedCalls(part);
   let reached = 0;
   let order: readonly number[] = [];
   let beyond = byReturn.length;
   while (beyond - reached > 1 && !isSpent(allowance)) {
     const middle = (reached + beyond) >> 1;
-    const { part: beginning, indices } = owing(part, byReturn.slice(0, middle));
-    const found = orderOf(beginning, model, patience, allowance);
+    const { part: prefix, indices } = extractPrefix(part, byReturn.slice(0, middle));
+    const found = findOrder(prefix, model, maxSteps, allowance);
     if (found === undefined) {
       beyond = middle;
     } else {
@@ -41,16 +41,16 @@ export function frontierOf<Call>(
   return { reached, order };
 }
 
-/** Undefined when there is none, or none is found in time. */
-function orderOf<Call>(
+/** Returns undefined if there is no legal order or the step limit is reached. */
+function findOrder<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
-  patience: number,
-  allowance: Allowance,
+  maxSteps: number,
+  allowance: RemainingBudget,
 ): readonly number[] | undefined {
   for (const mode of ["partial", "complete"] as const) {
     const search = new Search(part, model, mode);
-    search.advance(patience);
+    search.advance(maxSteps);
     allowance.steps -= search.steps + part.calls.length;
     if (search.progress === "found") return search.order();
     if (search.progress !== "missed") return undefined;

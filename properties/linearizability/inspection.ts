@@ -1,23 +1,24 @@
-import { type Allowance, isSpent } from "./budget.ts";
-import { frontierOf } from "./frontier.ts";
+import { isSpent, type RemainingBudget } from "./budget.ts";
+import { findFrontier } from "./frontier.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
-import { impossibleBefore } from "./refute.ts";
+import { findImpossibleWindow } from "./refute.ts";
 import { Search } from "./search.ts";
 
-/** Steps between two looks at what is left of the budget. */
+/** The number of steps between two checks of the remaining budget. */
 const stride = 50_000;
 
 /**
- * The examination of one part, a turn at a time: for a legal order, boldly at first; and where that
- * does not come at once, for an interval that is impossible, where orders begin to be hard to find.
+ * Checks one part incrementally. It first searches optimistically for a legal order. If that does
+ * not succeed quickly, it looks for a non-linearizable window at the point where the search slows
+ * down.
  */
 export class Inspection<Call> {
   verdict: "open" | "holds" | "broken" = "open";
   private readonly part: Part<Call>;
   private readonly model: Model<unknown, Call>;
   private search: Search<Call>;
-  /** Words charged for what the search holds. */
+  /** The memory charged to the budget for this search, in words. */
   private charged = 0;
 
   constructor(part: Part<Call>, model: Model<unknown, Call>) {
@@ -26,8 +27,8 @@ export class Inspection<Call> {
     this.search = new Search(part, model, "partial");
   }
 
-  /** Searches on until `limit` steps have gone into the search, then tries to refute. */
-  turn(limit: number, allowance: Allowance): void {
+  /** Continues the search up to a total of `limit` steps, and then tries to refute the part. */
+  turn(limit: number, allowance: RemainingBudget): void {
     this.advance(limit, allowance);
     if (this.search.progress === "missed") {
       this.search = new Search(this.part, this.model, "complete");
@@ -40,12 +41,12 @@ export class Inspection<Call> {
     if (this.verdict !== "open") allowance.words += this.charged;
   }
 
-  /** The order found. */
+  /** Returns the legal order that was found. */
   order(): readonly number[] {
     return this.search.order();
   }
 
-  private advance(limit: number, allowance: Allowance): void {
+  private advance(limit: number, allowance: RemainingBudget): void {
     do {
       const before = this.search.steps;
       this.search.advance(Math.min(limit, before + stride));
@@ -59,16 +60,22 @@ export class Inspection<Call> {
     );
   }
 
-  private isRefuted(limit: number, allowance: Allowance): boolean {
+  private isRefuted(limit: number, allowance: RemainingBudget): boolean {
     const { part, model } = this;
-    if (!canBeCut(part, model)) return false;
-    const { reached } = frontierOf(part, model, limit >> 1, allowance);
-    return impossibleBefore(part, model, reached + 1, limit >> 2, allowance) !== undefined;
+    if (!canStartWindow(part, model)) return false;
+    const { reached } = findFrontier(part, model, limit >> 1, allowance);
+    return findImpossibleWindow(part, model, reached + 1, limit >> 2, allowance) !== undefined;
   }
 }
 
-/** Whether an interval can begin anywhere but at the start: after a call that says what it left. */
-const canBeCut = <Call>({ calls, returned }: Part<Call>, model: Model<unknown, Call>): boolean =>
+/**
+ * Whether a window can start after the beginning of the part, which needs a finished call with a
+ * known resulting state.
+ */
+const canStartWindow = <Call>(
+  { calls, returned }: Part<Call>,
+  model: Model<unknown, Call>,
+): boolean =>
   calls.some(
     (call, index) => returned[index]! < Infinity && model.footprint(call).leaves !== undefined,
   );

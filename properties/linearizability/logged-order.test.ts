@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { isLegalInLoggedOrder } from "./logged-order.ts";
-import { partOf } from "./part.ts";
+import { createPart } from "./part.ts";
 
 /** An acknowledged increment, an unanswered one, and then a read. */
 function isLegal(read: number | undefined, logged: readonly number[]): boolean {
@@ -20,7 +20,7 @@ function isLegal(read: number | undefined, logged: readonly number[]): boolean {
     version: index + 1,
     value: index + 1,
   }));
-  return isLegalInLoggedOrder(partOf("x", timed), writes, new Map());
+  return isLegalInLoggedOrder(createPart("x", timed), writes, new Map());
 }
 
 test("the log decides whether an unanswered write took effect", (t) => {

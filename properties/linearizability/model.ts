@@ -1,43 +1,54 @@
-/** What a step returns when the answer that was seen is impossible in that state. */
+/** Returned by `step` when a call's observed result is impossible in the given state. */
 export const illegal: unique symbol = Symbol("illegal");
 
 /**
- * What an object does when calls reach it one at a time: pure functions over states that are never
- * changed. A call carries its own answer as far as it is known; `step` compares the two.
+ * The sequential specification of an object, as pure functions over immutable states. A call
+ * includes its observed result, if known, and `step` verifies it.
  */
 export interface Model<State, Call> {
   readonly name: string;
   readonly initial: State;
-  /** The state that the call leaves, or `illegal` where its answer could not have been given. */
+  /** Returns the state after the call, or `illegal` if its result is impossible. */
   step(state: State, call: Call): State | typeof illegal;
-  /** What equal states share and different ones do not, as a key of a `Map`. */
+  /** Returns a `Map` key that is equal exactly for equal states. */
   keyOf(state: State): unknown;
-  /** Of any use where some calls never lower it: an item's number, a list's length. */
+  /**
+   * A measure such as a counter's value or a list's length. It helps pruning when calls never lower
+   * it.
+   */
   rank(state: State): number;
-  /** What the call has to do with which states: saves the search most of its work. */
+  /** Describes which states the call depends on and produces, which saves most of the search. */
   footprint(call: Call): Footprint<State>;
-  /** Equal only for calls that do the same in every state. Asked of unfinished calls only. */
+  /**
+   * Equal only for calls that have the same effect in every state. Used only for unfinished calls.
+   */
   signature(call: Call): string;
 }
 
-/** What can be said of a call without the state that it meets. */
+/** The properties of a call that do not depend on the current state. */
 export interface Footprint<State> {
-  /** Whether it leaves every state as it is: a read, or a write that was refused. */
+  /** Whether the call never changes the state, like a read or a rejected write. */
   readonly isReadOnly: boolean;
   /**
-   * States that it tells from all others: in the others it is legal, or not, alike, and leaves them
-   * as they are, or makes them all the same one. Undefined when that is no short list.
+   * The states that the call distinguishes. It behaves the same in all other states: it is legal in
+   * all or none, and either leaves them unchanged or maps them to one state. Undefined if there is
+   * no short list.
    */
   readonly watches: readonly State[] | undefined;
-  /** Whether it is legal, or if unfinished has an effect, in the states it watches alone. */
+  /**
+   * Whether the call is legal only in the states that it watches or, if unfinished, has an effect
+   * only in them.
+   */
   readonly needs: boolean;
-  /** States one of which is there right after it, if it had an effect; undefined: no short list. */
+  /**
+   * The possible states directly after the call takes effect. Undefined if there is no short list.
+   */
   readonly leaves: readonly State[] | undefined;
-  /** Whether it may lead to a state of lower rank. */
+  /** Whether the call may lead to a state of lower rank. */
   readonly lowers: boolean;
 }
 
-/** What is true of every call. */
+/** The most conservative footprint, which is valid for any call. */
 export const anyFootprint: Footprint<never> = {
   isReadOnly: false,
   watches: undefined,

@@ -1,26 +1,29 @@
 /**
- * The calls on one object, in the order of invocation. Linearizability is local: a history has it
- * when each of its parts has it, so each part is checked alone (Herlihy and Wing 1990, theorem 1;
- * Horn and Kroening 2015 for the use that checkers make of it).
+ * The calls on one object, in order of invocation. Linearizability is local: a history is
+ * linearizable if each of its parts is, so parts are checked separately (Herlihy and Wing 1990,
+ * theorem 1; Horn and Kroening 2015 for its use in checkers).
  */
 export interface Part<Call> {
   readonly name: string;
   readonly calls: readonly Call[];
-  /** When each call began, never falling. */
+  /** The invocation time of each call, in nondecreasing order. */
   readonly invoked: Float64Array;
-  /** When each call was answered; `Infinity` for one that may take effect at any later time, or never. */
+  /**
+   * The return time of each call. `Infinity` means that it may take effect at any later time, or
+   * never.
+   */
   readonly returned: Float64Array;
 }
 
-/** A call with its times: what parts are made of. */
-export interface Timed<Call> {
+/** A call with its invocation and return times. */
+export interface TimedCall<Call> {
   readonly call: Call;
   readonly invoked: number;
   readonly returned: number;
 }
 
-/** Puts calls in the order of invocation; those invoked together keep the order given. */
-export function partOf<Call>(name: string, timed: readonly Timed<Call>[]): Part<Call> {
+/** Builds a part by stably sorting the calls by invocation time. */
+export function createPart<Call>(name: string, timed: readonly TimedCall<Call>[]): Part<Call> {
   const sorted = isSorted(timed) ? timed : [...timed].sort((one, two) => one.invoked - two.invoked);
   return {
     name,
@@ -30,6 +33,6 @@ export function partOf<Call>(name: string, timed: readonly Timed<Call>[]): Part<
   };
 }
 
-function isSorted(timed: readonly Timed<unknown>[]): boolean {
+function isSorted(timed: readonly TimedCall<unknown>[]): boolean {
   return timed.every(({ invoked }, index) => index === 0 || timed[index - 1]!.invoked <= invoked);
 }

@@ -1,33 +1,39 @@
 import type { Candidates } from "./candidates.ts";
-import type { Trace } from "./trace.ts";
+import type { NumberedFootprint } from "./numbered-footprint.ts";
 
 /**
- * A partial index leaves out unfinished calls that might do anything in any state: the search may then
- * miss an order, but every order that it finds is right.
+ * A "partial" index ignores unfinished calls that could do anything in any state. The search may
+ * then miss a legal order, but every order that it finds is valid.
  */
 export type SearchMode = "partial" | "complete";
 
 /**
- * For each state: how many of the calls not yet taken need it, can tell it from others, or can produce
- * it. So the search can prune a branch that is dead, or one that differs in nothing that still matters.
+ * Counts, for each state, the remaining calls that need it, distinguish it or can produce it. The
+ * search uses these counts to prune dead branches and branches that differ in no relevant way.
  */
 export class PruningIndex {
   /** Whether a complete index would count more calls. */
   isPartial = false;
   private readonly mode: SearchMode;
-  private readonly traces: readonly Trace[];
+  private readonly traces: readonly NumberedFootprint[];
   private readonly owed: number;
-  /** By state: calls that are owed and possible in it alone. */
+  /** For each state, the number of required calls that are legal only in that state. */
   private readonly wanted: Int32Array;
-  /** By state: calls that tell it from others; calls that can make it. */
+  /**
+   * For each state, the number of calls that distinguish it. `makers` counts the calls that can
+   * produce it.
+   */
   private readonly watchers: Int32Array;
   private readonly makers: Int32Array;
-  /** Calls that may tell any state from any other, or make any. */
+  /**
+   * The number of calls that may distinguish any state. `vagueMakers` counts those that may produce
+   * any state.
+   */
   private vagueWatchers = 0;
   private vagueMakers = 0;
-  /** Calls that go in other states than those they watch. */
+  /** The number of calls that can take effect outside the states that they watch. */
   private avoiders = 0;
-  /** Calls that may lead to a state of lower rank. */
+  /** The number of calls that may lead to a state of lower rank. */
   private lowering = 0;
 
   constructor({ traces, owed }: Candidates<unknown>, stateCount: number, mode: SearchMode) {
@@ -58,7 +64,10 @@ export class PruningIndex {
     else this.isPartial = true;
   }
 
-  /** A partial index leaves out unfinished calls that may go anywhere. */
+  /**
+   * Whether the candidate is counted. A partial index ignores unfinished calls that watch an
+   * unknown set of states.
+   */
   private counts(candidate: number): boolean {
     if (candidate < this.owed || this.mode === "complete") return true;
     return this.traces[candidate]!.watches !== undefined;
@@ -76,12 +85,14 @@ export class PruningIndex {
     if (!needs && watches.length > 0) this.avoiders += by;
   }
 
-  /** Whether no call left can tell this state from another of which the same is true. */
+  /**
+   * Whether no remaining call distinguishes this state. All such "forgotten" states are equivalent.
+   */
   isForgotten(state: number): boolean {
     return this.vagueWatchers === 0 && !(this.watchers[state]! > 0);
   }
 
-  /** Whether some call left might go otherwise where `candidate` has been. */
+  /** Whether taking `candidate` could change the behavior of any remaining call. */
   isOfUse(candidate: number): boolean {
     const { makes } = this.traces[candidate]!;
     if (makes === undefined || !this.isIndifferent) return true;
@@ -89,33 +100,37 @@ export class PruningIndex {
   }
 
   /**
-   * Whether a write from one forgotten state to another can be taken at once. It can be left out
-   * of any later place in an order, where no call depends on not meeting some state.
+   * Whether a write from one forgotten state to another can be taken immediately. This is safe when
+   * no remaining call depends on avoiding a state.
    */
   get isIndifferent(): boolean {
     return this.vagueWatchers === 0 && this.avoiders === 0;
   }
 
-  /** The one state in which this candidate, which is owed, is possible; or -1. */
+  /** Returns the only state in which this required candidate is legal, or -1. */
   needOf(candidate: number): number {
     const { needs, watches } = this.traces[candidate]!;
     return needs && watches!.length === 1 ? watches![0]! : -1;
   }
 
-  /** Whether no call left can lead to `state`, which lies `below` the present one if that rises. */
+  /**
+   * Whether no remaining call can lead to `state`. `below` means that its rank is lower than the
+   * current state's.
+   */
   isGone(state: number, below: boolean): boolean {
     if (below && this.lowering === 0) return true;
     return this.makers[state] === 0 && this.vagueMakers === 0;
   }
 
   /**
-   * Whether a call that is owed is lost once `candidate` has led away from `state`, to one of
-   * higher rank if it `rises`.
+   * Whether a required call becomes impossible once `candidate` leaves `state`. `rises` means that
+   * the new state has a higher rank.
    */
   isMissed(state: number, candidate: number, rises: boolean): boolean {
     const { watches, makes, needs, lowers } = this.traces[candidate]!;
-    const own = needs && watches!.length === 1 && watches![0] === state && candidate < this.owed;
-    if (!(this.wanted[state]! > (own ? 1 : 0))) return false;
+    const isOwnNeed =
+      needs && watches!.length === 1 && watches![0] === state && candidate < this.owed;
+    if (!(this.wanted[state]! > (isOwnNeed ? 1 : 0))) return false;
     if (rises && this.lowering === (lowers ? 1 : 0)) return true;
     if (this.makers[state]! > 0) return false;
     return this.vagueMakers === (makes === undefined && this.counts(candidate) ? 1 : 0);

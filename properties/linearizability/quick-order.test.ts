@@ -1,14 +1,14 @@
 import test from "ava";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
 import { isLinearizable } from "./brute-force.ts";
-import { check } from "./check.ts";
+import { checkLinearizable } from "./check.ts";
+import { createMultiObjectModel } from "./models/multi-object.ts";
 import { type RegisterCall, register } from "./models/register.ts";
-import { several } from "./models/several.ts";
-import { type Part, partOf } from "./part.ts";
-import { quickOrder } from "./quick-order.ts";
+import { createPart, type Part } from "./part.ts";
+import { guessOrder } from "./quick-order.ts";
 import { replay } from "./replay.ts";
 
-/** Up to seven calls at random times; no value is written twice. */
+/** Draws up to seven calls at random times. No value is written twice. */
 function randomPart(random: RandomStream): Part<RegisterCall> {
   const count = 1 + random.below(7);
   const calls = Array.from({ length: count }, (_, index) => {
@@ -19,8 +19,8 @@ function randomPart(random: RandomStream): Part<RegisterCall> {
     const isOpen = random.below(5) === 0;
     return { call, invoked, returned: isOpen ? Infinity : invoked + random.below(8) };
   });
-  // What nobody answered read nothing that is known.
-  return partOf(
+  // A read without a response has no known result.
+  return createPart(
     "k",
     calls.filter(({ call, returned }) => call.kind === "write" || returned < Infinity),
   );
@@ -28,12 +28,12 @@ function randomPart(random: RandomStream): Part<RegisterCall> {
 
 const rounds = 8_000;
 
-test(`where no value is written twice, it finds an order of ${rounds} histories if there is one`, (t) => {
-  const random = streamsOf(20_170_101)("quick order");
+test(`with unique values, finds a legal order whenever one exists in ${rounds} histories`, (t) => {
+  const random = createStreams(20_170_101)("quick order");
   const count = { holds: 0, broken: 0 };
   for (let round = 0; round < rounds; round += 1) {
     const part = randomPart(random);
-    const order = quickOrder(part, register);
+    const order = guessOrder(part, register);
     const isRight = order !== undefined && replay(part, register, order) === undefined;
     if (isRight !== isLinearizable(part, register)) t.fail(`round ${round}: found ${isRight}`);
     count[isRight ? "holds" : "broken"] += 1;
@@ -42,13 +42,13 @@ test(`where no value is written twice, it finds an order of ${rounds} histories 
   t.true(count.holds > rounds / 10 && count.broken > rounds / 10);
 });
 
-test("it has no order for a value written twice", (t) => {
+test("returns no order if a value is written twice", (t) => {
   const write = { call: { kind: "write", value: 1 }, invoked: 0, returned: 1 } as const;
-  t.is(quickOrder(partOf<RegisterCall>("k", [write, write]), register), undefined);
+  t.is(guessOrder(createPart<RegisterCall>("k", [write, write]), register), undefined);
 });
 
-test("several objects taken for one are judged as each apart", (t) => {
-  const random = streamsOf(20_170_102)("several");
+test("several objects combined into one get the same verdict as when checked separately", (t) => {
+  const random = createStreams(20_170_102)("several");
   const seen = { holds: 0, broken: 0, unknown: 0 };
   for (let round = 0; round < 1_000; round += 1) {
     const parts = [randomPart(random), randomPart(random)];
@@ -58,8 +58,11 @@ test("several objects taken for one are judged as each apart", (t) => {
         ...{ invoked: invoked[index]!, returned: returned[index]! },
       })),
     );
-    const { verdict } = check([partOf("both", together)], several(register, 2));
-    t.is(verdict, check(parts, register).verdict, `round ${round}`);
+    const { verdict } = checkLinearizable(
+      [createPart("both", together)],
+      createMultiObjectModel(register, 2),
+    );
+    t.is(verdict, checkLinearizable(parts, register).verdict, `round ${round}`);
     seen[verdict] += 1;
   }
   t.true(seen.holds > 100 && seen.broken > 100);

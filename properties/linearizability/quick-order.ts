@@ -2,36 +2,36 @@ import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
 /**
- * An order worth trying before any search, in the time that sorting takes, for calls that are either
- * reads of one state or writes of one state that no other call writes. Their answers say during
- * which interval of time each state must have been there (the zones of Gibbons and Korach 1997), and
- * the states in the order of these intervals are a legal order if there is one.
+ * Guesses a linearization in O(n log n) time, for histories in which every call reads one state or
+ * writes a unique state. The results determine an interval in which each state must have been
+ * current (the zones of Gibbons and Korach 1997). If a legal order exists, ordering the states by
+ * these intervals gives one.
  *
- * Undefined for other calls. What it returns need not be legal: replay it.
+ * Returns undefined for other histories. The result may be illegal, so the caller must replay it.
  */
-export function quickOrder<Call>(
+export function guessOrder<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
 ): Int32Array | undefined {
-  const states = statesOf(part, model);
+  const states = numberStates(part, model);
   if (states === undefined) return undefined;
-  const { starts, isForward, isSeen } = intervalsOf(part, states);
-  const isWanted = (index: number): boolean =>
-    // What nobody answered and nobody saw need not have happened.
+  const { starts, isForward, isSeen } = computeIntervals(part, states);
+  const isIncluded = (index: number): boolean =>
+    // A write without a response can be omitted if no read observed it.
     part.returned[index]! < Infinity ||
     (states.isWrite[index] === 1 && isSeen[states.of[index]!] === 1);
-  return inOrderOf({ starts, isForward }, states, isWanted);
+  return orderByState({ starts, isForward }, states, isIncluded);
 }
 
-/** State by state: first its write, then its reads in the order of invocation. */
-function inOrderOf(
+/** Lists the calls state by state: first the write, and then its reads in order of invocation. */
+function orderByState(
   { starts, isForward }: Pick<Intervals, "starts" | "isForward">,
-  { of, isWrite, count }: States,
-  isWanted: (index: number) => boolean,
+  { of, isWrite, count }: CallStates,
+  isIncluded: (index: number) => boolean,
 ): Int32Array {
   const sizes = new Int32Array(count);
   for (let index = 0; index < of.length; index += 1) {
-    if (isWanted(index)) sizes[of[index]!]! += 1;
+    if (isIncluded(index)) sizes[of[index]!]! += 1;
   }
   const sorted = Int32Array.from(starts.keys()).sort(
     (one, two) => starts[one]! - starts[two]! || isForward[one]! - isForward[two]! || one - two,
@@ -45,22 +45,25 @@ function inOrderOf(
   const order = new Int32Array(length);
   for (const writes of [1, 0]) {
     for (let index = 0; index < of.length; index += 1) {
-      if (isWrite[index] === writes && isWanted(index)) order[next[of[index]!]!++] = index;
+      if (isWrite[index] === writes && isIncluded(index)) order[next[of[index]!]!++] = index;
     }
   }
   return order;
 }
 
-interface States {
+interface CallStates {
   readonly count: number;
-  /** By call: the state that it reads or writes. */
+  /** The state that each call reads or writes. */
   readonly of: Int32Array;
-  /** By call. */
+  /** 1 for each call that is a write. */
   readonly isWrite: Uint8Array;
 }
 
-/** Undefined where calls are not what they should be. */
-function statesOf<Call>({ calls }: Part<Call>, model: Model<unknown, Call>): States | undefined {
+/** Returns undefined unless every call reads one state or writes a unique state. */
+function numberStates<Call>(
+  { calls }: Part<Call>,
+  model: Model<unknown, Call>,
+): CallStates | undefined {
   const numbers = new Map<unknown, number>([[model.keyOf(model.initial), 0]]);
   const of = new Int32Array(calls.length);
   const isWrite = new Uint8Array(calls.length);
@@ -82,33 +85,36 @@ function statesOf<Call>({ calls }: Part<Call>, model: Model<unknown, Call>): Sta
   return { count: numbers.size, of, isWrite };
 }
 
-/** All by state. */
+/** All arrays are indexed by state. */
 interface Intervals {
-  /** From when it must, or until when it may have begun: its place among the others. */
+  /** The state's sort key: the earlier of its first return and its last invocation. */
   readonly starts: Float64Array;
-  /** Whether it must have lasted for a while. If not, it goes before one that begins then. */
+  /**
+   * Whether the state must have lasted for a nonzero time. If not, it precedes a lasting state with
+   * the same start.
+   */
   readonly isForward: Uint8Array;
-  /** Whether a read saw it. */
+  /** Whether a read observed the state. */
   readonly isSeen: Uint8Array;
 }
 
-function intervalsOf({ invoked, returned }: Part<unknown>, states: States): Intervals {
+function computeIntervals({ invoked, returned }: Part<unknown>, states: CallStates): Intervals {
   const { count, of, isWrite } = states;
-  const firstSeen = new Float64Array(count).fill(Infinity);
-  const lastSought = new Float64Array(count).fill(-Infinity);
+  const firstReturn = new Float64Array(count).fill(Infinity);
+  const lastInvocation = new Float64Array(count).fill(-Infinity);
   const isSeen = new Uint8Array(count);
   // Nothing comes before the initial state.
-  firstSeen[0] = -Infinity;
+  firstReturn[0] = -Infinity;
   for (let index = 0; index < of.length; index += 1) {
     const state = of[index]!;
     if (returned[index] === Infinity && isWrite[index] === 0) continue;
-    firstSeen[state] = Math.min(firstSeen[state]!, returned[index]!);
-    lastSought[state] = Math.max(lastSought[state]!, invoked[index]!);
+    firstReturn[state] = Math.min(firstReturn[state]!, returned[index]!);
+    lastInvocation[state] = Math.max(lastInvocation[state]!, invoked[index]!);
     if (isWrite[index] === 0) isSeen[state] = 1;
   }
-  const starts = firstSeen.map((first, state) => Math.min(first, lastSought[state]!));
-  const isForward = Uint8Array.from(firstSeen, (first, state) =>
-    first < lastSought[state]! ? 1 : 0,
+  const starts = firstReturn.map((first, state) => Math.min(first, lastInvocation[state]!));
+  const isForward = Uint8Array.from(firstReturn, (first, state) =>
+    first < lastInvocation[state]! ? 1 : 0,
   );
   return { starts, isForward, isSeen };
 }

@@ -1,6 +1,6 @@
 /**
- * Small histories of one key, drawn at random: what a right system could have answered, the same
- * with a lie or two in it, or answers that have nothing to do with one another.
+ * Draws small random histories of one key: correct ones, correct ones with one or two corrupted
+ * results, and ones with arbitrary results.
  */
 
 import type { Operation } from "../../sim/client/history.ts";
@@ -8,7 +8,7 @@ import type { RequestId } from "../../sim/client/operation.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { type Condition, satisfies, type Value } from "../../sim/parts/condition.ts";
-import { type Part, partOf } from "./part.ts";
+import { createPart, type Part } from "./part.ts";
 
 type Writable<Fields> = { -readonly [Field in keyof Fields]: Fields[Field] };
 
@@ -16,7 +16,7 @@ interface Drawn {
   readonly call: Writable<Operation>;
   invoked: number;
   returned: number;
-  /** When it takes effect, between the two. */
+  /** The linearization point, between invocation and return. */
   readonly point: number;
 }
 
@@ -28,9 +28,9 @@ export function randomPart(random: RandomStream): Part<Operation> {
     draw(random, index),
   );
   const manner = random.below(3);
-  if (manner > 0) answerRightly(drawn, random);
-  if (manner > 1) lie(drawn, random);
-  return partOf("k", drawn);
+  if (manner > 0) assignCorrectResults(drawn, random);
+  if (manner > 1) corrupt(drawn, random);
+  return createPart("k", drawn);
 }
 
 function draw(random: RandomStream, index: number): Drawn {
@@ -70,8 +70,8 @@ function argumentFor(kind: Operation["kind"], random: RandomStream): Value | und
   return kind === "update" ? random.below(3) - 1 : undefined;
 }
 
-/** Makes the calls take effect one by one, each at its position, and each answer what it then met. */
-function answerRightly(drawn: readonly Drawn[], random: RandomStream): void {
+/** Applies the calls in order of their linearization points and gives each the correct result. */
+function assignCorrectResults(drawn: readonly Drawn[], random: RandomStream): void {
   let item: Value | undefined;
   let position = 0;
   for (const { call } of [...drawn].sort((one, two) => one.point - two.point)) {
@@ -101,8 +101,8 @@ function leftBy({ kind, argument }: Operation, item: Value | undefined): Value |
   return typeof item === "string" ? item : (item ?? 0) + (argument as number);
 }
 
-/** Changes what one call answered, or when; and when another returned. */
-function lie(drawn: readonly Drawn[], random: RandomStream): void {
+/** Corrupts one call's result or timing, and another call's return time. */
+function corrupt(drawn: readonly Drawn[], random: RandomStream): void {
   const one = drawn[random.below(drawn.length)]!;
   if (one.call.kind === "get") one.call.result = random.below(3);
   else one.invoked = Math.max(0, one.invoked - random.below(5));

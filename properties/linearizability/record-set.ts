@@ -1,16 +1,16 @@
 /**
- * A set of short records of whole numbers: an open-addressing table of offsets into one arena. It
- * compares whole records, so that two with one hash are never taken for each other.
+ * A set of short integer records, implemented as an open-addressing table of offsets into one
+ * arena. It compares whole records, so hash collisions cannot cause false matches.
  */
 export class RecordSet {
-  /** Offset of each record plus one; 0 where there is none. Its length is a power of two. */
+  /** Each record's offset plus one, or 0 for an empty slot. The length is a power of two. */
   private table = new Int32Array(64);
-  /** For each record its hash, its length, and itself. */
+  /** Each record is stored as its hash, its length and its words. */
   private arena = new Int32Array(512);
   private used = 0;
   private count = 0;
 
-  /** Memory held, in words of four bytes. */
+  /** The memory used, in four-byte words. */
   get words(): number {
     return this.table.length + this.arena.length;
   }
@@ -19,7 +19,7 @@ export class RecordSet {
     return this.table[this.slotOf(record, length, hash)] !== 0;
   }
 
-  /** Adds the first `length` words of `record`; false when the set has it already. */
+  /** Adds the first `length` words of `record`. Returns false if the set already contains it. */
   add(record: Int32Array, length: number, hash: number): boolean {
     const slot = this.slotOf(record, length, hash);
     if (this.table[slot] !== 0) return false;
@@ -29,7 +29,7 @@ export class RecordSet {
     return true;
   }
 
-  /** Where the record is, or the empty place where it would go. */
+  /** Returns the record's slot, or the empty slot where it would be inserted. */
   private slotOf(record: Int32Array, length: number, hash: number): number {
     const mask = this.table.length - 1;
     let slot = hash & mask;

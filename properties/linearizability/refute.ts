@@ -1,36 +1,40 @@
-import { type Allowance, isSpent } from "./budget.ts";
+/**
+ * Proves that a part is not linearizable by finding a short window of it that has no legal order.
+ */
+
+import { isSpent, type RemainingBudget } from "./budget.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 import { Search } from "./search.ts";
 import { type Window, Windows } from "./window.ts";
 
-const shortest = 4;
+const minWindowSize = 4;
 
-/** By how many calls a window is widened at least. */
-const context = 32;
+/** The minimum number of calls by which a window is widened. */
+const minWidening = 32;
 
-/** How far a window may begin before the place where it should, to know what it starts from. */
-const slack = 8;
+/** How many calls earlier than requested a window may start, so that its initial state is known. */
+const maxStartShift = 8;
 
 /**
- * Looks for an interval up to the return of rank `until` (that one not included) that is impossible
- * by itself: that takes little work where a search of the whole would try all that may have gone
- * before. Tries ever longer ones, each with `patience` steps from each start; undefined says
- * nothing.
+ * Looks for a non-linearizable window that ends just before the return with rank `until`. This is
+ * much cheaper than searching the whole part, which would try every order of the earlier calls. It
+ * tries ever longer windows, with `maxSteps` steps per initial state. A result of undefined is
+ * inconclusive.
  */
-export function impossibleBefore<Call>(
+export function findImpossibleWindow<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   until: number,
-  patience: number,
-  allowance: Allowance,
+  maxSteps: number,
+  allowance: RemainingBudget,
 ): Window<Call> | undefined {
   const windows = new Windows(part, model);
-  for (let size = shortest; !isSpent(allowance); size *= 2) {
+  for (let size = minWindowSize; !isSpent(allowance); size *= 2) {
     const window = cutNear(windows, Math.max(0, until - size), until);
     if (
       window !== undefined &&
-      isImpossible(window.part, window.starts, model, patience, allowance)
+      isImpossible(window.part, window.starts, model, maxSteps, allowance)
     ) {
       return window;
     }
@@ -40,38 +44,41 @@ export function impossibleBefore<Call>(
 }
 
 /**
- * A window that begins earlier and is impossible too, so that more of what led to it is in it; or
- * the same one, if that takes too long to say.
+ * Returns a non-linearizable window that starts earlier and so gives more context, or the same
+ * window if proving that takes too long.
  */
-export function widened<Call>(
+export function widenWindow<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   window: Window<Call>,
-  patience: number,
-  allowance: Allowance,
+  maxSteps: number,
+  allowance: RemainingBudget,
 ): Window<Call> {
   const windows = new Windows(part, model);
-  const from = Math.max(0, window.from - 2 * (window.until - window.from) - context);
+  const from = Math.max(0, window.from - 2 * (window.until - window.from) - minWidening);
   const wider = cutNear(windows, from, window.until);
   if (wider === undefined) return window;
-  const isKnown = isImpossible(wider.part, wider.starts, model, patience, allowance);
-  return isKnown ? wider : window;
+  const isRefuted = isImpossible(wider.part, wider.starts, model, maxSteps, allowance);
+  return isRefuted ? wider : window;
 }
 
-/** Whether the part has no legal order from any of the states; false also where it takes too long. */
+/**
+ * Whether the part has no legal order from any of the initial states. Also returns false if the
+ * step limit is reached.
+ */
 export function isImpossible<Call>(
   part: Part<Call>,
   starts: readonly unknown[],
   model: Model<unknown, Call>,
-  patience: number,
-  allowance: Allowance,
+  maxSteps: number,
+  allowance: RemainingBudget,
 ): boolean {
   return starts.every((initial) => {
-    // Setting up counts too: thousands of searches of a long part take long for that alone.
+    // Setup is charged too, because it dominates when a long part is searched thousands of times.
     allowance.steps -= part.calls.length;
     if (isSpent(allowance)) return false;
     const search = new Search(part, { ...model, initial }, "complete");
-    const progress = search.advance(Math.min(patience, allowance.steps));
+    const progress = search.advance(Math.min(maxSteps, allowance.steps));
     allowance.steps -= search.steps;
     return progress === "exhausted";
   });
@@ -82,7 +89,7 @@ function cutNear<Call>(
   from: number,
   until: number,
 ): Window<Call> | undefined {
-  for (let rank = from; rank >= Math.max(0, from - slack); rank -= 1) {
+  for (let rank = from; rank >= Math.max(0, from - maxStartShift); rank -= 1) {
     const window = windows.cut(rank, until);
     if (window !== undefined) return window;
   }

@@ -2,11 +2,11 @@ import { illegal, type Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
 /**
- * What is wrong with an order, in a sentence; `undefined` when it is a proof: it has every finished
- * call once and no call twice, puts no call before one that had returned earlier, and every answer
- * is what the model gives. Linear, and knows nothing of the search whose orders it checks.
+ * Verifies a linearization in linear time, independently of the search. Returns a description of
+ * the first error, or undefined if the order contains every finished call, repeats none, respects
+ * real time, and gives each call the result that the model predicts.
  *
- * `order` holds indices into the part.
+ * `order` holds indexes into the part.
  */
 export function replay<State, Call>(
   part: Part<Call>,
@@ -14,27 +14,30 @@ export function replay<State, Call>(
   order: readonly number[] | Int32Array,
 ): string | undefined {
   return (
-    whatIsMissing(part, order) ?? whatIsOutOfTime(part, order) ?? whatIsIllegal(part, model, order)
+    findMembershipError(part, order) ??
+    findRealTimeError(part, order) ??
+    findIllegalResult(part, model, order)
   );
 }
 
-function whatIsMissing(
+function findMembershipError(
   part: Part<unknown>,
   order: readonly number[] | Int32Array,
 ): string | undefined {
   const times = new Uint8Array(part.calls.length);
   for (const index of order) {
-    if (!(index in times)) return `the order names call ${index} of ${part.calls.length}`;
-    if (times[index] === 1) return `the order has call ${index} twice`;
+    if (!(index in times))
+      return `the order refers to call ${index}, but there are only ${part.calls.length} calls`;
+    if (times[index] === 1) return `the order contains call ${index} twice`;
     times[index] = 1;
   }
-  const left = part.returned.findIndex(
+  const omitted = part.returned.findIndex(
     (returned, index) => returned < Infinity && times[index] === 0,
   );
-  return left < 0 ? undefined : `the order lacks call ${left}, which had returned`;
+  return omitted < 0 ? undefined : `the order omits call ${omitted}, which had returned`;
 }
 
-function whatIsOutOfTime(
+function findRealTimeError(
   part: Part<unknown>,
   order: readonly number[] | Int32Array,
 ): string | undefined {
@@ -48,7 +51,7 @@ function whatIsOutOfTime(
   return undefined;
 }
 
-function whatIsIllegal<State, Call>(
+function findIllegalResult<State, Call>(
   part: Part<Call>,
   model: Model<State, Call>,
   order: readonly number[] | Int32Array,
@@ -56,7 +59,8 @@ function whatIsIllegal<State, Call>(
   let state = model.initial;
   for (const index of order) {
     const next = model.step(state, part.calls[index]!);
-    if (next === illegal) return `call ${index} could not have been answered so at its place`;
+    if (next === illegal)
+      return `the result of call ${index} is impossible at its position in the order`;
     state = next;
   }
   return undefined;

@@ -1,19 +1,19 @@
 /**
- * The search for one legal order of the calls on one object: depth first over what may go next,
- * remembering each configuration (operations taken, state) that was tried (Wing and Gong 1993;
- * Lowe 2017). What makes it quick:
+ * A depth-first search for a legal order of the calls on one object. It memoizes each visited
+ * configuration, which is the set of calls taken plus the state (Wing and Gong 1993; Lowe 2017).
+ * These optimizations make it fast:
  *
- * - Calls that change no state are taken as soon as they are legal, which never hurts. So only
- *   writes are tried one after another, and one look-up serves many reads.
- * - Unfinished calls are not owed. They are tried last; twins in the order of invocation; never
- *   where they change nothing, nor where the next write would hide all trace of them. An order
- *   that has such a call stays legal without it.
- * - Writes are tried in an order that is right at once in most histories (`zones.ts`), and what is
- *   known of the calls not yet taken cuts off ways that lead nowhere (`pruning-index.ts`).
+ * - Read-only calls are taken as soon as they are legal, which is always safe. Only writes cause
+ * branching, so one lookup serves many reads.
+ * - Unfinished calls are optional and are tried last, equivalent ones in order of invocation. They
+ * are skipped if they would change nothing or the next write would hide their effect, because such
+ * an order stays legal without them.
+ * - Writes are tried in an order that succeeds immediately for most histories (`zones.ts`), and
+ * counts of the remaining calls prune dead branches (`pruning-index.ts`).
  */
 
 import { BitWindow } from "./bit-window.ts";
-import { type Candidates, candidatesOf, noTwin } from "./candidates.ts";
+import { buildCandidates, type Candidates, noTwin } from "./candidates.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 import { PruningIndex, type SearchMode } from "./pruning-index.ts";
@@ -22,14 +22,16 @@ import { noState, StateTable } from "./state-table.ts";
 import { isReturn, operationAt, Timeline } from "./timeline.ts";
 import { zobrist } from "./zobrist.ts";
 
-/** "exhausted": there is no order; "missed": a partial search found none. */
+/**
+ * "exhausted" means that no legal order exists. "missed" means that a partial search found none.
+ */
 export type Progress = "searching" | "found" | "exhausted" | "missed";
 
 const none = -1;
-const nothing: readonly number[] = [];
+const noCandidates: readonly number[] = [];
 
 export class Search<Call> {
-  /** Calls tried so far: the measure of work, the same on every machine. */
+  /** The number of calls tried so far. It measures work identically on every machine. */
   steps = 0;
   progress: Progress = "searching";
 
@@ -40,28 +42,39 @@ export class Search<Call> {
   private readonly tried = new RecordSet();
   private record = new Int32Array(64);
 
-  /** Candidates taken, in order; as two sets; and the hash of both. */
+  /**
+   * The candidates taken so far, in order. `isTaken` and `finished` hold them as sets, and `hash`
+   * is the hash of `finished`.
+   */
   private readonly taken: Int32Array;
   private takenCount = 0;
   private readonly isTaken: Uint8Array;
   private readonly finished: BitWindow;
   private hash = 0;
-  /** By depth: unfinished candidates taken that may still matter, in the order of invocation. */
+  /**
+   * For each depth, the unfinished candidates taken that may still matter, in order of invocation.
+   */
   private readonly used: (readonly number[])[] = [];
   private state = 0;
 
-  /** A frame for each write tried: which, and what `last`, the state and the count were before. */
+  /**
+   * One stack frame per write tried: the candidate, and the previous `last`, `state` and
+   * `takenCount`.
+   */
   private readonly frameCandidate: Int32Array;
   private readonly frameLast: Int32Array;
   private readonly frameState: Int32Array;
   private readonly frameTaken: Int32Array;
   private depth = 0;
-  /** What was tried last here: a candidate owed, `none`, or above all owed the unfinished tried. */
+  /**
+   * The last choice tried at this depth: a required candidate, `none`, or `owed` plus the number of
+   * unfinished candidates tried.
+   */
   private last = none;
 
   constructor(part: Part<Call>, model: Model<unknown, Call>, mode: SearchMode) {
     this.states = new StateTable(model);
-    this.candidates = candidatesOf(part, model, this.states);
+    this.candidates = buildCandidates(part, model, this.states);
     this.pruning = new PruningIndex(this.candidates, this.states.size, mode);
     const { owed, calls, invoked, returned } = this.candidates;
     this.timeline = new Timeline(invoked.subarray(0, owed), returned.subarray(0, owed));
@@ -75,12 +88,12 @@ export class Search<Call> {
     this.arrive();
   }
 
-  /** Memory held by configurations tried, in words of four bytes. */
+  /** The memory used by visited configurations, in four-byte words. */
   get words(): number {
     return this.tried.words;
   }
 
-  /** Searches on until there is an answer or `steps` has reached `limit`. */
+  /** Continues the search until it ends or `steps` reaches `limit`. */
   advance(limit: number): Progress {
     while (this.progress === "searching" && this.steps < limit) {
       if (this.takeNext()) this.arrive();
@@ -89,13 +102,13 @@ export class Search<Call> {
     return this.progress;
   }
 
-  /** The order found, as indices in the part. */
+  /** Returns the order found, as indexes into the part. */
   order(): number[] {
     const { indices } = this.candidates;
     return Array.from(this.taken.subarray(0, this.takenCount), (taken) => indices[taken]!);
   }
 
-  /** Takes the next write that may go; false when there is none left to try here. */
+  /** Takes the next eligible write. Returns false if none is left at this depth. */
   private takeNext(): boolean {
     const { owed } = this.candidates;
     while (this.last < owed) {
@@ -120,11 +133,14 @@ export class Search<Call> {
     return false;
   }
 
-  /** Unfinished candidates that have an effect here, or make what one that may go next waits for. */
+  /**
+   * Lists the unfinished candidates that have an effect in this state, or that produce a state that
+   * an eligible call watches.
+   */
   private unfinishedHere(): readonly number[] {
     const { timeline, candidates, pruning } = this;
     const { tied, making, free, vague } = candidates.unfinished;
-    const here = tied.get(this.state) ?? nothing;
+    const here = tied.get(this.state) ?? noCandidates;
     if (free.length === 0) return here;
     if (!pruning.isIndifferent) return here.concat(free);
     const found = here.concat(vague);
@@ -138,7 +154,7 @@ export class Search<Call> {
     return found;
   }
 
-  /** Of the writes owed that may go next, the one whose place follows that of the last tried. */
+  /** Returns the eligible required write that follows the last one tried, in heuristic order. */
   private nextOwed(): number {
     const { timeline } = this;
     const { traces, places, owed } = this.candidates;
@@ -153,7 +169,10 @@ export class Search<Call> {
     return next;
   }
 
-  /** Not taken, with no twin left that was invoked before it, and with somebody to see it. */
+  /**
+   * Whether the candidate is not yet taken, has no earlier equivalent call left, and can affect a
+   * remaining call.
+   */
   private isUseful(candidate: number): boolean {
     if (this.isTaken[candidate] === 1) return false;
     const twin = this.candidates.twins[candidate]!;
@@ -181,7 +200,10 @@ export class Search<Call> {
     return this.pruning.isMissed(this.state, candidate, rises);
   }
 
-  /** The state that the candidate would leave, or `noState` when it cannot go, or need not. */
+  /**
+   * Returns the state after the candidate, or `noState` if it is illegal or is an unanswered call
+   * without effect.
+   */
   private stepOf(candidate: number): number {
     this.steps += 1;
     const next = this.states.step(this.state, this.candidates.calls[candidate]!);
@@ -189,7 +211,10 @@ export class Search<Call> {
     return isIdle ? noState : next;
   }
 
-  /** Whether the last one taken is unfinished, was seen by nobody, and would leave no trace. */
+  /**
+   * Whether the candidate would hide the effect of the last call taken, when that call is
+   * unfinished and no read observed it.
+   */
   private hidesTheLast(candidate: number, next: number): boolean {
     const frame = this.depth - 1;
     if (frame < 0 || this.frameCandidate[frame]! < this.candidates.owed) return false;
@@ -198,7 +223,10 @@ export class Search<Call> {
     return this.states.step(this.frameState[frame]!, this.candidates.calls[candidate]!) === next;
   }
 
-  /** Takes all that never hurts; turns back from where nothing is to be gained. */
+  /**
+   * Enters a new configuration: takes all safe calls, and backtracks if it is hopeless or was
+   * already visited.
+   */
   private arrive(): void {
     const { timeline } = this;
     let isHopeless = false;
@@ -212,7 +240,7 @@ export class Search<Call> {
     else if (isHopeless || !this.isNew()) this.turnBack();
   }
 
-  /** Takes a legal read, or a write that leads from a state that no longer matters to another. */
+  /** Takes a legal read, or a write between two states that no remaining call distinguishes. */
   private takeIfHarmless(candidate: number): boolean {
     const { pruning, candidates } = this;
     const isRead = candidates.traces[candidate]!.isReadOnly;
@@ -224,14 +252,14 @@ export class Search<Call> {
     return true;
   }
 
-  /** Whether the candidate needs a state that will not come again. */
+  /** Whether the candidate needs a state that can no longer occur. */
   private isTooLate(candidate: number): boolean {
     const { pruning, states, state } = this;
     const need = pruning.needOf(candidate);
     return need >= 0 && need !== state && pruning.isGone(need, states.rises(need, state));
   }
 
-  /** Undoes the last write tried and all taken after it. */
+  /** Backtracks by undoing the last write tried and all calls taken after it. */
   private turnBack(): void {
     if (this.depth === 0) {
       this.progress = this.pruning.isPartial ? "missed" : "exhausted";
@@ -267,9 +295,9 @@ export class Search<Call> {
   }
 
   /**
-   * Remembers the configuration, unless it was tried before, with the same unfinished calls or with
-   * none: those not taken can still be. States that no longer matter count as one, and unfinished
-   * calls that no longer matter do not count.
+   * Records the configuration. Returns false if it was already visited with the same unfinished
+   * calls, or with none, since those could still have been taken. States that no longer matter
+   * count as one, and unfinished calls that no longer matter are ignored.
    */
   private isNew(): boolean {
     const used = this.usedHere();
@@ -289,9 +317,12 @@ export class Search<Call> {
     return this.tried.add(this.record, length, hash);
   }
 
-  /** What no longer matters in a frame does not in those that come after it. */
+  /**
+   * Lists the unfinished calls taken that still matter. A call that is irrelevant at one depth is
+   * irrelevant at all greater depths.
+   */
   private usedHere(): readonly number[] {
-    if (this.depth === 0) return nothing;
+    if (this.depth === 0) return noCandidates;
     const before = this.used[this.depth - 1]!;
     const last = this.frameCandidate[this.depth - 1]!;
     const all = last < this.candidates.owed ? before : [...before, last].sort(ascending);
@@ -300,7 +331,7 @@ export class Search<Call> {
     return all.every(isOfUse) ? all : all.filter(isOfUse);
   }
 
-  /** When the next candidate owed must have been taken: the time of the first return left. */
+  /** The earliest return time among the remaining required candidates. */
   private deadline(): number {
     return this.candidates.returned[operationAt(this.timeline.barrier())]!;
   }

@@ -1,9 +1,9 @@
 import { illegal, type Model } from "./model.ts";
 
-/** What `StateTable.step` returns where the model says `illegal`. */
+/** Returned by `StateTable.step` when the model returns `illegal`. */
 export const noState = -1;
 
-/** A model whose states are numbered as they are met, from 0, the initial one. */
+/** Wraps a model and numbers its states in order of discovery. The initial state is 0. */
 export class StateTable<State, Call> {
   private readonly model: Model<State, Call>;
   private readonly states: State[] = [];
@@ -14,12 +14,12 @@ export class StateTable<State, Call> {
     this.numberOf(model.initial);
   }
 
-  /** How many states have been met. */
+  /** The number of states discovered so far. */
   get size(): number {
     return this.states.length;
   }
 
-  /** The number of the state that `call` leaves, or `noState`. */
+  /** Returns the number of the state after `call`, or `noState`. */
   step(number: number, call: Call): number {
     const state = this.states[number]!;
     const next = this.model.step(state, call);
@@ -27,7 +27,7 @@ export class StateTable<State, Call> {
     return next === state ? number : this.numberOf(next);
   }
 
-  /** Whether the state after has a higher rank than the one before. */
+  /** Whether `after` has a higher rank than `before`. */
   rises(before: number, after: number): boolean {
     return this.model.rank(this.states[after]!) > this.model.rank(this.states[before]!);
   }

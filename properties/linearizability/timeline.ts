@@ -1,24 +1,24 @@
 /**
- * Calls and returns in the order of time, as a doubly linked list in typed arrays. Lifting an
- * operation out, and putting back the one lifted last, take constant time (Wing and Gong 1993, as
- * made fast by Lowe 2017).
+ * Invocations and returns in time order, as a doubly linked list in typed arrays. Removing an
+ * operation and restoring the last one removed take constant time (Wing and Gong 1993, optimized by
+ * Lowe 2017).
  *
- * A node is a number: operation `i` is called at node `2 i` and returns at node `2 i + 1`. A call
- * and a return at the same instant count as concurrent, so the call comes first.
+ * Operation `i` is invoked at node `2 * i` and returns at node `2 * i + 1`. An invocation and a
+ * return at the same instant are concurrent, so the invocation comes first.
  */
 export class Timeline {
-  /** The node before the first and after the last. */
+  /** The sentinel node, which precedes the first node and follows the last. */
   readonly end: number;
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
 
-  /** Times by operation, `invoked` never falling, all finite. */
+  /** Both arrays are indexed by operation and must be finite. `invoked` must be nondecreasing. */
   constructor(invoked: Float64Array, returned: Float64Array) {
     const count = invoked.length;
     this.end = 2 * count;
     this.next = new Int32Array(2 * count + 1);
     this.previous = new Int32Array(2 * count + 1);
-    const returns = inOrderOf(returned);
+    const returns = sortIndexesByTime(returned);
     let last = this.end;
     let called = 0;
     for (const returning of returns) {
@@ -37,25 +37,27 @@ export class Timeline {
     return node;
   }
 
-  /** The node after this one; after `end` comes the first. */
+  /** Returns the next node. The first node follows `end`. */
   after(node: number): number {
     return this.next[node]!;
   }
 
-  /** The first return of an operation not lifted, or `end`: all calls before it may go next. */
+  /**
+   * Returns the first remaining return node, or `end`. Every call invoked before it may go next.
+   */
   barrier(): number {
     let node = this.next[this.end]!;
     while (node !== this.end && !isReturn(node)) node = this.next[node]!;
     return node;
   }
 
-  /** Takes the operation out. What `after` says of its call stays true until the next lift. */
+  /** Removes the operation. `after` remains valid for its invocation node until the next `lift`. */
   lift(operation: number): void {
     this.unlink(2 * operation + 1);
     this.unlink(2 * operation);
   }
 
-  /** Undoes the last `lift` not yet undone, which must have been of this operation. */
+  /** Undoes the most recent `lift`, which must have been of this operation. */
   restore(operation: number): void {
     this.relink(2 * operation);
     this.relink(2 * operation + 1);
@@ -77,8 +79,8 @@ export class Timeline {
 export const isReturn = (node: number): boolean => (node & 1) === 1;
 export const operationAt = (node: number): number => node >> 1;
 
-/** Indices from the earliest time to the latest, ties by index. */
-function inOrderOf(times: Float64Array): Int32Array {
+/** Returns the indexes sorted by time, with ties broken by index. */
+function sortIndexesByTime(times: Float64Array): Int32Array {
   const indices = Int32Array.from(times, (_, index) => index);
   return indices.sort((one, two) => times[one]! - times[two]! || one - two);
 }

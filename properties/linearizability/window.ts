@@ -1,29 +1,35 @@
-import { type Extract, extract, finishedCalls } from "./extract.ts";
+import { extract, listFinishedCalls, type Subhistory } from "./extract.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
 /**
- * An interval of a part, as a part of its own. What had returned before it is not in it, but says
- * which states it may start from; what is invoked before its beginning or returns after its end
- * may be in it or not. A part with a window that is impossible from every start is impossible.
+ * A time interval of a part, treated as a part of its own. Calls that returned earlier are
+ * excluded, but determine the possible initial states. Calls that overlap either boundary are
+ * optional. If a window has no legal order from any initial state, neither does the whole part.
  */
-export interface Window<Call> extends Extract<Call> {
+export interface Window<Call> extends Subhistory<Call> {
   readonly starts: readonly unknown[];
-  /** Ranks of return in the whole: the first in it, and the first after it. */
+  /**
+   * The window's range in the whole part's order of returns. `from` is inclusive and `until` is
+   * exclusive.
+   */
   readonly from: number;
   readonly until: number;
 }
 
-/** Cuts windows out of a part. */
+/** Extracts windows from a part. */
 export class Windows<Call> {
-  /** How many calls are finished. */
+  /** The number of finished calls. */
   readonly length: number;
   private readonly whole: Part<Call>;
   private readonly model: Model<unknown, Call>;
-  /** Indices of finished calls from the first return to the last; and of the unfinished ones. */
+  /** The indexes of the finished calls, in order of return. */
   private readonly byReturn: readonly number[];
   private readonly unfinished: readonly number[];
-  /** By rank of return: the latest invocation of a call of lower rank; the first index not lower. */
+  /**
+   * For each return rank, the latest invocation among lower ranks. `firstFrom` is the smallest call
+   * index at this or a higher rank.
+   */
   private readonly latestBefore: Float64Array;
   private readonly firstFrom: Int32Array;
 
@@ -32,7 +38,7 @@ export class Windows<Call> {
     this.model = model;
     const { returned, invoked } = whole;
     this.unfinished = [...returned.keys()].filter((index) => returned[index] === Infinity);
-    this.byReturn = finishedCalls(whole);
+    this.byReturn = listFinishedCalls(whole);
     this.length = this.byReturn.length;
     this.latestBefore = new Float64Array(this.length + 1).fill(Number.NEGATIVE_INFINITY);
     this.firstFrom = new Int32Array(this.length + 1).fill(returned.length);
@@ -45,8 +51,8 @@ export class Windows<Call> {
   }
 
   /**
-   * The window from the return of rank `from` to before that of rank `until`; undefined where
-   * nothing says which states it may start from.
+   * Extracts the window of return ranks from `earliest` up to but excluding `until`. Returns
+   * undefined if its initial states are unknown.
    */
   cut(earliest: number, until: number): Window<Call> | undefined {
     const from = this.pastTies(earliest);
@@ -56,11 +62,11 @@ export class Windows<Call> {
     const end = this.returnOf(until - 1);
     const indices = this.within(from, begin, end);
     const { invoked, returned } = this.whole;
-    const isOwed = (index: number) => invoked[index]! > begin && returned[index]! <= end;
-    return { ...extract(this.whole, indices, isOwed), starts, from, until };
+    const isRequired = (index: number) => invoked[index]! > begin && returned[index]! <= end;
+    return { ...extract(this.whole, indices, isRequired), starts, from, until };
   }
 
-  /** The first rank not lower whose return is later than the one before. */
+  /** Advances `rank` past any returns that tie with the previous one. */
   private pastTies(rank: number): number {
     let from = rank;
     while (from > 0 && from < this.length && this.returnOf(from) === this.returnOf(from - 1)) {
@@ -73,7 +79,7 @@ export class Windows<Call> {
     return this.whole.returned[this.byReturn[rank]!]!;
   }
 
-  /** Calls invoked by `end` that had not returned by `begin`, in the order of invocation. */
+  /** Lists the calls invoked by `end` that had not returned by `begin`, in order of invocation. */
   private within(from: number, begin: number, end: number): number[] {
     const { invoked, returned } = this.whole;
     const indices = this.unfinished.filter((index) => invoked[index]! <= end);
@@ -84,7 +90,7 @@ export class Windows<Call> {
     return indices.sort((one, two) => one - two);
   }
 
-  /** The states right after the calls of lower rank. */
+  /** Lists the possible states after all calls of lower rank. */
   private startsAt(from: number): readonly unknown[] | undefined {
     if (from === 0) return [this.model.initial];
     const starts = new Map<unknown, unknown>();
@@ -96,7 +102,10 @@ export class Windows<Call> {
     return [...starts.values()];
   }
 
-  /** Of the calls of lower rank, those that had not returned before another was invoked. */
+  /**
+   * Lists the calls of lower rank that could be last, because none of the others was invoked after
+   * they returned.
+   */
   private lastBefore(from: number): readonly number[] {
     let rank = from;
     while (rank > 0 && this.returnOf(rank - 1) >= this.latestBefore[from]!) rank -= 1;

@@ -1,8 +1,8 @@
 /**
- * The constant that stands for member `index` in the hash of a set: the hash is the exclusive or of
- * its members' constants, so that adding and removing take constant time (Zobrist 1970). A fixed
- * mixing of the index (the finishing step of MurmurHash3, which maps no two numbers to one) in place
- * of a table of random numbers: the same on every machine, and nothing to store.
+ * Returns the Zobrist key of set member `index`. A set's hash is the XOR of its members' keys, so
+ * adding or removing one takes constant time (Zobrist 1970). Instead of a table of random numbers,
+ * it uses the MurmurHash3 finalizer, which is a bijection, is the same on every machine and needs
+ * no storage.
  */
 export function zobrist(index: number): number {
   let bits = (index + 0x9e3779b9) | 0;

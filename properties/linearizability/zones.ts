@@ -1,41 +1,44 @@
+import type { NumberedFootprint } from "./numbered-footprint.ts";
 import type { Part } from "./part.ts";
-import type { Trace } from "./trace.ts";
 
 /**
- * What the answers say about one state, if one call alone can have made it: the state was there
- * from `firstSeen`, the earliest return, to `lastSought`, the latest invocation, of the call that
- * made it and those that found it (the zones of Gibbons and Korach 1997).
+ * The interval in which each state must have been current, if only one call can have produced it.
+ * It runs from the earliest return (`firstSeen`) to the latest invocation (`lastSought`) among that
+ * call and the calls that observed the state. These are the zones of Gibbons and Korach 1997.
  */
 export interface Zones {
-  /** Whether some call may make any state: then `maker` is but a guess. */
+  /** Whether some call may produce any state, in which case `maker` is only a guess. */
   readonly isVague: boolean;
-  /** By state: the call that alone can make it; `noMaker`; or `severalMakers`. */
+  /** For each state, the only call that can produce it, or `noProducer` or `severalProducers`. */
   readonly maker: Int32Array;
-  /** By state: earliest return of a finished call that needs it; `Infinity` when there is none. */
+  /**
+   * For each state, the earliest return of a finished call that needs it, or `Infinity` if there is
+   * none.
+   */
   readonly firstSeen: Float64Array;
-  /** By state: latest invocation of such a call. */
+  /** For each state, the latest invocation of such a call. */
   readonly lastSought: Float64Array;
 }
 
-const noMaker = -1;
-const severalMakers = -2;
+const noProducer = -1;
+const severalProducers = -2;
 
-export function zonesOf(
+export function computeZones(
   { invoked, returned }: Pick<Part<never>, "invoked" | "returned">,
-  traces: readonly Trace[],
+  traces: readonly NumberedFootprint[],
   stateCount: number,
 ): Zones {
   const zones = {
     isVague: traces.some(({ makes }) => makes === undefined),
-    maker: new Int32Array(stateCount).fill(noMaker),
+    maker: new Int32Array(stateCount).fill(noProducer),
     firstSeen: new Float64Array(stateCount).fill(Number.POSITIVE_INFINITY),
     lastSought: new Float64Array(stateCount).fill(Number.NEGATIVE_INFINITY),
   };
-  // The initial state is there without a call.
-  zones.maker[0] = severalMakers;
+  // The initial state exists without any call.
+  zones.maker[0] = severalProducers;
   traces.forEach(({ watches, needs, makes }, index) => {
     for (const state of makes ?? []) {
-      zones.maker[state] = zones.maker[state] === noMaker ? index : severalMakers;
+      zones.maker[state] = zones.maker[state] === noProducer ? index : severalProducers;
     }
     if (!needs || watches?.length !== 1 || returned[index] === Number.POSITIVE_INFINITY) return;
     const state = watches[0]!;
@@ -46,31 +49,31 @@ export function zonesOf(
 }
 
 /**
- * The returns, with those of unfinished calls that must have taken effect: a call that alone can
- * have made a state is owed by the time when somebody has seen that state.
+ * Tightens the return times. The only call that can produce a state must have taken effect by the
+ * time that state was observed, even if the call is unfinished.
  */
-export function returnsAsSeen(
+export function tightenReturnTimes(
   { invoked, returned }: Pick<Part<never>, "invoked" | "returned">,
   { maker, firstSeen, isVague }: Zones,
 ): Float64Array {
-  const seen = returned.slice();
-  if (isVague) return seen;
+  const tightened = returned.slice();
+  if (isVague) return tightened;
   maker.forEach((index, state) => {
     if (index < 0 || firstSeen[state] === Number.POSITIVE_INFINITY) return;
-    const byThen = Math.max(firstSeen[state]!, invoked[index]!);
-    seen[index] = Math.min(returned[index]!, byThen);
+    const deadline = Math.max(firstSeen[state]!, invoked[index]!);
+    tightened[index] = Math.min(returned[index]!, deadline);
   });
-  return seen;
+  return tightened;
 }
 
 /**
- * For each call its place in an order worth trying first: by the time from which, or up to which,
- * the state that it makes must have been there. Where every state has one maker and calls need one
- * state or none, that is a legal order of the writes if there is one.
+ * Ranks the calls in the order that the search should try first, by the zone of the state that each
+ * produces. If every state has one producer and every call needs at most one state, this is a legal
+ * order of the writes whenever one exists.
  */
-export function placesOf(
+export function rankCalls(
   { invoked, returned }: Pick<Part<never>, "invoked" | "returned">,
-  traces: readonly Trace[],
+  traces: readonly NumberedFootprint[],
   { maker, firstSeen, lastSought }: Zones,
 ): Int32Array {
   const times = traces.map(({ makes }, index) => {
@@ -81,9 +84,9 @@ export function placesOf(
   });
   const order = times.map((_, index) => index);
   order.sort((one, two) => times[one]! - times[two]! || one - two);
-  const places = new Int32Array(order.length);
-  order.forEach((index, place) => {
-    places[index] = place;
+  const ranks = new Int32Array(order.length);
+  order.forEach((index, rank) => {
+    ranks[index] = rank;
   });
-  return places;
+  return ranks;
 }

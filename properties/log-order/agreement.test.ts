@@ -1,13 +1,13 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
 import { satisfies, type Value } from "../../sim/parts/condition.ts";
-import { judgedInTheLog } from "../histories/linearizable-in-the-log.ts";
+import { checkLogOrder } from "../histories/linearizable-in-the-log.ts";
 import { isLinearizable } from "../linearizability/brute-force.ts";
-import { check } from "../linearizability/check.ts";
+import { checkLinearizable } from "../linearizability/check.ts";
 import { anyFootprint, illegal, type Model } from "../linearizability/model.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
-import { type Part, partOf } from "../linearizability/part.ts";
+import { createPart, type Part } from "../linearizability/part.ts";
 import { randomPart } from "../linearizability/random-part.test-helper.ts";
 
 const rounds = 5_000;
@@ -17,7 +17,10 @@ interface Logged {
   readonly item: Value | undefined;
 }
 
-/** An item with its position: writes raise it, reads name it. The definition, to try all orders by. */
+/**
+ * The reference model for brute force: an item with a log position, which writes raise and reads
+ * report.
+ */
 const loggedItem: Model<Logged, Operation> = {
   ...{ name: "logged item", initial: { position: 0, item: undefined } },
   step(state, call) {
@@ -39,7 +42,7 @@ const loggedItem: Model<Logged, Operation> = {
   signature: ({ request }) => `${request}`,
 };
 
-/** What the log has happened, and what it does not have did not. */
+/** Treats the writes in the log as applied, and all other writes as never applied. */
 function asLogged({ name, calls, invoked, returned }: Part<Operation>): Part<Operation> {
   const timed = calls.map((call, index) => ({
     ...{ call, invoked: invoked[index]! },
@@ -47,14 +50,14 @@ function asLogged({ name, calls, invoked, returned }: Part<Operation>): Part<Ope
   }));
   const isLogged = ({ outcome, position }: Operation) =>
     outcome !== "info" || position !== undefined;
-  return partOf(
+  return createPart(
     name,
     timed.filter(({ call }) => isLogged(call)),
   );
 }
 
-/** The part's times, as its calls have them. */
-const operationsOf = ({ calls, invoked, returned }: Part<Operation>): Operation[] =>
+/** Converts a part into operations that carry the part's times. */
+const toOperations = ({ calls, invoked, returned }: Part<Operation>): Operation[] =>
   calls.map((call, index) => ({
     ...call,
     invoked: invoked[index] as Operation["invoked"],
@@ -63,7 +66,7 @@ const operationsOf = ({ calls, invoked, returned }: Part<Operation>): Operation[
       : undefined,
   }));
 
-/** Has the log and the answers disagree now and then. */
+/** Occasionally makes the log positions disagree with the responses. */
 function misplace(part: Part<Operation>, random: RandomStream): Part<Operation> {
   if (random.below(3) > 0) return part;
   const wrong = random.below(part.calls.length);
@@ -76,17 +79,17 @@ function misplace(part: Part<Operation>, random: RandomStream): Part<Operation> 
   return { ...part, calls };
 }
 
-test(`the log's order agrees with trying every order on ${rounds} random histories [long]`, (t) => {
-  const random = streamsOf(19_900_701)("log order");
+test(`the log order check agrees with brute force on ${rounds} random histories [long]`, (t) => {
+  const random = createStreams(19_900_701)("log order");
   const count = { holds: 0, broken: 0, hidden: 0, open: 0, loose: 0 };
   for (let round = 0; round < rounds; round += 1) {
     const part = misplace(randomPart(random), random);
-    const { finding, isComplete } = judgedInTheLog({ operations: operationsOf(part) });
+    const { finding, isComplete } = checkLogOrder({ operations: toOperations(part) });
     if (!isComplete || finding.verdict === "unknown") continue;
     const expected = isLinearizable(asLogged(part), loggedItem) ? "holds" : "broken";
     if (finding.verdict !== expected) t.fail(`round ${round}: ${finding.reason}, but ${expected}`);
     count[expected] += 1;
-    const { verdict: searched } = check([part], keyValue);
+    const { verdict: searched } = checkLinearizable([part], keyValue);
     if (expected === "holds" && searched !== "holds") t.fail(`round ${round}: the search errs`);
     if (expected === "broken" && searched === "holds") count.hidden += 1;
     if (part.calls.some(({ outcome }) => outcome === "info")) count.open += 1;

@@ -1,10 +1,13 @@
-import { capacityFigures } from "../metrics/capacity-figures.ts";
+import { computeCapacityMetrics } from "../metrics/capacity-metrics.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import * as pictures from "./pictures.ts";
+import * as pictures from "./visualization.ts";
 
-/** What must hold of the membership service of 2015 beside what holds of any system: its scenario names it. */
+/**
+ * The model of the 2015 metadata service has no default invariants of its own. Its scenario lists
+ * the checks.
+ */
 export const metadata2015Checks: SystemChecks = {
   invariants: [],
   ...pictures,
-  recorders: () => [{ measures: capacityFigures, isOfHistory: true }],
+  recorders: () => [{ measures: computeCapacityMetrics, isOfHistory: true }],
 };

@@ -1,13 +1,13 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
-import { bill, provisionedBill } from "./cost-measures.ts";
+import { measureConsumption, provisionedBill } from "./cost-measures.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;
 
 const priceOf = (...about: readonly Partial<Operation>[]) => {
   const operations = about.map((each): Operation => ({ ...base!, ...each }));
-  const { onDemandCost, onDemandCostPerMillion } = bill({ operations });
+  const { onDemandCost, onDemandCostPerMillion } = measureConsumption({ operations });
   return { cost: onDemandCost?.value, perMillion: onDemandCostPerMillion?.value };
 };
 
@@ -19,25 +19,25 @@ for (const [request, about, dollarsPerMillion] of [
   ["a transaction that reads three", { kind: "transact-get", units: 6 }, 0.75],
   ["a page of a scan", { kind: "scan", consistency: "eventual", units: 100 }, 12.5],
 ] as const) {
-  test(`a million times ${request} costs ${dollarsPerMillion} $`, (t) => {
+  test(`a million of ${request} cost ${dollarsPerMillion} $`, (t) => {
     t.is(priceOf(about).perMillion, dollarsPerMillion);
   });
 }
 
-test("what was paid for requests that failed is in the price of those that did not", (t) => {
+test("the cost of failed requests is included in the cost per successful request", (t) => {
   const refused = { units: 3, outcome: "fail", error: "condition-failed" } as const;
   t.deepEqual(priceOf({ units: 1 }, refused), { cost: 2.5, perMillion: 2.5 });
   t.deepEqual(priceOf(refused), { cost: 1.875, perMillion: undefined });
 });
 
-test("both prices are of the same things", (t) => {
+test("the on-demand and provisioned costs cover the same usage", (t) => {
   const operations = [{ ...base!, units: 1, indexUnits: 5 }];
-  t.is(bill({ operations }).onDemandCost?.value, 3.75);
-  // 6 units for a second at 0.00065 $ an hour.
+  t.is(measureConsumption({ operations }).onDemandCost?.value, 3.75);
+  // 6 units for one second at $0.00065 per hour.
   const bought = provisionedBill({ operations }).provisionedCost?.value ?? 0;
   t.true(Math.abs(bought - (6 * 650) / 3_600) < 1e-9);
 });
 
-test("what nobody in the load asked for is not billed", (t) => {
+test("requests outside the workload are not billed", (t) => {
   t.deepEqual(priceOf({ units: 1, phase: "audit" }), { cost: undefined, perMillion: undefined });
 });

@@ -1,34 +1,38 @@
-/** What the load consumed and what that costs, beside what can be predicted from sizes alone. */
+/**
+ * Computes the capacity that the workload consumed and its cost, and compares it with a prediction
+ * from item sizes alone.
+ */
 
-import { type History, type Operation, paysForWrites } from "../../sim/client/history.ts";
-import { billOf } from "../../sim/parts/prices.ts";
-import { partsByItem } from "../histories/by-item.ts";
-import { eachExpected } from "../histories/expected-units.ts";
+import { consumesWriteUnits, type History, type Operation } from "../../sim/client/history.ts";
+import { computeBill } from "../../sim/parts/prices.ts";
+import { splitHistoryByItem } from "../histories/by-item.ts";
+import { iterateExpectedUnits } from "../histories/expected-units.ts";
 import type { Measure } from "../result.ts";
 
-/** Empty where nothing was consumed. */
-export const bill = (history: History): Record<string, Measure> => ({
-  ...prediction(history),
-  ...price(history),
+/** Returns no metrics if nothing was consumed. */
+export const measureConsumption = (history: History): Record<string, Measure> => ({
+  ...predictUnits(history),
+  ...computeOnDemandCost(history),
 });
 
 /**
- * Units counted on the table alone, and those predicted from the kinds and sizes of the same answers:
- * equal when both are right (claim H7). Where a size is not certain the larger of the possible figures is taken, so
- * the prediction is an upper bound then; `unitsUncertain` counts such answers, and those of which
- * nothing can be predicted, which count in neither. Empty where sizes are not known at all.
+ * Compares the units consumed on the base table with the units predicted from the types and sizes
+ * of the same responses. The two should be equal (claim H7). If a size is uncertain, the largest
+ * possible value is used, so the prediction is an upper bound. `unitsUncertain` counts those
+ * responses and the ones that cannot be predicted at all, which are excluded from both totals.
+ * Returns no metrics if no sizes are known.
  */
-function prediction(history: History): Record<string, Measure> {
+function predictUnits(history: History): Record<string, Measure> {
   const tally = { counted: 0, read: 0, write: 0, uncertain: 0, predicted: 0 };
-  for (const part of partsByItem(history)) {
-    for (const [operation, possible] of eachExpected(part)) {
+  for (const part of splitHistoryByItem(history)) {
+    for (const [operation, possible] of iterateExpectedUnits(part)) {
       if (operation.phase !== "load") continue;
       if (possible.length !== 1) tally.uncertain += 1;
-      const most = possible.at(-1);
-      if (most === undefined) continue;
+      const upperBound = possible.at(-1);
+      if (upperBound === undefined) continue;
       tally.predicted += 1;
       tally.counted += (operation.units ?? 0) - (operation.localIndexUnits ?? 0);
-      tally[sideOf(operation)] += most;
+      tally[getCapacityKind(operation)] += upperBound;
     }
   }
   if (tally.predicted === 0) return {};
@@ -42,10 +46,11 @@ function prediction(history: History): Record<string, Measure> {
 }
 
 /**
- * At the prices on demand, whatever the table is billed by: a rate is easier to compare. The price of
- * a million is that of a million requests that succeeded, with all that was paid beside them.
+ * Uses on-demand prices regardless of the table's capacity mode, because a per-request rate is
+ * easier to compare. The cost per million divides the total cost, including failed requests, by the
+ * number of successful requests.
  */
-function price({ operations }: History): Record<string, Measure> {
+function computeOnDemandCost({ operations }: History): Record<string, Measure> {
   let [read, write, succeeded] = [0, 0, 0];
   for (const operation of operations) {
     const billed = billedUnits(operation);
@@ -54,7 +59,10 @@ function price({ operations }: History): Record<string, Measure> {
     if (operation.phase === "load" && operation.outcome === "ok") succeeded += 1;
   }
   if (read + write === 0) return {};
-  const { nanodollars } = billOf({ "on-demand-read-unit": read, "on-demand-write-unit": write });
+  const { nanodollars } = computeBill({
+    "on-demand-read-unit": read,
+    "on-demand-write-unit": write,
+  });
   const cost: Record<string, Measure> = {
     billedReadUnits: units(read),
     billedWriteUnits: units(write),
@@ -69,31 +77,31 @@ function price({ operations }: History): Record<string, Measure> {
 
 const units = (value: number): Measure => ({ value, unit: "units" });
 
-const sideOf = (operation: Operation): "read" | "write" =>
-  paysForWrites(operation) ? "write" : "read";
+const getCapacityKind = (operation: Operation): "read" | "write" =>
+  consumesWriteUnits(operation) ? "write" : "read";
 
-/** Units consumed in each second of the run, by its number. */
-type PerSecond = ReadonlyMap<number, { readonly read: number; readonly write: number }>;
+/** The units consumed in each second of the run, keyed by second. */
+type UnitsPerSecond = ReadonlyMap<number, { readonly read: number; readonly write: number }>;
 
 /**
- * Capacity for the busiest second, bought from the first second with a request to the last and billed
- * by the hour whether used or not. `capacityUsed` is the share of it that was, by price. On demand a
- * unit costs as much as `breakEvenUtilisation` of `parts/prices.ts` says: 28.9 % used is as dear.
- * Empty where nothing was consumed.
+ * Provisions enough capacity for the busiest second, from the first second with a request to the
+ * last, and bills it whether or not it is used. `capacityUsed` is the utilization, weighted by
+ * price. Both modes cost the same at 28.9% utilization (`computeBreakEvenUtilization` in
+ * `parts/prices.ts`). Returns no metrics if nothing was consumed.
  */
 export function provisionedBill(history: History): Record<string, Measure> {
   const seconds = unitsPerSecond(history);
   if (seconds.size === 0) return {};
   const all = [...seconds.values()];
   const sum = (of: "read" | "write"): number => all.reduce((total, each) => total + each[of], 0);
-  const most = (of: "read" | "write"): number =>
-    all.reduce((most, each) => Math.max(most, each[of]), 0);
-  // In the order of time, as operations are.
+  const upperBound = (of: "read" | "write"): number =>
+    all.reduce((upperBound, each) => Math.max(upperBound, each[of]), 0);
+  // The keys are in time order, because the operations are.
   const numbers = [...seconds.keys()];
   const lasted = numbers.at(-1)! - numbers[0]! + 1;
-  const bought = hourly(most("read") * lasted, most("write") * lasted);
-  const used = hourly(sum("read"), sum("write"));
-  const onDemand = billOf({
+  const bought = priceUnitSeconds(upperBound("read") * lasted, upperBound("write") * lasted);
+  const used = priceUnitSeconds(sum("read"), sum("write"));
+  const onDemand = computeBill({
     "on-demand-read-unit": sum("read"),
     "on-demand-write-unit": sum("write"),
   }).nanodollars;
@@ -104,7 +112,7 @@ export function provisionedBill(history: History): Record<string, Measure> {
   };
 }
 
-function unitsPerSecond({ operations }: History): PerSecond {
+function unitsPerSecond({ operations }: History): UnitsPerSecond {
   const seconds = new Map<number, { read: number; write: number }>();
   for (const operation of operations) {
     const { read, write } = billedUnits(operation);
@@ -118,9 +126,12 @@ function unitsPerSecond({ operations }: History): PerSecond {
   return seconds;
 }
 
-/** Nanodollars of so many units for a second each, not rounded: seconds are a sliver of an hour. */
-function hourly(readSeconds: number, writeSeconds: number): number {
-  const { nanodollars } = billOf({
+/**
+ * Returns the cost of these unit-seconds in nanodollars. It is not rounded, because a second is a
+ * tiny fraction of an hour.
+ */
+function priceUnitSeconds(readSeconds: number, writeSeconds: number): number {
+  const { nanodollars } = computeBill({
     "provisioned-read-unit-hour": readSeconds,
     "provisioned-write-unit-hour": writeSeconds,
   });
@@ -129,17 +140,23 @@ function hourly(readSeconds: number, writeSeconds: number): number {
 
 export interface BilledUnits {
   readonly read: number;
-  /** Those of indexes and of other Regions among them: a replicated unit costs what any other does. */
+  /**
+   * Includes writes to indexes and other Regions. A replicated write unit has the same price as any
+   * other.
+   */
   readonly write: number;
 }
 
-/** Nothing for the reads after the load, which no customer asks. Items that expire are paid for. */
+/**
+ * The final audit reads are free, because no customer would send them. Items that expire are still
+ * billed.
+ */
 export function billedUnits(operation: Operation): BilledUnits {
   const { phase, units = 0, indexUnits = 0, otherRegionUnits = 0 } = operation;
-  if (phase === "audit") return nothing;
-  return paysForWrites(operation)
+  if (phase === "audit") return noValue;
+  return consumesWriteUnits(operation)
     ? { read: 0, write: units + indexUnits + otherRegionUnits }
     : { read: units, write: 0 };
 }
 
-const nothing: BilledUnits = { read: 0, write: 0 };
+const noValue: BilledUnits = { read: 0, write: 0 };

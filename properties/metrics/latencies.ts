@@ -1,37 +1,43 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { tellWaits } from "../../sim/client/waits.ts";
+import { forEachCallerLatency } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
 
 type Measures = Record<string, Measure>;
 
 /**
- * What callers waited, from a request's first attempt to its last answer: "<what>LatencyP50" and so on,
- * of requests answered ok. Then "<what>WaitServedOrNot…", of those refused or given up, too, and
- * "<what>AttemptLatency…", of single attempts answered ok. What there was none of is left out.
+ * Computes latency percentiles, omitting any without samples:
+ * - `<prefix>Latency…`: successful requests, from the first attempt to the last response.
+ * - `<prefix>WaitServedOrNot…`: the same, including requests that were rejected or abandoned.
+ * - `<prefix>AttemptLatency…`: individual successful attempts.
  *
- * @param attempts in the order of invocation, whatever became of them
+ * @param attempts all attempts, in order of invocation
  */
-export function latencies(what: string, attempts: readonly Operation[]): Measures {
+export function computeLatencyMetrics(prefix: string, attempts: readonly Operation[]): Measures {
   const [answered, all, single] = [new CountedValues(), new CountedValues(), new CountedValues()];
   const onAnswered = (wait: number): void => {
     answered.add(wait);
     all.add(wait);
   };
-  tellWaits(attempts, onAnswered, (wait) => all.add(wait));
+  forEachCallerLatency(attempts, onAnswered, (wait) => all.add(wait));
   for (const { outcome, invoked, completed } of attempts) {
     if (outcome === "ok") single.add((completed ?? invoked) - invoked);
   }
   return {
-    ...quantiles(`${what}Latency`, answered, { P50: 0.5, P95: 0.95, P99: 0.99, Max: 1 }),
-    ...quantiles(`${what}WaitServedOrNot`, all, inShort),
-    ...quantiles(`${what}AttemptLatency`, single, inShort),
+    ...computeQuantileMetrics(`${prefix}Latency`, answered, {
+      P50: 0.5,
+      P95: 0.95,
+      P99: 0.99,
+      Max: 1,
+    }),
+    ...computeQuantileMetrics(`${prefix}WaitServedOrNot`, all, summaryQuantiles),
+    ...computeQuantileMetrics(`${prefix}AttemptLatency`, single, summaryQuantiles),
   };
 }
 
-const inShort = { P50: 0.5, P99: 0.99, Max: 1 };
+const summaryQuantiles = { P50: 0.5, P99: 0.99, Max: 1 };
 
-export function quantiles(
+export function computeQuantileMetrics(
   name: string,
   values: CountedValues,
   shares: Readonly<Record<string, number>>,

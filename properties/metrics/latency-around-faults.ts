@@ -1,22 +1,22 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { tellWaits } from "../../sim/client/waits.ts";
+import { forEachCallerLatency } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { Measure } from "../result.ts";
-import { quantiles } from "./latencies.ts";
+import { computeQuantileMetrics } from "./latencies.ts";
 
-/** When a fault was in force, µs. */
+/** The interval in which a fault was active, in µs. */
 export interface Span {
   readonly from: number;
   readonly until: number;
 }
 
 /**
- * What callers waited before, during and after the faults, retries included: of requests answered ok.
- * Whoever waited while a fault was in force is counted under "during", though he asked before it;
- * "after" is every later time without one. What there was none of is left out.
+ * Computes the latency of successful requests, including retries, before, during and after faults.
+ * A request counts as "during" if it overlaps any fault, and as "after" if it falls in a later
+ * fault-free period. Periods without samples are omitted.
  */
-export function latencyAroundFaults(
-  what: string,
+export function computeLatencyAroundFaults(
+  prefix: string,
   attempts: readonly Operation[],
   faults: readonly Span[],
 ): Record<string, Measure> {
@@ -29,11 +29,11 @@ export function latencyAroundFaults(
     else if (faults.some(({ from, until }) => since <= until && answered >= from)) during.add(wait);
     else after.add(wait);
   };
-  tellWaits(attempts, onAnswered, () => {});
+  forEachCallerLatency(attempts, onAnswered, () => {});
   return {
-    ...quantiles(`${what}LatencyBeforeFaults`, before, shares),
-    ...quantiles(`${what}LatencyDuringFaults`, during, shares),
-    ...quantiles(`${what}LatencyAfterFaults`, after, shares),
+    ...computeQuantileMetrics(`${prefix}LatencyBeforeFaults`, before, shares),
+    ...computeQuantileMetrics(`${prefix}LatencyDuringFaults`, during, shares),
+    ...computeQuantileMetrics(`${prefix}LatencyAfterFaults`, after, shares),
   };
 }
 

@@ -4,7 +4,7 @@ import { at, ms } from "../../sim/kernel/time.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { quantile } from "./quantile.ts";
 
-test("a quantile is the smallest value that the share does not exceed", (t) => {
+test("quantiles use the nearest rank", (t) => {
   const values = Array.from({ length: 100 }, (_, index) => index + 1);
   t.is(quantile(values, 0.5), 50);
   t.is(quantile(values, 0.95), 95);
@@ -50,7 +50,7 @@ const throttle = {
 const values = (measures: ReturnType<typeof measuresOf>): Record<string, number> =>
   Object.fromEntries(Object.entries(measures).map(([name, { value }]) => [name, value]));
 
-test("measures count what clients saw, in ms, and leave the audit out", (t) => {
+test("metrics describe the client history in ms and exclude final reads", (t) => {
   const measures = measuresOf(observed);
   t.like(values(measures), {
     longestOutage: 29,
@@ -64,7 +64,7 @@ test("measures count what clients saw, in ms, and leave the audit out", (t) => {
     writeRefused: 2,
     writeUnknown: 1,
     writeLatencyP50: 4,
-    // From the first attempt, which nobody answered, to the answer to the second.
+    // Measured from the first attempt, which got no response, to the response to the second.
     writeLatencyMax: 29,
     writeAttemptLatencyMax: 8,
     strongReadAttempts: 1,
@@ -75,14 +75,14 @@ test("measures count what clients saw, in ms, and leave the audit out", (t) => {
   t.false("staleShare" in measures);
 });
 
-test("a request is served if one of its attempts is answered, or its condition was false", (t) => {
+test("a request is served if one of its attempts succeeds or fails its condition", (t) => {
   const { requests, requestsServed, retries } = values(measuresOf(observed));
   t.is(requests, 5);
   t.is(requestsServed, 4 / 5);
   t.is(retries, 1);
 });
 
-test("who was refused or given up waited, too, and the reason of the last attempt is counted", (t) => {
+test("rejected and abandoned requests count toward waiting time, under the last attempt's reason", (t) => {
   const { history: asked } = readSample(`# one is served, one refused twice, one given up
 client-1  put k=1  0..4    ok
 client-1  put k=2  5..7    fail
@@ -110,7 +110,7 @@ client-1  put k=2  50..65  fail`);
   });
 });
 
-test("latency is told before, during and after faults, by when somebody waited", (t) => {
+test("latency is reported before, during and after faults, by when the request was pending", (t) => {
   const { history: asked } = readSample(`# the second waits into the fault
 client-1  put k=1  0..4    ok
 client-2  put k=2  8..18   ok
@@ -128,7 +128,7 @@ client-1  put k=4  40..41  ok`);
   t.false("writeLatencyDuringFaultsP99" in values(measuresOf({ ...observed, history: asked })));
 });
 
-test("cost is units by kind, and messages over answered operations", (t) => {
+test("cost is reported as units by kind and as messages per successful operation", (t) => {
   t.like(values(measuresOf(observed)), {
     readUnits: 1.5,
     writeUnits: 3,
@@ -137,13 +137,13 @@ test("cost is units by kind, and messages over answered operations", (t) => {
   });
 });
 
-test("an empty history has an outage of no length and costs nothing", (t) => {
+test("an empty history has no outage and no cost", (t) => {
   const empty = measuresOf({ ...observed, history: { operations: [] } });
   t.like(values(empty), { longestOutage: 0, acknowledged: 0, messagesPerOperation: 0 });
   t.false("requests" in empty);
 });
 
-test("a tenant's admitted a second are of the time for which it asked", (t) => {
+test("a tenant's admitted rate is relative to the time in which it sent requests", (t) => {
   const operations = history.operations.map((each) => ({ ...each, tenant: "shop" }));
   const of = (more: object) =>
     values(measuresOf({ ...observed, history: { operations }, ...more }))["shop.admittedPerSecond"];
@@ -151,7 +151,7 @@ test("a tenant's admitted a second are of the time for which it asked", (t) => {
   t.is(of({ spans: half }), 2 * of({})!);
 });
 
-test("throttled attempts are counted, by reason and by tenant; without any nothing is said", (t) => {
+test("throttled attempts are counted by reason and by tenant, and omitted if there are none", (t) => {
   const operations = history.operations.map((operation, index) => ({
     ...operation,
     tenant: index < 3 ? "shop" : "bank",

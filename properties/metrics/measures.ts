@@ -1,107 +1,122 @@
 /**
- * The numbers that a run of any system has, computed from what clients saw and from traffic. Times in ms,
- * counts as counts; every share says of what. A system's recorders add what only it has.
+ * The inputs of the metrics that every system has: the client history and the message traffic.
+ * Latencies are reported in ms. A system's recorders add its own metrics.
  */
 
 import { type History, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
 import { longestOutage } from "../../sim/client/outage.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { lostInParts } from "../histories/acknowledged-writes-survive.ts";
-import { overwrittenUpdates } from "../histories/overwritten-updates.ts";
+import { summarizeLostWrites } from "../histories/acknowledged-writes-survive.ts";
+import { countOverwrittenUpdates } from "../histories/overwritten-updates.ts";
 import type { Measure } from "../result.ts";
-import { staleness } from "../staleness/staleness-measures.ts";
-import { paging, tenantFigures } from "./admission-measures.ts";
-import { latencies } from "./latencies.ts";
-import { latencyAroundFaults, type Span } from "./latency-around-faults.ts";
-import { pace } from "./pace.ts";
-import { requestsServed } from "./requests-served.ts";
-import { sessions } from "./session-measures.ts";
+import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
+import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
+import { computeLatencyMetrics } from "./latencies.ts";
+import { computeLatencyAroundFaults, type Span } from "./latency-around-faults.ts";
+import { computeRateMetrics } from "./request-rates.ts";
+import { computeServedMetrics } from "./requests-served.ts";
+import { computeSessionMetrics } from "./session-metrics.ts";
 
 export interface Observed {
   readonly history: History;
   readonly traffic: Traffic;
   readonly loadEnds: SimTime;
-  /** For how long each tenant asked, in µs; absent: from beginning to end. */
+  /** How long each tenant sent requests, in µs. Defaults to the whole workload. */
   readonly spans?: ReadonlyMap<string, number>;
   readonly faults?: readonly Span[];
 }
 
-export function measuresOf(observed: Observed): Readonly<Record<string, Measure>> {
+export function computeRunMetrics(observed: Observed): Readonly<Record<string, Measure>> {
   const { history, loadEnds, spans, faults = [] } = observed;
-  const load = history.operations.filter(({ phase }) => phase === "load");
-  const writes = load.filter(isWrite);
-  const reads = load.filter(({ kind }) => kind === "get");
+  const operations = history.operations.filter(({ phase }) => phase === "load");
+  const writes = operations.filter(isWrite);
+  const reads = operations.filter(({ kind }) => kind === "get");
   const strong = reads.filter(isStrong);
   const eventual = reads.filter((read) => !isStrong(read));
   const outage = longestOutage(history, 0 as SimTime, loadEnds);
   return {
     longestOutage: { value: outage.length / 1_000, unit: "ms" },
     outageBegins: { value: outage.from / 1_000_000, unit: "s" },
-    acknowledged: counted(writes.filter(isOk)),
-    lost: counted(lostInParts(history)),
-    ...overwritten(history),
-    ...attempts("write", writes),
-    ...latencies("write", writes),
-    ...attempts("strongRead", strong),
-    ...latencies("strongRead", strong),
-    ...attempts("eventualRead", eventual),
-    ...latencies("eventualRead", eventual),
-    ...latencyAroundFaults("write", writes, faults),
-    ...latencyAroundFaults("strongRead", strong, faults),
-    ...latencyAroundFaults("eventualRead", eventual, faults),
-    ...staleness(history.operations.filter(({ phase }) => phase !== "audit")),
-    ...requestsServed(load),
-    ...messages(observed, load),
-    ...pace(load),
-    ...paging(load),
-    ...tenantFigures(load, (tenant) => spans?.get(tenant) ?? loadEnds),
-    ...inserts(load, loadEnds),
-    ...transactions(load, loadEnds),
-    ...sessions(load),
+    acknowledged: toCount(writes.filter(isOk)),
+    lost: toCount(summarizeLostWrites(history)),
+    ...measureOverwrittenUpdates(history),
+    ...countAttempts("write", writes),
+    ...computeLatencyMetrics("write", writes),
+    ...countAttempts("strongRead", strong),
+    ...computeLatencyMetrics("strongRead", strong),
+    ...countAttempts("eventualRead", eventual),
+    ...computeLatencyMetrics("eventualRead", eventual),
+    ...computeLatencyAroundFaults("write", writes, faults),
+    ...computeLatencyAroundFaults("strongRead", strong, faults),
+    ...computeLatencyAroundFaults("eventualRead", eventual, faults),
+    ...computeStalenessMetrics(history.operations.filter(({ phase }) => phase !== "audit")),
+    ...computeServedMetrics(operations),
+    ...measureMessages(observed, operations),
+    ...computeRateMetrics(operations),
+    ...computePagingMetrics(operations),
+    ...computeTenantMetrics(operations, (tenant) => spans?.get(tenant) ?? loadEnds),
+    ...measurePutRate(operations, loadEnds),
+    ...measureTransactionRate(operations, loadEnds),
+    ...computeSessionMetrics(operations),
   };
 }
 
-/** What the last writer of another Region did away with; absent where nobody added in several. */
-function overwritten(history: History): Record<string, Measure> {
-  const value = overwrittenUpdates(history);
+/**
+ * Counts the increments lost to last writer wins. Omitted unless an item was incremented in several
+ * Regions.
+ */
+function measureOverwrittenUpdates(history: History): Record<string, Measure> {
+  const value = countOverwrittenUpdates(history);
   return value === undefined ? {} : { overwrittenUpdates: { value, unit: "count" } };
 }
 
 const isOk = ({ outcome }: Operation): boolean => outcome === "ok";
-const counted = (list: readonly unknown[]): Measure => ({ value: list.length, unit: "count" });
+const toCount = (list: readonly unknown[]): Measure => ({ value: list.length, unit: "count" });
 
-function attempts(what: string, list: readonly Operation[]): Record<string, Measure> {
+function countAttempts(prefix: string, list: readonly Operation[]): Record<string, Measure> {
   if (list.length === 0) return {};
   return {
-    [`${what}Attempts`]: counted(list),
-    [`${what}Ok`]: counted(list.filter(isOk)),
-    [`${what}Refused`]: counted(list.filter(({ outcome }) => outcome === "fail")),
-    [`${what}Unknown`]: counted(list.filter(({ outcome }) => outcome === "info")),
+    [`${prefix}Attempts`]: toCount(list),
+    [`${prefix}Ok`]: toCount(list.filter(isOk)),
+    [`${prefix}Refused`]: toCount(list.filter(({ outcome }) => outcome === "fail")),
+    [`${prefix}Unknown`]: toCount(list.filter(({ outcome }) => outcome === "info")),
   };
 }
 
-/** Puts apart from counters, which some loads ask first. */
-function inserts(load: readonly Operation[], loadEnds: SimTime): Record<string, Measure> {
-  const puts = load.filter((operation) => operation.kind === "put" && isOk(operation));
+/** The rate of puts only. It excludes the counter updates that some workloads send first. */
+function measurePutRate(
+  operations: readonly Operation[],
+  loadEnds: SimTime,
+): Record<string, Measure> {
+  const puts = operations.filter((operation) => operation.kind === "put" && isOk(operation));
   if (puts.length === 0 || loadEnds === 0) return {};
   return { putsPerSecond: { value: (puts.length * 1_000_000) / loadEnds, unit: "1/s" } };
 }
 
-const writesTogether = new Set(["transact-write", "transaction"]);
+const writeTransactionKinds = new Set(["transact-write", "transaction"]);
 
-/** Transactions that write and were done while the load lasted, whether asked at once or statement by statement. */
-function transactions(load: readonly Operation[], loadEnds: SimTime): Record<string, Measure> {
-  const asked = load.filter(({ kind }) => writesTogether.has(kind));
-  if (asked.length === 0 || loadEnds === 0) return {};
-  const done = asked.filter((one) => isOk(one) && (one.completed ?? loadEnds) < loadEnds);
+/**
+ * The rate of write transactions completed during the workload, both single-request and
+ * interactive.
+ */
+function measureTransactionRate(
+  operations: readonly Operation[],
+  loadEnds: SimTime,
+): Record<string, Measure> {
+  const attempted = operations.filter(({ kind }) => writeTransactionKinds.has(kind));
+  if (attempted.length === 0 || loadEnds === 0) return {};
+  const done = attempted.filter((one) => isOk(one) && (one.completed ?? loadEnds) < loadEnds);
   return {
     transactionsPerSecond: { value: (done.length * 1_000_000) / loadEnds, unit: "1/s" },
   };
 }
 
-function messages({ traffic }: Observed, load: readonly Operation[]): Record<string, Measure> {
-  const answered = load.filter(isOk).length;
+function measureMessages(
+  { traffic }: Observed,
+  operations: readonly Operation[],
+): Record<string, Measure> {
+  const answered = operations.filter(isOk).length;
   return {
     messagesPerOperation: {
       value: answered === 0 ? 0 : Math.round((traffic.sent / answered) * 100) / 100,

@@ -1,17 +1,18 @@
-/** Outages on the axis on which availability is quoted. */
+/** Expresses an outage as nines of availability. */
 
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import type { Measures } from "../property.ts";
 
-const month = 30 * 24 * 60 * 60 * 1_000;
+const msPerMonth = 30 * 24 * 60 * 60 * 1_000;
 
 /**
- * `ninesPerMonth`: the nines of a month of 30 days in which the longest outage happens once, to two
- * places: 1.5 s are 6.24 nines, 99.99994 %. Empty when there was no outage to speak of (below 1 ms).
+ * Reports `ninesPerMonth`, the availability of a 30-day month in which the longest outage happens
+ * once, to two decimal places. For example, 1.5 s gives 6.24 nines, or 99.99994%. Omitted for
+ * outages under 1 ms.
  */
-export function nines(measures: Measures): Measures {
+export function computeNines(measures: Measures): Measures {
   const outage = measures.longestOutage?.value ?? 0;
   if (outage < 1) return {};
-  const value = ln(month / outage) / ln(10);
+  const value = ln(msPerMonth / outage) / ln(10);
   return { ninesPerMonth: { value: Math.round(value * 100) / 100, unit: "nines" } };
 }

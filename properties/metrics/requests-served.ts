@@ -1,4 +1,4 @@
-/** Requests as their callers mean them: with all retries, was there an answer in the end, and if not why? */
+/** Metrics of each request's final outcome after all of its retries. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
@@ -6,71 +6,75 @@ import type { Measure } from "../result.ts";
 
 type Measures = Record<string, Measure>;
 
-const counted = (value: number): Measure => ({ value, unit: "count" });
+const toCount = (value: number): Measure => ({ value, unit: "count" });
 
 /**
- * `requestsServed`, `writesServed`: shares. `requestsRefused` were without effect for certain, of
- * `requestsUnanswered` nobody knows; both also by the last attempt's reason, as in
- * `refusedTableWriteKeyRangeThroughputExceeded`. Empty when nobody asked.
+ * `requestsServed` and `writesServed` are shares. `requestsRefused` counts requests that definitely
+ * had no effect, and `requestsUnanswered` those with an unknown outcome. Both are also broken down
+ * by the last attempt's reason, as in `refusedTableWriteKeyRangeThroughputExceeded`. Returns no
+ * metrics if there were no requests.
  */
-export function requestsServed(load: readonly Operation[]): Measures {
-  const asked = { all: 0, writes: 0 };
-  /** By request: its last attempt, if it was in vain. Most requests are never in here. */
-  const vain = new Map<RequestId, Operation>();
+export function computeServedMetrics(operations: readonly Operation[]): Measures {
+  const total = { all: 0, writes: 0 };
+  /** The last attempt of each request that has not been served. Most requests never appear here. */
+  const unserved = new Map<RequestId, Operation>();
   let retries = 0;
-  for (const operation of load) {
+  for (const operation of operations) {
     const { request, retryOf, attempt } = operation;
     if (attempt > 0) retries += 1;
     if (retryOf === undefined) {
-      asked.all += 1;
-      if (isWrite(operation)) asked.writes += 1;
-    } else if (!vain.has(retryOf)) continue;
-    if (isServed(operation)) vain.delete(retryOf ?? request);
-    else vain.set(retryOf ?? request, operation);
+      total.all += 1;
+      if (isWrite(operation)) total.writes += 1;
+    } else if (!unserved.has(retryOf)) continue;
+    if (isServed(operation)) unserved.delete(retryOf ?? request);
+    else unserved.set(retryOf ?? request, operation);
   }
-  if (asked.all === 0) return {};
-  const others = [...vain.values()];
+  if (total.all === 0) return {};
+  const failures = [...unserved.values()];
   return {
-    requests: counted(asked.all),
-    requestsServed: share(asked.all, others.length),
-    ...(asked.writes === 0
+    requests: toCount(total.all),
+    requestsServed: toServedShare(total.all, failures.length),
+    ...(total.writes === 0
       ? {}
-      : { writesServed: share(asked.writes, others.filter(isWrite).length) }),
-    ...byReason(
+      : { writesServed: toServedShare(total.writes, failures.filter(isWrite).length) }),
+    ...countByReason(
       "Refused",
-      others.filter(({ outcome }) => outcome === "fail"),
+      failures.filter(({ outcome }) => outcome === "fail"),
     ),
-    ...byReason(
+    ...countByReason(
       "Unanswered",
-      others.filter(({ outcome }) => outcome === "info"),
+      failures.filter(({ outcome }) => outcome === "info"),
     ),
-    retries: counted(retries),
+    retries: toCount(retries),
   };
 }
 
-/** That a condition is false is an answer. */
+/** A failed condition counts as served. */
 const isServed = ({ outcome, error }: Operation): boolean =>
   outcome === "ok" || error === "condition-failed";
 
-const share = (asked: number, vain: number): Measure => ({
-  value: (asked - vain) / asked,
+const toServedShare = (total: number, unserved: number): Measure => ({
+  value: (total - unserved) / total,
   unit: "share",
 });
 
-function byReason(what: "Refused" | "Unanswered", ends: readonly Operation[]): Measures {
-  if (ends.length === 0) return {};
+function countByReason(
+  label: "Refused" | "Unanswered",
+  lastAttempts: readonly Operation[],
+): Measures {
+  if (lastAttempts.length === 0) return {};
   const counts = new Map<string, number>();
-  for (const { throttle, error = "time-out" } of ends) {
-    const name = `${what.toLowerCase()}${throttle?.reason ?? inCapitals(error)}`;
+  for (const { throttle, error = "time-out" } of lastAttempts) {
+    const name = `${label.toLowerCase()}${throttle?.reason ?? toPascalCase(error)}`;
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
   const reasons = [...counts].sort(([one], [other]) => (one < other ? -1 : 1));
   return {
-    [`requests${what}`]: counted(ends.length),
-    ...Object.fromEntries(reasons.map(([name, count]) => [name, counted(count)] as const)),
+    [`requests${label}`]: toCount(lastAttempts.length),
+    ...Object.fromEntries(reasons.map(([name, count]) => [name, toCount(count)] as const)),
   };
 }
 
-/** "time-out" as "TimeOut" */
-const inCapitals = (words: string): string =>
+/** Converts "time-out" to "TimeOut". */
+const toPascalCase = (words: string): string =>
   words.replace(/(?:^|-)([a-z])/g, (_, letter: string) => letter.toUpperCase());

@@ -1,26 +1,26 @@
 import type { Value } from "../../sim/parts/condition.ts";
 
-/** One operation of the two clients that the model checker has. */
+/** One operation of the model checker's two clients. */
 export interface Call {
   readonly kind: "put" | "get";
-  /** `info`: it was answered, but nobody knows what became of it. */
+  /** `info` means that the response left the outcome unknown. */
   readonly state: "waiting" | "open" | "ok" | "info" | "fail";
-  /** How many answers there had been when it was asked for. */
+  /** The number of responses that had arrived when this call was sent. */
   readonly asked: number;
-  /** The answer's place among all answers, from 1; 0: there is none. */
+  /** The 1-based position of this call's response among all responses, or 0 if it has none. */
   readonly answered: number;
   readonly result: Value | undefined;
 }
 
 const idle = { state: "waiting", asked: 0, answered: 0, result: undefined } as const;
 
-/** Nothing has been asked: a put, a get, a put and so on, so many in all. */
-export const freshCalls = (operations: number): readonly Call[] =>
+/** Creates `operations` alternating puts and gets that have not started. */
+export const createCalls = (operations: number): readonly Call[] =>
   Array.from({ length: operations }, (_, index) => ({
     kind: index % 2 === 0 ? "put" : "get",
     ...idle,
   }));
 
-/** Different for calls that differ. */
-export const callsText = (calls: readonly Call[]): string =>
+/** Serializes calls so that different calls give different strings. */
+export const serializeCalls = (calls: readonly Call[]): string =>
   calls.map((call) => `${call.state} ${call.asked} ${call.answered} ${call.result}`).join();

@@ -1,24 +1,24 @@
 /**
- * Two clients of any store, for the model checker: their requests go to its roles as they are, and the
- * answers must fit a legal order. A system whose roles can say more of themselves has an environment of
- * its own, with the invariants that must hold after each step.
+ * A generic model checker environment. Two clients send requests directly to a system's roles, and
+ * the responses must be linearizable. A system can instead define its own environment, with
+ * invariants that are checked after each step.
  */
 
 import type { Request } from "../../sim/client/operation.ts";
 import type { Environment } from "../../sim/kernel/search/environment.ts";
-import { type Call, callsText, freshCalls } from "./calls.ts";
-import { noLegalOrder } from "./no-legal-order.ts";
-import { oneOfEach } from "./one-of-each.ts";
-import { callsAfter, nextAskings } from "./two-clients.ts";
+import { findLinearizabilityViolation } from "./call-linearizability.ts";
+import { type Call, createCalls, serializeCalls } from "./calls.ts";
+import { createInterner } from "./interner.ts";
+import { listNextRequests, updateCalls } from "./two-clients.ts";
 
-interface Asked {
+interface ClientMemory {
   readonly calls: readonly Call[];
 }
 
 export interface ClientOptions {
-  /** How many of the operations are puts. Default: half, rounded up. */
+  /** The number of operations that are puts. Defaults to half, rounded up. */
   readonly writes?: number | undefined;
-  /** Indexes of the roles that accept requests. Default: all. */
+  /** The indexes of the roles that accept requests. Defaults to all. */
   readonly entries?: readonly number[];
 }
 
@@ -27,28 +27,28 @@ export function clientEnvironment(
   operations: number,
   members: number,
   { writes = Math.ceil(operations / 2), entries }: ClientOptions = {},
-): Environment<Asked> {
-  const one = oneOfEach<Asked>(({ calls }) => callsText(calls));
-  const failures = new Map<Asked, string | undefined>();
+): Environment<ClientMemory> {
+  const intern = createInterner<ClientMemory>(({ calls }) => serializeCalls(calls));
+  const failures = new Map<ClientMemory, string | undefined>();
   const reads = operations - writes;
   // A request ID modulo 2 identifies its client, so the less busy client leaves some IDs unused.
   const isUsed = ({ kind, request }: Request): boolean =>
     request < 2 * (kind === "put" ? writes : reads);
   return {
-    initial: one({ calls: freshCalls(Math.max(2 * writes - 1, 2 * reads)) }),
+    initial: intern({ calls: createCalls(Math.max(2 * writes - 1, 2 * reads)) }),
     askings: ({ calls }) =>
-      nextAskings(calls, members, (request) => request).filter(
+      listNextRequests(calls, members, (request) => request).filter(
         ({ to, message }) => isUsed(message as Request) && (entries?.includes(to) ?? true),
       ),
     judge(before, { asking, event, effects }) {
-      const asked =
+      const startedCall =
         asking < 0 || event?.kind !== "message" ? undefined : (event.message as Request).request;
-      const calls = callsAfter(before.calls, asked, effects, "record")!;
+      const calls = updateCalls(before.calls, startedCall, effects, "record")!;
       if (calls === before.calls) return { memory: before, wrong: undefined };
-      const memory = one({ calls });
-      if (!failures.has(memory)) failures.set(memory, noLegalOrder(calls));
-      const wrong = failures.get(memory);
-      return { memory, wrong: wrong && `linearizable: ${wrong}` };
+      const memory = intern({ calls });
+      if (!failures.has(memory)) failures.set(memory, findLinearizabilityViolation(calls));
+      const violation = failures.get(memory);
+      return { memory, wrong: violation && `linearizable: ${violation}` };
     },
     whyUnchecked: () =>
       [...failures.keys()].some(hasReadAfterWrite)
@@ -57,10 +57,11 @@ export function clientEnvironment(
   };
 }
 
-function hasReadAfterWrite({ calls }: Asked): boolean {
+function hasReadAfterWrite({ calls }: ClientMemory): boolean {
   const done = calls.filter(({ state }) => state === "ok");
   const write = done.find(({ kind }) => kind === "put");
   return (
-    write !== undefined && done.some(({ kind, asked }) => kind === "get" && asked >= write.answered)
+    write !== undefined &&
+    done.some(({ kind, asked: startedCall }) => kind === "get" && startedCall >= write.answered)
   );
 }

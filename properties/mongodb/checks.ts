@@ -1,6 +1,5 @@
 import type { SystemChecks } from "../system-checks.ts";
-import { copiesOf } from "./copies.ts";
-import { recordMongodb } from "./figures.ts";
+import { describeMongodbCopies } from "./copies.ts";
 import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
 import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
 import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
@@ -15,9 +14,10 @@ import { mongodbSessionsAreCausal } from "./invariants/mongodb-sessions-are-caus
 import { mongodbTransactionsExpire } from "./invariants/mongodb-transactions-expire.ts";
 import { mongodbVotesAreBinding } from "./invariants/mongodb-votes-are-binding.ts";
 import { mongodbWritesReachTheirConcern } from "./invariants/mongodb-writes-reach-their-concern.ts";
-import * as pictures from "./pictures.ts";
+import { recordMongodb } from "./metrics.ts";
+import * as pictures from "./visualization.ts";
 
-/** What must hold of MongoDB. */
+/** MongoDB's checks and system-specific metrics. */
 export const mongodbChecks: SystemChecks = {
   invariants: [
     mongodbWritesReachTheirConcern,
@@ -37,7 +37,7 @@ export const mongodbChecks: SystemChecks = {
   guarantees: mongodbGuarantees,
   timing: mongodbTiming,
   recorders: () => [recordMongodb()],
-  copies: copiesOf,
+  copies: describeMongodbCopies,
   headline: {
     usual: ["elections"],
     names: {

@@ -1,35 +1,43 @@
+/** Compares the documents that the members of MongoDB replica sets hold. */
+
 import type { RoleView } from "../../sim/kernel/observer.ts";
 import { ms } from "../../sim/kernel/time.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import type { World } from "../property.ts";
-import { setName, timeOf } from "./entry-times.ts";
+import { getReplicaSetName, toOpTime } from "./entry-times.ts";
 
 type Members = readonly RoleView<MemberState, unknown>[];
 
-/** By replica set: all of its members that are up. */
-export function setsOf(world: World): ReadonlyMap<string, Members> {
+/** Groups the running members by replica set. */
+export function groupReplicaSets(world: World): ReadonlyMap<string, Members> {
   const sets = new Map<string, Members>();
   for (const each of world.playing(member)) {
-    const name = setName(each.state);
+    const name = getReplicaSetName(each.state);
     sets.set(name, [...(sets.get(name) ?? []), each]);
   }
   return sets;
 }
 
-/** A cluster moves documents, and deletes what is left of them, also when nobody asks for anything. */
-const onItsWayFor = ms(100);
+/**
+ * Entries newer than this may still be replicating. A sharded cluster migrates and cleans up
+ * documents even without client requests.
+ */
+const replicationGrace = ms(100);
 
-/** The last entry that is old enough by the primary's clock: the others have had time to follow. */
-function settledUpTo(members: Members): number {
+/**
+ * Finds the last oplog entry that is old enough, by the primary's clock, for the secondaries to
+ * have applied it.
+ */
+function findSettledTime(members: Members): number {
   const primary = members.find(({ state }) => state.leading !== undefined)?.state;
   if (primary === undefined) return Number.POSITIVE_INFINITY;
   const { log, at } = primary;
   let lsn: number = log.last;
-  while (lsn >= log.first && recordAt(log, lsn)!.at > at - onItsWayFor) lsn -= 1;
+  while (lsn >= log.first && recordAt(log, lsn)!.at > at - replicationGrace) lsn -= 1;
   const last = recordAt(log, lsn);
-  if (last !== undefined) return timeOf(last);
+  if (last !== undefined) return toOpTime(last);
   // The whole oplog is recent, so trimmed entries may be recent too. Members that keep up may still be applying them.
   const applied = members
     .filter(({ state }) => !state.spec.isArbiter)
@@ -39,18 +47,18 @@ function settledUpTo(members: Members): number {
     : Number.POSITIVE_INFINITY;
 }
 
-/** By document: its value and its write, as each member that has data shows them. */
-export function copiesIn(members: Members): ReadonlyMap<string, readonly string[]> {
+/** Maps each document to its value and oplog time on every data-bearing member. */
+export function describeReplicaSetCopies(members: Members): ReadonlyMap<string, readonly string[]> {
   const copies = new Map<string, string[]>();
-  const keepers = members.filter(({ state }) => !state.spec.isArbiter);
-  const settled = settledUpTo(members);
+  const dataMembers = members.filter(({ state }) => !state.spec.isArbiter);
+  const settled = findSettledTime(members);
   const isMoving = (key: string): boolean =>
-    keepers.some(({ state }) => (state.documents.get(key)?.at(-1)?.at ?? 0) > settled);
-  for (const [index, { state }] of keepers.entries()) {
+    dataMembers.some(({ state }) => (state.documents.get(key)?.at(-1)?.at ?? 0) > settled);
+  for (const [index, { state }] of dataMembers.entries()) {
     for (const [key, versions] of state.documents) {
       const version = versions.at(-1);
       if (version?.value === undefined || isMoving(key)) continue;
-      const texts = copies.get(key) ?? keepers.map(() => "nothing");
+      const texts = copies.get(key) ?? dataMembers.map(() => "nothing");
       copies.set(key, texts);
       texts[index] = `${version.value} at ${version.at}`;
     }
@@ -58,13 +66,18 @@ export function copiesIn(members: Members): ReadonlyMap<string, readonly string[
   return copies;
 }
 
-/** Of a sharded cluster under the name of the shard, too: a document on its way is at two of them. */
-export function copiesOf(world: World): ReadonlyMap<string, readonly string[]> {
-  const sets = setsOf(world);
+/**
+ * In a sharded cluster, keys are prefixed with the shard name, because a migrating document exists
+ * on two shards.
+ */
+export function describeMongodbCopies(world: World): ReadonlyMap<string, readonly string[]> {
+  const sets = groupReplicaSets(world);
   const prefix = (name: string): string => (name === "" ? "" : `${name}: `);
   return new Map(
     [...sets].flatMap(([name, members]) =>
-      [...copiesIn(members)].map(([key, texts]) => [prefix(name) + key, texts] as const),
+      [...describeReplicaSetCopies(members)].map(
+        ([key, texts]) => [prefix(name) + key, texts] as const,
+      ),
     ),
   );
 }

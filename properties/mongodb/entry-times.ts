@@ -1,26 +1,32 @@
-/** Entries of the oplog by one number, and in words: "2.140" is entry 140, of term 2. */
+/**
+ * Encodes an oplog entry's term and position as one number. It is displayed as "2.140" for entry
+ * 140 in term 2.
+ */
 
 import type { Entry } from "../../sim/systems/mongodb/entry.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 
-const positions = 0x1_0000_0000;
+const positionsPerTerm = 0x1_0000_0000;
 
-export const timeOf = ({ term, lsn }: Pick<Entry, "term" | "lsn">): number =>
-  term * positions + lsn;
+export const toOpTime = ({ term, lsn }: Pick<Entry, "term" | "lsn">): number =>
+  term * positionsPerTerm + lsn;
 
-/** Each shard numbers its entries for itself: the number, and of which set it is where there are several. */
+/**
+ * Each shard numbers its entries independently, so in a sharded cluster the name includes the
+ * replica set.
+ */
 export type EntryName = number | string;
 
-export const entryName = ({ setup }: Pick<MemberState, "setup">, time: number): EntryName =>
-  setup.cluster === undefined ? time : `${setName({ setup })} ${time}`;
+export const getEntryName = ({ setup }: Pick<MemberState, "setup">, time: number): EntryName =>
+  setup.cluster === undefined ? time : `${getReplicaSetName({ setup })} ${time}`;
 
-/** "shard-2", or "config"; "" where there is one replica set. */
-export const setName = ({ setup: { cluster } }: Pick<MemberState, "setup">): string =>
+/** A name such as "shard-2" or "config", or "" if there is only one replica set. */
+export const getReplicaSetName = ({ setup: { cluster } }: Pick<MemberState, "setup">): string =>
   cluster === undefined ? "" : (cluster.shard ?? "config");
 
-export const opTimeText = (time: number): string =>
-  `${Math.floor(time / positions)}.${time % positions}`;
+export const formatOpTime = (time: number): string =>
+  `${Math.floor(time / positionsPerTerm)}.${time % positionsPerTerm}`;
 
-export const termPart = (time: number): number => Math.floor(time / positions);
+export const getOpTimeTerm = (time: number): number => Math.floor(time / positionsPerTerm);
 
-export const positionPart = (time: number): number => time % positions;
+export const getOpTimePosition = (time: number): number => time % positionsPerTerm;

@@ -11,10 +11,13 @@ import type {
   Write,
 } from "../../sim/client/operation.ts";
 import { itemKey } from "../../sim/parts/primary-key.ts";
-import type { Asked } from "../../sim/systems/mongodb/messages.ts";
-import { type ClusterMap, mapName } from "../../sim/systems/mongodb/sharding/cluster-map.ts";
+import type { MongoRequest } from "../../sim/systems/mongodb/messages.ts";
+import {
+  type ClusterMap,
+  mapDocumentName,
+} from "../../sim/systems/mongodb/sharding/cluster-map.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
-import { isMet } from "../rules/condition.ts";
+import { isConditionMet } from "../rules/condition.ts";
 import { comparePage, type VisibleItem } from "../rules/expected-page.ts";
 import {
   applyWrite,
@@ -23,12 +26,12 @@ import {
   findViolation,
   type ItemContent,
 } from "../rules/expected-write.ts";
-import { concernOf } from "./acknowledged.ts";
-import { opTimeText } from "./entry-times.ts";
+import { resolveConcern } from "./acknowledged.ts";
+import { formatOpTime } from "./entry-times.ts";
 import type { OplogTree } from "./oplog-tree.ts";
 
 export interface PendingRequest {
-  readonly request: Asked;
+  readonly request: MongoRequest;
   readonly turn: number;
   /** The member's last applied entry just after the request arrived. */
   readonly applied: number;
@@ -109,7 +112,8 @@ export class ResponseChecker {
     const key = itemName(request);
     const before = writes.get(key) ?? tree.read(key, snapshot)?.change;
     if (request.kind === "get") return compareValue(key, response.value, before);
-    if (!isMet(request.condition, before?.value)) return `the condition on ${key} was false`;
+    if (!isConditionMet(request.condition, before?.value))
+      return `the condition on ${key} was false`;
     writes.set(key, applyWrite(request, before));
     return compareValue(key, response.value, writes.get(key));
   }
@@ -130,7 +134,7 @@ function checkWrite(
   for (const [index, action] of actions.entries()) {
     const key = itemName(action);
     const found = tree.read(key, before)?.change;
-    if (!isMet(action.condition, found?.value)) return `the condition on ${key} was false`;
+    if (!isConditionMet(action.condition, found?.value)) return `the condition on ${key} was false`;
     if (action.kind === "condition-check") continue;
     expected.set(key, applyWrite(action, found));
     const problem = compareValue(
@@ -161,13 +165,17 @@ function checkRejection({
     return undefined;
   const request = arrival.request as Write | TransactWrite;
   const actions = request.kind === "transact-write" ? request.actions : [request];
-  const isMajority = concernOf(request, state) === "majority";
+  const isMajority = resolveConcern(request, state) === "majority";
   for (
     let at: number = isMajority ? state.committed : state.applied;
     at > 0 && at >= arrival.applied;
     at = tree.previous(at)
   ) {
-    if (actions.some((each) => !isMet(each.condition, tree.read(itemName(each), at)?.change.value)))
+    if (
+      actions.some(
+        (each) => !isConditionMet(each.condition, tree.read(itemName(each), at)?.change.value),
+      )
+    )
       return undefined;
   }
   return `the condition was not false in any ${isMajority ? "committed " : ""}state since the request arrived`;
@@ -178,7 +186,7 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
   const { role, committed, applied } = state;
   if (role !== "primary" && role !== "secondary") return `the member is in state ${role}`;
 
-  const concern = concernOf(request, state);
+  const concern = resolveConcern(request, state);
   // A primary can confirm a linearizable read and step down in the same event.
   if (
     role === "secondary" &&
@@ -189,10 +197,10 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
   const isMajority = concern === "majority" || concern === "snapshot";
   const at = exchange.at ?? (isMajority ? Math.min(committed, applied) : arrival.applied);
   if ((isMajority || concern === "linearizable") && at > committed) {
-    return `read concern ${concern} read at ${opTimeText(at)}, beyond the commit point ${opTimeText(committed)}`;
+    return `read concern ${concern} read at ${formatOpTime(at)}, beyond the commit point ${formatOpTime(committed)}`;
   }
   if (concern === "linearizable" && at < arrival.newestCommit) {
-    return `read concern linearizable read at ${opTimeText(at)}, although ${opTimeText(arrival.newestCommit)} was already committed`;
+    return `read concern linearizable read at ${formatOpTime(at)}, although ${formatOpTime(arrival.newestCommit)} was already committed`;
   }
   if (request.kind === "get") {
     return compareValue(
@@ -201,7 +209,8 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
       tree.read(itemName(request), at)?.change,
     );
   }
-  const map = concern === "available" ? undefined : tree.read(mapName, isMajority ? applied : at);
+  const map =
+    concern === "available" ? undefined : tree.read(mapDocumentName, isMajority ? applied : at);
   const chunks = map && (JSON.parse(String(map.change.value)) as ClusterMap).chunks;
   const visible: VisibleItem[] = [];
   for (const key of tree.keys()) {

@@ -8,21 +8,21 @@ import { member } from "../../sim/systems/mongodb/member.ts";
 import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { onRewrittenHistory } from "../histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
 import { neverBackInTime } from "../histories/never-back-in-time.ts";
 import { queriesAgree } from "../histories/queries-agree.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
-import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { scansAreWhole } from "../histories/scans-are-whole.ts";
-import { singly } from "../histories/singly.ts";
+import { splitTransactions } from "../histories/single-item-operations.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
 import type { LoggedWrite } from "../linearizability/logged-order.ts";
 import type { World } from "../property.ts";
 import type { Timing } from "../timing.ts";
-import { setsOf } from "./copies.ts";
+import { groupReplicaSets } from "./copies.ts";
 import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
 import { trackOplogs } from "./oplog-tree.ts";
-import { usualConcern } from "./rules/enough-members.ts";
+import { getDefaultWriteConcern } from "./rules/write-concern.ts";
 
 export function mongodbTiming(settings: SettingValues): Timing {
   const read = (name: string): Duration => parseDuration(settings[name]!)!;
@@ -47,7 +47,7 @@ const withStrongWrites = (operations: readonly Operation[]): readonly Operation[
   );
 
 const perDocument = (operations: readonly Operation[]): readonly Operation[] =>
-  singly(withStrongWrites(operations.filter(({ kind }) => kind !== "transact-get")));
+  splitTransactions(withStrongWrites(operations.filter(({ kind }) => kind !== "transact-get")));
 
 const uses =
   (...kinds: readonly Operation["kind"][]) =>
@@ -128,11 +128,13 @@ function explainRollback(run: RunConditions): string | undefined {
   const all = world.playing(member);
   const { members } = all[0]!.state.setup;
   const arbiters = members.filter(({ isArbiter }) => isArbiter).length;
-  const usual =
-    settings.writes === "implicit" ? usualConcern(members.length, arbiters) : settings.writes;
+  const defaultConcern =
+    settings.writes === "implicit"
+      ? getDefaultWriteConcern(members.length, arbiters)
+      : settings.writes;
   for (const operation of history.operations) {
     if (!isWrite(operation) && operation.parts === undefined) continue;
-    const concern = (isWrite(operation) && operation.consistency) || usual;
+    const concern = (isWrite(operation) && operation.consistency) || defaultConcern;
     if (concern !== "majority") return `a failover can roll back writes with concern ${concern}`;
   }
   if (settings.majorityJournaled === "off" && all.some(({ starts }) => starts > 1)) {
@@ -178,7 +180,7 @@ function explainNoRecovery(run: RunConditions): string | undefined {
   const { world, marks, settings, faults } = run;
   if (marks.has("rollback-refused"))
     return "a rollback exceeded rollbackLimit and needs an operator";
-  for (const set of setsOf(world).values()) {
+  for (const set of groupReplicaSets(world).values()) {
     const states = set.map(({ state }) => state);
     const withData = states.filter(({ spec }) => !spec.isArbiter);
     if (2 * withData.length <= states.length) return "the members with data are not a majority";
@@ -209,7 +211,7 @@ function explainNoRecovery(run: RunConditions): string | undefined {
 function explainNoReader({ settings, world }: RunConditions): string | undefined {
   if (settings.strongReads === "linearizable" || settings.readPreference !== "secondary")
     return undefined;
-  const lacksSecondary = [...setsOf(world)].some(
+  const lacksSecondary = [...groupReplicaSets(world)].some(
     ([name, set]) =>
       name !== "config" && set.filter(({ state }) => !state.spec.isArbiter).length === 1,
   );
@@ -218,9 +220,12 @@ function explainNoReader({ settings, world }: RunConditions): string | undefined
     : undefined;
 }
 
-/** By document: the clients' writes that were not rolled back, on all shards. */
+/**
+ * Returns a function that lists a document's client writes that were not rolled back, across all
+ * shards.
+ */
 function readFinalLog(world: World): (key: string) => readonly LoggedWrite[] {
-  const oplogs = [...setsOf(world).values()].map((members) => ({
+  const oplogs = [...groupReplicaSets(world).values()].map((members) => ({
     tree: trackOplogs(world)(members[0]!),
     last: Math.max(...members.map(({ state }) => state.last)),
   }));

@@ -8,7 +8,7 @@ import type { Change } from "../../sim/systems/mongodb/documents.ts";
 import type { Entry } from "../../sim/systems/mongodb/entry.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import type { RoleView, World } from "../property.ts";
-import { positionPart, setName, termPart, timeOf } from "./entry-times.ts";
+import { getOpTimePosition, getOpTimeTerm, getReplicaSetName, toOpTime } from "./entry-times.ts";
 
 interface Branch {
   /** The entry before the first entry of this term. */
@@ -49,42 +49,42 @@ export class OplogTree {
 
   /** Adds the entries that a primary has written since the last call. */
   record({ last, terms, log, leading, term }: Readonly<MemberState>, now: number): void {
-    if (leading === undefined || termPart(last) !== term) return;
+    if (leading === undefined || getOpTimeTerm(last) !== term) return;
     let branch = this.branches.get(term);
     if (branch === undefined) {
       const parent = { term: terms.at(-2)?.term ?? 0, lsn: terms.at(-1)!.first - 1 };
-      branch = { parent: timeOf(parent as Entry), entries: [] };
+      branch = { parent: toOpTime(parent as Entry), entries: [] };
       this.branches.set(term, branch);
     }
     for (;;) {
-      const entry = recordAt(log, positionPart(branch.parent) + branch.entries.length + 1);
+      const entry = recordAt(log, getOpTimePosition(branch.parent) + branch.entries.length + 1);
       if (entry === undefined) return;
       branch.entries.push(entry);
       for (const change of entry.changes) {
         const versions = this.versions.get(change.key) ?? [];
         this.versions.set(change.key, versions);
-        versions.push({ at: timeOf(entry), change, now });
+        versions.push({ at: toOpTime(entry), change, now });
       }
     }
   }
 
   entryAt(time: number): Entry | undefined {
-    const branch = this.branches.get(termPart(time));
-    return branch?.entries[positionPart(time) - positionPart(branch.parent) - 1];
+    const branch = this.branches.get(getOpTimeTerm(time));
+    return branch?.entries[getOpTimePosition(time) - getOpTimePosition(branch.parent) - 1];
   }
 
   /** The entry before this one, or 0. */
   previous(time: number): number {
-    const parent = this.branches.get(termPart(time))?.parent;
+    const parent = this.branches.get(getOpTimeTerm(time))?.parent;
     if (parent === undefined || parent >= time) return 0;
-    return positionPart(time) > positionPart(parent) + 1 ? time - 1 : parent;
+    return getOpTimePosition(time) > getOpTimePosition(parent) + 1 ? time - 1 : parent;
   }
 
   /** Whether an oplog that ends at `last` contains the entry `time`. */
   contains(last: number, time: number): boolean {
     let end = last;
-    while (termPart(end) > termPart(time)) {
-      const parent = this.branches.get(termPart(end))?.parent ?? 0;
+    while (getOpTimeTerm(end) > getOpTimeTerm(time)) {
+      const parent = this.branches.get(getOpTimeTerm(end))?.parent ?? 0;
       end = parent < end ? parent : 0;
     }
     return time <= end;
@@ -113,8 +113,8 @@ export function trackOplogs(world: World): (member: RoleView<MemberState, unknow
   treesByRun.set(world, trees);
   return (member) => {
     const { state } = member;
-    let tree = trees.get(setName(state));
-    if (tree === undefined) trees.set(setName(state), (tree = new OplogTree()));
+    let tree = trees.get(getReplicaSetName(state));
+    if (tree === undefined) trees.set(getReplicaSetName(state), (tree = new OplogTree()));
     tree.record(state, world.now);
     if (!state.setup.config.majorityJournaled) tree.recordCrashes(member);
     return tree;

@@ -1,9 +1,9 @@
 import type { Address } from "../../sim/kernel/role.ts";
 import type { MongoMessage, MongoRecord } from "../../sim/systems/mongodb/messages.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
-import { nowOnDisk } from "../now-on-disk.ts";
+import { listDurableRecords } from "../durable-records.ts";
 import type { Move } from "../property.ts";
-import { timeOf } from "./entry-times.ts";
+import { toOpTime } from "./entry-times.ts";
 import type { OplogTree } from "./oplog-tree.ts";
 
 export type MemberMove = Move<MemberState, MongoMessage, MongoRecord>;
@@ -22,11 +22,11 @@ export class ReplicationProgress {
   record(move: MemberMove, tree: OplogTree): void {
     const { address, state } = move.who;
     extend(this.ends.memory, address, state.last, tree);
-    for (const record of nowOnDisk(move)) {
+    for (const record of listDurableRecords(move)) {
       if (record.kind === "checkpoint") extend(this.ends.journal, address, record.data.at, tree);
       if (record.kind !== "checkpoint" && record.kind !== "entries") continue;
       const last = record.entries.at(-1);
-      if (last !== undefined) extend(this.ends.journal, address, timeOf(last), tree);
+      if (last !== undefined) extend(this.ends.journal, address, toOpTime(last), tree);
     }
   }
 

@@ -1,4 +1,7 @@
-/** Watches a run with invariants: each until it first breaks, so that one does not hide another. */
+/**
+ * Checks invariants during a run. Each is checked until its own first violation, so that one
+ * failure does not hide another.
+ */
 
 import type { Observer, RoleView, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
@@ -7,39 +10,39 @@ import type { Finding, Invariant, Watcher } from "../property.ts";
 
 export interface InvariantMonitor {
   readonly observer: Observer;
-  /** Whether any has broken so far. */
+  /** Whether any invariant has been violated so far. */
   readonly broken: boolean;
-  /** After the run: what each found, in the order given. */
+  /** Returns each invariant's result after the run, in the order given. */
   findings(world: World): readonly { readonly invariant: Invariant; readonly finding: Finding }[];
 }
 
-interface Monitored {
+interface MonitoredInvariant {
   readonly invariant: Invariant;
   watcher: Watcher | undefined;
   wrong: { readonly reason: string; readonly at: SimTime } | undefined;
 }
 
-/** What watches the steps of one role for one invariant. */
-interface Watching {
-  readonly monitored: Monitored;
+/** The watcher of one invariant for one role. */
+interface RoleWatcher {
+  readonly monitored: MonitoredInvariant;
   readonly watcher: Watcher;
 }
 
 export function monitorInvariants(invariants: readonly Invariant[]): InvariantMonitor {
-  const all: readonly Monitored[] = invariants.map((invariant) => ({
+  const all: readonly MonitoredInvariant[] = invariants.map((invariant) => ({
     invariant,
     watcher: undefined,
     wrong: undefined,
   }));
-  // Worked out once a role: most invariants have nothing to look at in most roles.
-  const watching = new Map<RoleView<unknown, unknown>, readonly Watching[]>();
-  let begun = false;
-  const fail = (monitored: Monitored, reason: string, at: SimTime): void => {
+  // Cached per role, because most invariants do not apply to most roles.
+  const watchersByRole = new Map<RoleView<unknown, unknown>, readonly RoleWatcher[]>();
+  let hasStarted = false;
+  const fail = (monitored: MonitoredInvariant, reason: string, at: SimTime): void => {
     monitored.wrong = { reason, at };
-    watching.clear();
+    watchersByRole.clear();
   };
   const begin = (world: World): void => {
-    begun = true;
+    hasStarted = true;
     for (const monitored of all) monitored.watcher = monitored.invariant.watch(world);
   };
   return {
@@ -48,11 +51,11 @@ export function monitorInvariants(invariants: readonly Invariant[]): InvariantMo
     },
     observer: {
       onStep(step, world) {
-        if (!begun) begin(world);
-        let watchers = watching.get(step.who);
+        if (!hasStarted) begin(world);
+        let watchers = watchersByRole.get(step.who);
         if (watchers === undefined) {
-          watchers = all.flatMap((monitored) => watchersOf(monitored, step));
-          watching.set(step.who, watchers);
+          watchers = all.flatMap((monitored) => listWatchers(monitored, step));
+          watchersByRole.set(step.who, watchers);
         }
         for (const { monitored, watcher } of watchers) {
           const reason = watcher.after(step);
@@ -67,14 +70,14 @@ export function monitorInvariants(invariants: readonly Invariant[]): InvariantMo
       }
       return all.map((monitored) => ({
         invariant: monitored.invariant,
-        finding: findingOf(monitored),
+        finding: toFinding(monitored),
       }));
     },
   };
 }
 
-/** Empty: it has broken, or has nothing to look at in what this role does. */
-function watchersOf(monitored: Monitored, first: Step): readonly Watching[] {
+/** Returns no watchers if the invariant has already failed or does not apply to this role. */
+function listWatchers(monitored: MonitoredInvariant, first: Step): readonly RoleWatcher[] {
   const { invariant, watcher, wrong } = monitored;
   const { watches } = invariant;
   if (wrong !== undefined) return [];
@@ -84,12 +87,13 @@ function watchersOf(monitored: Monitored, first: Step): readonly Watching[] {
   return [{ monitored, watcher: watcher!.of?.(first) ?? watcher! }];
 }
 
-function findingOf({ watcher, wrong }: Monitored): Finding {
+function toFinding({ watcher, wrong }: MonitoredInvariant): Finding {
   const checked = watcher?.checked ?? 0;
   if (wrong !== undefined) return { verdict: "broken", checked, ...wrong };
   const stopped = watcher?.stoppedBecause;
   if (stopped !== undefined)
     return { verdict: "unknown", checked, reason: stopped, isIncomplete: true };
-  if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to look at happened" };
-  return { verdict: "holds", checked, reason: "at every event that concerns it" };
+  if (checked === 0)
+    return { verdict: "unknown", checked, reason: "no relevant event occurred in this run" };
+  return { verdict: "holds", checked, reason: "checked after every relevant event" };
 }

@@ -1,13 +1,13 @@
 /**
- * An operation that is over, as a row of numbers of fixed width. Words are put down once and numbered;
- * what has more to it than a request for one item, or may still change, stays in memory.
+ * Encodes a finished operation as a fixed-width row of numbers, with its strings interned.
+ * Operations that do not fit a row, or that may still change, stay in memory.
  */
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Condition } from "../../sim/parts/condition.ts";
 
-/** The numbers of a row; NaN stands for undefined. */
+/** The column indexes of a row. NaN encodes undefined. */
 export const column = {
   request: 0,
   invoked: 1,
@@ -30,43 +30,43 @@ export const column = {
   place: 18,
   batch: 19,
 } as const;
-export const columns = 20;
+export const columnCount = 20;
 
-type Who = Pick<Operation, "client" | "process" | "tenant">;
-type What = Pick<Operation, "key" | "item">;
-type How = Pick<
+type ClientFields = Pick<Operation, "client" | "process" | "tenant">;
+type ItemFields = Pick<Operation, "key" | "item">;
+type RequestFields = Pick<
   Operation,
   "kind" | "consistency" | "promised" | "phase" | "outcome" | "error" | "throttle"
 > & {
   readonly requires: Condition["kind"] | undefined;
 };
 
-/** Rows one behind the other, wherever they lie. */
+/** A sequence of rows, in memory or on disk. */
 export interface OperationRows {
   at(row: number, column: number): number;
 }
 
-/** Puts operations into rows, and finds them there again. */
+/** Encodes operations as rows and decodes them again. */
 export class RowFormat {
-  private readonly who = new Numbered<Who>();
-  private readonly what = new Numbered<What>();
-  private readonly how = new Numbered<How>();
-  /** Those that a row cannot hold, by place. */
+  private readonly who = new InternTable<ClientFields>();
+  private readonly what = new InternTable<ItemFields>();
+  private readonly how = new InternTable<RequestFields>();
+  /** The operations that do not fit in a row, by index in the history. */
   private readonly whole = new Map<number, Operation>();
-  private readonly row = new Float64Array(columns);
-  /** Each has to do with one item alone: none is a transaction, a query or a scan. */
+  private readonly row = new Float64Array(columnCount);
+  /** True while no operation is a transaction, a query or a scan. */
   isOfSingleItems = true;
 
-  /** Good until the next one. */
-  rowOf(operation: Operation, place: number): Float64Array {
+  /** The returned array is reused by the next call. */
+  rowOf(operation: Operation, index: number): Float64Array {
     const { row } = this;
     const { key, item } = operation;
-    row[column.place] = place;
+    row[column.place] = index;
     row[column.what] = this.what.of(key, () => (item === undefined ? { key } : { key, item }));
-    if (isPlain(operation)) this.fill(operation);
+    if (fitsInRow(operation)) this.fill(operation);
     else {
       row[column.how] = Number.NaN;
-      this.whole.set(place, operation);
+      this.whole.set(index, operation);
       if (operation.range !== undefined || operation.parts !== undefined)
         this.isOfSingleItems = false;
     }
@@ -79,9 +79,9 @@ export class RowFormat {
       : (new StoredOperation(this, rows, row) as Operation);
   }
 
-  whoAt = (number: number): Who => this.who.at(number);
-  whatAt = (number: number): What => this.what.at(number);
-  howAt = (number: number): How => this.how.at(number);
+  whoAt = (number: number): ClientFields => this.who.at(number);
+  whatAt = (number: number): ItemFields => this.what.at(number);
+  howAt = (number: number): RequestFields => this.how.at(number);
 
   private fill(operation: Operation): void {
     const { row } = this;
@@ -92,20 +92,20 @@ export class RowFormat {
     const limit = throttle === undefined ? "" : `${throttle.reason} ${throttle.resource}`;
     row[column.request] = operation.request;
     row[column.invoked] = operation.invoked;
-    row[column.completed] = numberOr(operation.completed);
-    row[column.argument] = numberOr(operation.argument);
-    row[column.result] = numberOr(operation.result);
-    row[column.required] = numberOr(required);
-    row[column.retryOf] = numberOr(operation.retryOf);
+    row[column.completed] = toNumberOrNaN(operation.completed);
+    row[column.argument] = toNumberOrNaN(operation.argument);
+    row[column.result] = toNumberOrNaN(operation.result);
+    row[column.required] = toNumberOrNaN(required);
+    row[column.retryOf] = toNumberOrNaN(operation.retryOf);
     row[column.attempt] = operation.attempt;
-    row[column.version] = numberOr(operation.version);
-    row[column.position] = numberOr(operation.position);
-    row[column.units] = numberOr(operation.units);
-    row[column.indexUnits] = numberOr(operation.indexUnits);
-    row[column.localIndexUnits] = numberOr(operation.localIndexUnits);
-    row[column.otherRegionUnits] = numberOr(operation.otherRegionUnits);
-    row[column.bytes] = numberOr(operation.bytes);
-    row[column.batch] = numberOr(operation.batch);
+    row[column.version] = toNumberOrNaN(operation.version);
+    row[column.position] = toNumberOrNaN(operation.position);
+    row[column.units] = toNumberOrNaN(operation.units);
+    row[column.indexUnits] = toNumberOrNaN(operation.indexUnits);
+    row[column.localIndexUnits] = toNumberOrNaN(operation.localIndexUnits);
+    row[column.otherRegionUnits] = toNumberOrNaN(operation.otherRegionUnits);
+    row[column.bytes] = toNumberOrNaN(operation.bytes);
+    row[column.batch] = toNumberOrNaN(operation.batch);
     row[column.who] = this.who.of(process, () =>
       tenant === undefined ? { client, process } : { client, process, tenant },
     );
@@ -120,10 +120,10 @@ export class RowFormat {
   }
 }
 
-const numberOr = (value: unknown): number => (typeof value === "number" ? value : Number.NaN);
+const toNumberOrNaN = (value: unknown): number => (typeof value === "number" ? value : Number.NaN);
 
-/** Whether a row says all of it, and nothing more can become of it. */
-function isPlain(operation: Operation): boolean {
+/** Whether the operation is final and fits entirely in a row. */
+function fitsInRow(operation: Operation): boolean {
   const { outcome, completed, argument, result, condition } = operation;
   const { siblings, range, page, parts, token, reasons } = operation;
   return (
@@ -136,8 +136,8 @@ function isPlain(operation: Operation): boolean {
   );
 }
 
-/** Things numbered by their names, each kept once. */
-class Numbered<T> {
+/** Interns values by name and assigns each a number. */
+class InternTable<T> {
   private readonly numbers = new Map<string, number>();
   private readonly things: T[] = [];
 
@@ -153,7 +153,7 @@ class Numbered<T> {
   }
 }
 
-/** Looks up what it is asked for. */
+/** A view of a row that decodes each field on access. */
 class StoredOperation {
   private readonly format: RowFormat;
   private readonly rows: OperationRows;

@@ -1,36 +1,45 @@
-/** What a system says of its roles, in either of the ways in which it may say it. */
+/** Reads a role's status from either `SystemChecks.status` or the older `System.posture`. */
 
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment, System } from "../../sim/kernel/system.ts";
 import type { StatusInterval } from "../result.ts";
-import { checksOf, type RoleStatus } from "../system-checks.ts";
+import { getSystemChecks, type RoleStatus } from "../system-checks.ts";
 
 type Status = Omit<StatusInterval, "role" | "from" | "until">;
 
-/** With more members of replication groups than this, a timeline shows none: it would be nothing else. */
-const mostMembers = 18;
+/**
+ * If replication groups have more members than this in total, the timeline omits them, because they
+ * would crowd out everything else.
+ */
+const maxMembers = 18;
 
-export function statusReader(
+export function createStatusReader(
   system: System,
   { placements }: Deployment,
 ): (role: AnyRole, state: unknown, clock: number) => Status | undefined {
-  const { status, member } = checksOf(system);
+  const { status, member } = getSystemChecks(system);
   const { posture } = system;
   if (posture !== undefined) {
     return (role, state, clock) => {
-      const told = posture(role, state, clock);
-      return told && { ...told, look: looks[told.as] ?? "standby", ...(told.ballot > 0 && ballot) };
+      const reported = posture(role, state, clock);
+      return (
+        reported && {
+          ...reported,
+          look: postureStyles[reported.as] ?? "standby",
+          ...(reported.ballot > 0 && ballot),
+        }
+      );
     };
   }
   const members = placements.filter(({ role }) => role === member?.role).length;
   return (role, state) => {
-    if (role === member?.role && members > mostMembers) return undefined;
-    const told = status?.(role, state);
-    return told && drawn(told);
+    if (role === member?.role && members > maxMembers) return undefined;
+    const reported = status?.(role, state);
+    return reported && toTimelineStatus(reported);
   };
 }
 
-const drawn = ({ text, state, pattern, meaning, does, epoch }: RoleStatus): Status => ({
+const toTimelineStatus = ({ text, state, pattern, meaning, does, epoch }: RoleStatus): Status => ({
   as: text,
   look: pattern ?? state,
   ...(meaning !== undefined && { meaning }),
@@ -42,8 +51,11 @@ const drawn = ({ text, state, pattern, meaning, does, epoch }: RoleStatus): Stat
 
 const ballot = { epoch: "ballot" };
 
-/** The words of `System.posture`, which programs written for version 0.1 answer. */
-const looks: Readonly<Record<string, Status["look"]>> = {
+/**
+ * Maps the statuses of `System.posture`, which programs written for version 0.1 implement, to
+ * timeline styles.
+ */
+const postureStyles: Readonly<Record<string, Status["look"]>> = {
   leader: "serving",
   serving: "serving",
   waiting: "striped",

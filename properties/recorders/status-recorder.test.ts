@@ -9,8 +9,8 @@ const record = (changes: Record<string, string>) => {
   return recording.cases[0]!;
 };
 
-/** µs in which two replicas are drawn as leaders. */
-const together = (statuses: readonly StatusInterval[]): number => {
+/** The µs during which two replicas are both shown as leaders. */
+const measureLeaderOverlap = (statuses: readonly StatusInterval[]): number => {
   const leaders = statuses.filter(({ as }) => as === "leader");
   return leaders.reduce((sum, one) => {
     const others = leaders.filter(({ role }) => role > one.role);
@@ -21,17 +21,17 @@ const together = (statuses: readonly StatusInterval[]): number => {
   }, 0);
 };
 
-test("a leader cut off from the others is none once its lease is over", (t) => {
+test("a partitioned leader is no longer shown as leader after its lease expires", (t) => {
   const { postures: statuses, result } = record({});
-  t.is(together(statuses), 0);
+  t.is(measureLeaderOverlap(statuses), 0);
   t.is(result.measures.servingOverlap?.value, 0);
   const over = statuses.find(({ as }) => as === "lease over");
   t.is(over?.role, "storage-a");
   t.true(statuses.some(({ as, from }) => as === "leader" && from >= over!.from));
 });
 
-test("a leader that answers reads without a lease is drawn beside the new one", (t) => {
+test("a leader that serves reads without a lease is shown alongside the new leader", (t) => {
   const { postures: statuses, result } = record({ bug: "read-without-lease" });
-  t.true(together(statuses) > 8_000_000);
-  t.true(Math.abs(result.measures.servingOverlap!.value - together(statuses)) < 1_000);
+  t.true(measureLeaderOverlap(statuses) > 8_000_000);
+  t.true(Math.abs(result.measures.servingOverlap!.value - measureLeaderOverlap(statuses)) < 1_000);
 });

@@ -1,11 +1,11 @@
-/** What every replica was, from when to when; and when notable marks were left. */
+/** Records each replica's status over time, and the times of notable coverage marks. */
 
 import type { Observer, RoleView, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment, System } from "../../sim/kernel/system.ts";
 import type { StatusInterval } from "../result.ts";
-import { checksOf } from "../system-checks.ts";
-import { statusReader } from "./role-status.ts";
+import { getSystemChecks } from "../system-checks.ts";
+import { createStatusReader } from "./role-status.ts";
 
 export interface StatusRecorder {
   readonly observer: Observer;
@@ -13,87 +13,93 @@ export interface StatusRecorder {
   readonly marks: readonly { readonly name: string; readonly at: number; readonly role: string }[];
 }
 
-type Now = Omit<StatusInterval, "until">;
+type CurrentStatus = Omit<StatusInterval, "until">;
 
-/** Marks that come with every request are of no use as highlights. */
-const common = new Set(["write-acknowledged", "request-refused", "records-sent-again"]);
-/** Of each name: a mark that thousands of refusals leave must not hide the one of a split. */
-const mostAlike = 500;
+/** Marks that occur with every request are useless as highlights. */
+const frequentMarks = new Set(["write-acknowledged", "request-refused", "records-sent-again"]);
+/**
+ * The limit applies per mark name, so that thousands of throttling marks cannot hide the mark of a
+ * split.
+ */
+const maxMarksPerName = 500;
 
 export function recordStatuses(system: System, deployment: Deployment): StatusRecorder {
-  const statusOf = statusReader(system, deployment);
+  const readStatus = createStatusReader(system, deployment);
   const roles = [...new Set(deployment.placements.map(({ role }) => role))];
-  // Without what they have on their disks.
-  const places = deployment.placements.map((each) => ({ role: each.address, on: each.machine }));
-  const done: StatusInterval[] = [];
-  const current = new Map<string, Now>();
+  // Copy only the addresses, so that the placements' initial disk contents are not retained.
+  const hosts = deployment.placements.map((each) => ({ role: each.address, on: each.machine }));
+  const finished: StatusInterval[] = [];
+  const current = new Map<string, CurrentStatus>();
   const marks: { name: string; at: number; role: string }[] = [];
-  const alike = new Map<string, number>();
-  const change = (now: Now): void => {
+  const markCounts = new Map<string, number>();
+  const change = (now: CurrentStatus): void => {
     const before = current.get(now.role);
     if (before !== undefined && before.as === now.as && before.ballot === now.ballot) return;
-    if (before !== undefined && now.from > before.from) done.push({ ...before, until: now.from });
+    if (before !== undefined && now.from > before.from)
+      finished.push({ ...before, until: now.from });
     current.set(now.role, now);
   };
   const leases = watchLeases(system, current, change);
   const machine = (name: string, as: "down" | "paused", from: number): void => {
-    for (const { role, on } of places) {
+    for (const { role, on } of hosts) {
       const before = current.get(role);
-      if (on === name && before !== undefined) change({ ...plain(before), as, look: as, from });
+      if (on === name && before !== undefined)
+        change({ ...withoutLegend(before), as, look: as, from });
     }
   };
   return {
     marks,
     observer: {
       onStep: (step, world) => {
-        const seen = statusIn(step, roles, statusOf);
+        const seen = readStepStatus(step, roles, readStatus);
         leases.look(world);
         if (seen !== undefined) leases.note({ ...seen, from: world.now }, step.who, world);
       },
       onMark(from, name, now) {
-        const before = alike.get(name) ?? 0;
-        if (common.has(name) || before >= mostAlike) return;
-        alike.set(name, before + 1);
+        const before = markCounts.get(name) ?? 0;
+        if (frequentMarks.has(name) || before >= maxMarksPerName) return;
+        markCounts.set(name, before + 1);
         marks.push({ name, at: now, role: from });
       },
       onMachine(name, what, now) {
-        // What it was before a pause shows again with its next step.
+        // After a pause, the role's next step restores its status.
         if (what === "crash") machine(name, "down", now);
         else if (what === "pause") machine(name, "paused", now);
       },
     },
-    statuses: (until) => [...done, ...[...current.values()].map((now) => ({ ...now, until }))],
+    statuses: (until) => [...finished, ...[...current.values()].map((now) => ({ ...now, until }))],
   };
 }
 
-/** Without what a legend says of it, which is of what it was before. */
-const plain = ({ meaning: _, ...rest }: Now): Omit<Now, "meaning"> => rest;
+/** Drops the legend entry, which described the previous status. */
+const withoutLegend = ({ meaning: _, ...rest }: CurrentStatus): Omit<CurrentStatus, "meaning"> =>
+  rest;
 
-/** What a leader is whose lease has run out, or that has given it up. */
+/** The status of a leader whose lease has expired or was released. */
 const leaseOver = {
   as: "lease over",
   look: "underlined",
-  meaning: "leader without a lease: serves nobody",
+  meaning: "leader whose lease has expired: cannot serve requests",
 } as const;
 
 /**
- * Leaders whose leases run out while they do nothing: nobody tells them, so that their clocks are
- * looked at whenever anything happens anywhere.
+ * A lease can expire while its leader takes no step, so leaders' clocks are checked after every
+ * step of any role.
  */
 function watchLeases(
   system: System,
-  current: ReadonlyMap<string, Now>,
-  change: (now: Now) => void,
+  current: ReadonlyMap<string, CurrentStatus>,
+  change: (now: CurrentStatus) => void,
 ) {
-  const { servesUntil } = checksOf(system);
+  const { servesUntil } = getSystemChecks(system);
   const leaders = new Map<
     string,
-    { readonly now: Now; readonly who: RoleView<unknown, unknown>; until: number }
+    { readonly now: CurrentStatus; readonly who: RoleView<unknown, unknown>; until: number }
   >();
   let seen = 0;
   return {
-    /** A role has moved, and is `now`. */
-    note(now: Now, who: RoleView<unknown, unknown>, world: World): void {
+    /** Records a role's status after one of its steps. */
+    note(now: CurrentStatus, who: RoleView<unknown, unknown>, world: World): void {
       if (now.look !== "serving" || servesUntil === undefined) {
         leaders.delete(now.role);
         return change(now);
@@ -118,16 +124,16 @@ function watchLeases(
   };
 }
 
-function statusIn(
+function readStepStatus(
   step: Step,
   roles: readonly AnyRole[],
-  statusOf: ReturnType<typeof statusReader>,
-): Omit<Now, "from"> | undefined {
+  readStatus: ReturnType<typeof createStatusReader>,
+): Omit<CurrentStatus, "from"> | undefined {
   for (const role of roles) {
     const move = step.by(role);
     if (move === undefined) continue;
     const { address, state, clock } = move.who;
-    const status = statusOf(role, state, clock);
+    const status = readStatus(role, state, clock);
     return status === undefined ? undefined : { role: address, ...status };
   }
   return undefined;

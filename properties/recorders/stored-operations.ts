@@ -1,22 +1,28 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { StoredNumbers } from "../../sim/kernel/stored-numbers.ts";
-import { bucketOf } from "../../sim/parts/hash-buckets.ts";
-import type { Piece, Rows } from "../../sim/parts/stored-list.ts";
-import { anyRegions } from "../histories/any-regions.ts";
-import { column, columns, RowFormat } from "./operation-row.ts";
+import { getBucketIndex } from "../../sim/parts/hash-buckets.ts";
+import type { RowGroup, Rows } from "../../sim/parts/stored-list.ts";
+import { getRegionlessItemName } from "../histories/global-item-name.ts";
+import { column, columnCount, RowFormat } from "./operation-row.ts";
 
-/** Operations outside memory, in the order in which they came and, once they are judged, by item too. */
+/**
+ * Stores operations outside memory in arrival order, and also grouped by item once a checker needs
+ * that.
+ */
 export class StoredOperations implements Rows<Operation> {
   private readonly scratch: Scratch;
   private readonly rows: StoredNumbers;
   private readonly format = new RowFormat();
-  /** What belongs together lies together, so that a judge of items reads it once, not once an item. */
+  /**
+   * The operations partitioned by item, so that a per-item checker reads the data once rather than
+   * once per item.
+   */
   private byItem: { readonly length: number; readonly parts: readonly StoredNumbers[] } | undefined;
 
   constructor(scratch: Scratch) {
     this.scratch = scratch;
-    this.rows = new StoredNumbers(scratch, columns, { longestPage: 1_024 });
+    this.rows = new StoredNumbers(scratch, columnCount, { longestPage: 1_024 });
   }
 
   get length(): number {
@@ -27,12 +33,15 @@ export class StoredOperations implements Rows<Operation> {
     this.rows.push(this.format.rowOf(operation, this.length));
   }
 
-  at(place: number): Operation {
-    return this.format.operationIn(this.rows, place);
+  at(index: number): Operation {
+    return this.format.operationIn(this.rows, index);
   }
 
-  /** Each with all operations on some of the items; undefined where an operation has several. */
-  pieces(): Iterable<Piece<Operation>> | undefined {
+  /**
+   * Yields pieces that each hold all operations on a subset of the items. Returns undefined if any
+   * operation spans several items.
+   */
+  pieces(): Iterable<RowGroup<Operation>> | undefined {
     if (!this.format.isOfSingleItems) return undefined;
     if (this.byItem?.length !== this.length) {
       this.byItem = { length: this.length, parts: this.partedByItem() };
@@ -40,7 +49,7 @@ export class StoredOperations implements Rows<Operation> {
     return this.readParts(this.byItem.parts);
   }
 
-  private *readParts(parts: readonly StoredNumbers[]): Generator<Piece<Operation>, void> {
+  private *readParts(parts: readonly StoredNumbers[]): Generator<RowGroup<Operation>, void> {
     for (const part of parts) {
       const rows = part.inMemory();
       yield {
@@ -51,19 +60,22 @@ export class StoredOperations implements Rows<Operation> {
   }
 
   private partedByItem(): readonly StoredNumbers[] {
-    const most = this.scratch.held / 4;
+    const maxPartSize = this.scratch.held / 4;
     let count = 1;
-    while (count * most < this.length && count < 256) count *= 2;
+    while (count * maxPartSize < this.length && count < 256) count *= 2;
     const parts = Array.from(
       { length: count },
-      () => new StoredNumbers(this.scratch, columns, { longestPage: 256, pagesAtHand: 1 }),
+      () => new StoredNumbers(this.scratch, columnCount, { longestPage: 256, pagesAtHand: 1 }),
     );
-    /** By number of the item. */
-    const partOf: number[] = [];
-    for (let place = 0; place < this.length; place += 1) {
-      const what = this.rows.at(place, column.what);
-      const part = (partOf[what] ??= bucketOf(anyRegions(this.format.whatAt(what)), count));
-      parts[part]!.push(this.rows.row(place));
+    /** The part of each item, by item number. */
+    const partsByItemNumber: number[] = [];
+    for (let index = 0; index < this.length; index += 1) {
+      const itemNumber = this.rows.at(index, column.what);
+      const part = (partsByItemNumber[itemNumber] ??= getBucketIndex(
+        getRegionlessItemName(this.format.whatAt(itemNumber)),
+        count,
+      ));
+      parts[part]!.push(this.rows.row(index));
     }
     return parts;
   }

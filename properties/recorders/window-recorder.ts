@@ -1,21 +1,24 @@
-/** A short interval of a run in full detail: every message with its fate, and what roles did. */
+/**
+ * A short interval of a run to record in full detail: every message with its outcome, and every
+ * role's actions.
+ */
 
 import type { MachineChange, Observer, Step } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
 import type { DrawnMark, DrawnMessage, Window } from "../result.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import { drawnMessages } from "./drawn-messages.ts";
-import { partitionsSeen } from "./partitions-seen.ts";
-import { readableKeys } from "./readable-keys.ts";
+import { createMessageFormatter } from "./message-display.ts";
+import { trackMessagePartitions } from "./message-partitions.ts";
+import { stripKeyHashes } from "./readable-keys.ts";
 
 export interface Interval {
-  /** What is drawn if not all can be: that which is nearest to this. */
+  /** If not all messages fit, those nearest to this time are drawn. */
   readonly moment: number;
   readonly from: number;
   readonly until: number;
   readonly why: string;
-  /** Who or what it is about, where that is known: its partition is drawn before others. */
+  /** The role or request of interest, if known. Its partition takes priority in the diagram. */
   readonly role?: string;
   readonly request?: number | undefined;
 }
@@ -25,27 +28,30 @@ export interface WindowRecorder {
   window(): Window;
 }
 
-/** More arrows than this are no picture; more than the other are not worth choosing from. */
-const mostMessages = 220;
-const mostKept = 5_000;
+/**
+ * A diagram with more arrows than this is unreadable. They are selected from at most
+ * `maxRecordedMessages`.
+ */
+const maxDrawnMessages = 220;
+const maxRecordedMessages = 5_000;
 
-/** Who is drawn, and how. */
-export interface Drawing {
-  /** All roles, those of clients among them. */
+/** Which roles are drawn, and how. */
+export interface DiagramOptions {
+  /** All roles, including clients. */
   readonly placements: Deployment["placements"];
-  /** Addresses of roles with a row in the timeline: they come first. */
+  /** The addresses of the roles that have a timeline row. They are drawn first. */
   readonly shown: ReadonlySet<string>;
   readonly messageGroup?: SystemChecks["messageGroup"];
   readonly member?: SystemChecks["member"];
 }
 
-export function recordWindow(interval: Interval, drawing: Drawing): WindowRecorder {
+export function recordWindow(interval: Interval, drawing: DiagramOptions): WindowRecorder {
   const { placements } = drawing;
   const { from, until, why } = interval;
-  const drawn = drawnMessages(placements, drawing.messageGroup);
+  const formatMessage = createMessageFormatter(placements, drawing.messageGroup);
   const roles = [...new Set(placements.map(({ role }) => role))];
   const messages: DrawnMessage[] = [];
-  const seen = partitionsSeen(drawing.member);
+  const partitionTracker = trackMessagePartitions(drawing.member);
   const marks: DrawnMark[] = [];
   let hidden = 0;
   const inside = (time: number): boolean => time >= from && time <= until;
@@ -56,61 +62,67 @@ export function recordWindow(interval: Interval, drawing: Drawing): WindowRecord
     observer: {
       onMessage(record) {
         if (!inside(record.now) && !inside(record.sentAt)) return;
-        seen.onMessage(record);
-        if (messages.length < mostKept) messages.push(drawn(record));
+        partitionTracker.onMessage(record);
+        if (messages.length < maxRecordedMessages) messages.push(formatMessage(record));
         else hidden += 1;
       },
       onMark: (role, name, now) => mark("mark", role, name, now),
       onMachine(machine, change, now) {
         for (const placement of placements) {
-          if (placement.machine === machine) noteChange(mark, change, placement.address, now);
+          if (placement.machine === machine)
+            recordMachineChange(mark, change, placement.address, now);
         }
       },
       onStep(step, world) {
-        seen.onStep(step);
-        if (inside(world.now)) noteStep(mark, step, roles, world.now);
+        partitionTracker.onStep(step);
+        if (inside(world.now)) recordStep(mark, step, roles, world.now);
       },
     },
     window() {
-      const told = seen.sorted(messages, interval.request);
-      const all = drawnRoles(told, marks, drawing.shown);
-      const partitions = seen.among(told, interval, all);
-      const near = nearest(told, interval.moment, partitions?.about);
-      const left = hidden + messages.length - near.length;
-      const roles = drawnRoles(near, marks, drawing.shown);
-      const window = { from, until, why, roles, messages: near, marks, hidden: left };
+      const annotated = partitionTracker.sorted(messages, interval.request);
+      const all = listDrawnRoles(annotated, marks, drawing.shown);
+      const partitions = partitionTracker.among(annotated, interval, all);
+      const selected = selectNearest(annotated, interval.moment, partitions?.about);
+      const left = hidden + messages.length - selected.length;
+      const roles = listDrawnRoles(selected, marks, drawing.shown);
+      const window = { from, until, why, roles, messages: selected, marks, hidden: left };
       return partitions === undefined ? window : { ...window, partitions };
     },
   };
 }
 
-/** Those handled nearest to the moment, in their order: of this partition, and of all others. */
-function nearest(
+/**
+ * Selects the messages that arrived nearest to `moment`, preserving order. The limit applies
+ * separately to the focused partition and to all others.
+ */
+function selectNearest(
   messages: readonly DrawnMessage[],
   moment: number,
   about: string | undefined,
 ): readonly DrawnMessage[] {
-  const away = ({ arrivedAt }: DrawnMessage): number => Math.abs(arrivedAt - moment);
-  const isOwn = ({ partition }: DrawnMessage): boolean => partition === about;
-  const [own, others] = [true, false].map(
+  const distance = ({ arrivedAt }: DrawnMessage): number => Math.abs(arrivedAt - moment);
+  const isFocused = ({ partition }: DrawnMessage): boolean => partition === about;
+  const [focusedLimit, otherLimit] = [true, false].map(
     (wanted) =>
       messages
-        .filter((message) => isOwn(message) === wanted)
-        .map(away)
-        .sort((left, right) => left - right)[mostMessages - 1] ?? Number.POSITIVE_INFINITY,
+        .filter((message) => isFocused(message) === wanted)
+        .map(distance)
+        .sort((left, right) => left - right)[maxDrawnMessages - 1] ?? Number.POSITIVE_INFINITY,
   );
-  return messages.filter((message) => away(message) <= (isOwn(message) ? own! : others!));
+  return messages.filter(
+    (message) => distance(message) <= (isFocused(message) ? focusedLimit! : otherLimit!),
+  );
 }
 
 type Mark = (kind: DrawnMark["kind"], role: string, text: string, at: number) => void;
 
-function noteChange(mark: Mark, change: MachineChange, role: string, now: number): void {
+function recordMachineChange(mark: Mark, change: MachineChange, role: string, now: number): void {
   if (change === "crash" || change === "pause" || change === "resume") {
     mark(change, role, change, now);
   }
 }
 
-function noteStep(mark: Mark, step: Step, roles: readonly AnyRole[], now: number): void {
+function recordStep(mark: Mark, step: Step, roles: readonly AnyRole[], now: number): void {
   for (const role of roles) {
     const move = step.by(role);
     if (move === undefined) continue;
@@ -119,14 +131,14 @@ function noteStep(mark: Mark, step: Step, roles: readonly AnyRole[], now: number
     else if (event.kind === "timer") mark("timer", who.address, event.timer, now);
     else if (event.kind === "persisted") {
       const text = role.describe?.(event.record) ?? "record";
-      mark("persisted", who.address, readableKeys(text), now);
+      mark("persisted", who.address, stripKeyHashes(text), now);
     }
     return;
   }
 }
 
-/** Those with a row in the timeline first, clients last: who is drawn, each once. */
-function drawnRoles(
+/** Lists the distinct roles to draw: those with a timeline row first, and clients last. */
+function listDrawnRoles(
   messages: readonly DrawnMessage[],
   marks: readonly DrawnMark[],
   shown: ReadonlySet<string>,

@@ -1,4 +1,4 @@
-/** Which commits clients were told are done, as the primary's steps show it. */
+/** Detects, from the primary's steps, the commits that were acknowledged to clients. */
 
 import type { RequestId } from "../../sim/client/operation.ts";
 import { server } from "../../sim/systems/relational/server.ts";
@@ -8,53 +8,59 @@ import type { Step } from "../property.ts";
 export interface Acknowledged {
   readonly request: RequestId;
   readonly level: CommitLevel;
-  /** Where the log has it. */
+  /** The commit's log position. */
   readonly position: number;
 }
 
-const writing = new Set(["put", "update", "delete", "transact-write", "commit"]);
+const writeKinds = new Set(["put", "update", "delete", "transact-write", "commit"]);
 
-/** New for each run. Tells of each step what it acknowledged; mostly nothing. */
+/**
+ * Creates a reader for one run. It returns the commits that a step acknowledged, which is usually
+ * none.
+ */
 export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
-  const asked = new Map<RequestId, CommitLevel>();
+  const pendingLevels = new Map<RequestId, CommitLevel>();
   return (step) => {
     const move = step.by(server);
     if (move === undefined) return none;
     const { event, effects, who } = move;
-    // Its client no longer waits for standbys.
+    // A canceled commit no longer waits for standbys.
     if (event?.kind === "message" && event.message.kind === "cancel") {
       const { request } = event.message;
       const isCancelable =
-        who.state.setup.config.engine === "postgresql" && asked.get(request) !== "off";
-      if (isCancelable && asked.has(request)) asked.set(request, "local");
+        who.state.setup.config.engine === "postgresql" && pendingLevels.get(request) !== "off";
+      if (isCancelable && pendingLevels.has(request)) pendingLevels.set(request, "local");
     }
     if (event?.kind === "message" && event.message.kind === "ask") {
       const { request } = event.message;
-      if (writing.has(request.kind) && !asked.has(request.request)) {
-        const named = "consistency" in request ? request.consistency : undefined;
-        const usual = who.state.setup.config.synchronousCommit;
-        asked.set(request.request, (named as CommitLevel | undefined) ?? usual);
+      if (writeKinds.has(request.kind) && !pendingLevels.has(request.request)) {
+        const requestedLevel = "consistency" in request ? request.consistency : undefined;
+        const defaultLevel = who.state.setup.config.synchronousCommit;
+        pendingLevels.set(
+          request.request,
+          (requestedLevel as CommitLevel | undefined) ?? defaultLevel,
+        );
       }
     }
-    if (asked.size === 0) return none;
-    let found: Acknowledged[] | undefined;
+    if (pendingLevels.size === 0) return none;
+    let acknowledged: Acknowledged[] | undefined;
     for (const effect of effects) {
       if (effect.kind !== "send") continue;
       const { message } = effect;
       if (message.kind !== "done" && message.kind !== "rejected" && message.kind !== "failed") {
         continue;
       }
-      const level = asked.get(message.request);
+      const level = pendingLevels.get(message.request);
       if (level === undefined) continue;
-      asked.delete(message.request);
+      pendingLevels.delete(message.request);
       if (message.kind !== "done") continue;
       const position = message.version ?? message.parts?.[0]?.version;
       // A transaction that wrote nothing has no commit.
       if (position === undefined || position === 0) continue;
-      found ??= [];
-      found.push({ request: message.request, level, position });
+      acknowledged ??= [];
+      acknowledged.push({ request: message.request, level, position });
     }
-    return found ?? none;
+    return acknowledged ?? none;
   };
 }
 

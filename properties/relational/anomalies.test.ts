@@ -1,10 +1,11 @@
 /**
- * Which anomalies each level of isolation of PostgreSQL and MySQL shows: schedules drawn from 200 seeds are carried
- * out, and judged from what their reads saw. Expected: github.com/ept/hermitage.
+ * Tests which anomalies each PostgreSQL and MySQL isolation level allows. It runs random schedules
+ * from 200 seeds and checks what their reads returned. The expected results come from
+ * github.com/ept/hermitage.
  */
 
 import test from "ava";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
 import { play } from "../../sim/systems/relational/schedule.test-helper.ts";
 import type { Config } from "../../sim/systems/relational/settings.ts";
 import { checkKnownVersions } from "../transactions/known-versions.ts";
@@ -16,11 +17,13 @@ import type {
 
 const seeds = 200;
 const before = { x: 1, y: 2 };
-/** Rows that are not there at first. */
+/** Rows that do not exist initially. */
 const absent = ["p", "q"];
 const keys = [...Object.keys(before), ...absent];
 
-/** Two to four transactions of up to four steps each, interleaved; a fifth of them gives up. */
+/**
+ * Draws two to four interleaved transactions of up to four steps each. A fifth of them roll back.
+ */
 function drawSchedule(random: RandomStream): string {
   let value = 10;
   const left = Array.from({ length: 2 + random.below(3) }, (_, index) => {
@@ -40,8 +43,8 @@ function drawSchedule(random: RandomStream): string {
   return schedule.join(" ");
 }
 
-/** Rows are locked by whoever writes them until he ends, so their versions are in the order of the writes. */
-function historyOf(told: readonly string[]): readonly Transaction<RegisterOperation>[] {
+/** A writer locks a row until its transaction ends, so a row's versions are in write order. */
+function buildHistory(told: readonly string[]): readonly Transaction<RegisterOperation>[] {
   const versions = new Map<string, number>();
   const written = new Map<string, number>();
   const write = (key: string, value: number): RegisterOperation => {
@@ -82,8 +85,8 @@ function historyOf(told: readonly string[]): readonly Transaction<RegisterOperat
   }));
 }
 
-/** As the table of hermitage has them, and finer where a level has only half of one. */
-type Named =
+/** The anomalies in Hermitage's table, subdivided where a level prevents only part of one. */
+type AnomalyName =
   | "dirty write"
   | "read of undone data"
   | "read of an intermediate value"
@@ -97,7 +100,7 @@ type Named =
 function nameOf(
   { name, called, cycle }: Anomaly,
   history: readonly Transaction<RegisterOperation>[],
-): Named {
+): AnomalyName {
   const has = (wanted: string): boolean => cycle.some(({ kind }) => kind === wanted);
   switch (name) {
     case "G0":
@@ -130,12 +133,15 @@ function nameOf(
   }
 }
 
-/** By anomaly: the first schedule that shows it, and why it is one. */
-function foundAt(level: string, changes: Partial<Config> = {}): ReadonlyMap<Named, string> {
-  const found = new Map<Named, string>();
+/** Maps each anomaly to the first schedule that shows it, with an explanation. */
+function findAnomalies(
+  level: string,
+  changes: Partial<Config> = {},
+): ReadonlyMap<AnomalyName, string> {
+  const found = new Map<AnomalyName, string>();
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const schedule = drawSchedule(streamsOf(seed)("schedule"));
-    const transactions = historyOf(play(level, `${schedule} +5000`, changes, before).told);
+    const schedule = drawSchedule(createStreams(seed)("schedule"));
+    const transactions = buildHistory(play(level, `${schedule} +5000`, changes, before).told);
     for (const anomaly of checkKnownVersions({ transactions }).anomalies) {
       const name = nameOf(anomaly, transactions);
       if (!found.has(name)) found.set(name, `seed ${seed}: ${schedule}: ${anomaly.proof}`);
@@ -165,21 +171,21 @@ const expected = {
   "mysql read-committed": committed,
   "mysql repeatable-read": ["lost update", "read skew of a transaction that writes", ...skews],
   "mysql serializable": [],
-} as const satisfies Readonly<Record<string, readonly Named[]>>;
+} as const satisfies Readonly<Record<string, readonly AnomalyName[]>>;
 
 for (const [level, allowed] of Object.entries(expected)) {
-  test(`${level} shows the anomalies that it allows, and no others, within ${seeds} seeds`, (t) => {
-    const found = foundAt(level);
+  test(`${level} shows exactly the anomalies that it allows within ${seeds} seeds`, (t) => {
+    const found = findAnomalies(level);
     t.deepEqual([...found.keys()].sort(compare), [...allowed].sort(compare), shown(found));
   });
 }
 
-test("where locks end with the statement, writes are dirty too", (t) => {
-  const found = foundAt("mysql serializable", { bugs: ["locks-end-with-the-statement"] });
+test("releasing locks after each statement also allows dirty writes", (t) => {
+  const found = findAnomalies("mysql serializable", { bugs: ["locks-end-with-the-statement"] });
   t.true(found.has("dirty write"), shown(found));
 });
 
-const shown = (found: ReadonlyMap<Named, string>): string =>
+const shown = (found: ReadonlyMap<AnomalyName, string>): string =>
   [...found].map((each) => each.join(": ")).join("\n");
 
 const compare = (one: string, other: string): number => (one < other ? -1 : 1);

@@ -1,7 +1,6 @@
 import { counted } from "../../sim/parts/counted.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import { copiesOf } from "./copies.ts";
-import { recordRelational } from "./figures.ts";
+import { describeRelationalCopies } from "./copies.ts";
 import { relationalGuarantees, relationalTiming } from "./guarantees.ts";
 import { relationalCommitsReachTheirLevel } from "./invariants/relational-commits-reach-their-level.ts";
 import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
@@ -13,9 +12,10 @@ import { relationalPromotionsAreSafe } from "./invariants/relational-promotions-
 import { relationalResponsesMatchLog } from "./invariants/relational-responses-match-log.ts";
 import { relationalStandbysReportTruthfully } from "./invariants/relational-standbys-report-truthfully.ts";
 import { relationalSynchronousCommitsStay } from "./invariants/relational-synchronous-commits-stay.ts";
-import * as pictures from "./pictures.ts";
+import { recordRelational } from "./metrics.ts";
+import * as pictures from "./visualization.ts";
 
-/** What must hold of a relational database. */
+/** The checks and system-specific metrics of the relational database. */
 export const relationalChecks: SystemChecks = {
   invariants: [
     relationalCommitsReachTheirLevel,
@@ -32,18 +32,18 @@ export const relationalChecks: SystemChecks = {
   guarantees: relationalGuarantees,
   timing: relationalTiming,
   recorders: () => [recordRelational()],
-  copies: copiesOf,
+  copies: describeRelationalCopies,
   headline: {
     usual: ["promotions"],
     names: {
-      commitsThrownAway: "commits thrown away",
-      acknowledgedThrownAway: "acknowledged commits thrown away",
+      commitsThrownAway: "commits lost in failover",
+      acknowledgedThrownAway: "acknowledged commits lost in failover",
     },
     sentence: ({ promotions, acknowledgedThrownAway, deadlocks }) => [
       `${promotions?.value ?? 0} ${promotions?.value === 1 ? "promotion" : "promotions"}`,
       ...((acknowledgedThrownAway?.value ?? 0) === 0
         ? []
-        : [`${acknowledgedThrownAway!.value} acknowledged commits thrown away`]),
+        : [`${acknowledgedThrownAway!.value} acknowledged commits lost`]),
       ...((deadlocks?.value ?? 0) === 0 ? [] : [counted(deadlocks!.value, "deadlock")]),
     ],
   },

@@ -4,7 +4,7 @@ import { itemName } from "../../sim/client/item-key.ts";
 import type { Done, PageRequest, TransactWrite, Write } from "../../sim/client/operation.ts";
 import { itemKey } from "../../sim/parts/primary-key.ts";
 import type { WalRecord } from "../../sim/systems/relational/log.ts";
-import type { Asked } from "../../sim/systems/relational/messages.ts";
+import type { SqlRequest } from "../../sim/systems/relational/messages.ts";
 import type { Job, ServerState } from "../../sim/systems/relational/state.ts";
 import { comparePage, type VisibleItem } from "../rules/expected-page.ts";
 import { compareChanges, type ItemContent } from "../rules/expected-write.ts";
@@ -56,7 +56,9 @@ export function checkJobCommit(
   return compareChanges(record.changes, expected);
 }
 
-export function listActions(request: Asked): readonly (Write | TransactWrite["actions"][number])[] {
+export function listActions(
+  request: SqlRequest,
+): readonly (Write | TransactWrite["actions"][number])[] {
   if (request.kind === "transact-write") return request.actions;
   return request.kind === "put" || request.kind === "update" || request.kind === "delete"
     ? [request]

@@ -1,7 +1,7 @@
 /** What the relational database guarantees to clients. The invariants check each isolation and commit level in every run. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { endOf } from "../../sim/faults/schedule.ts";
+import { getFaultEnd } from "../../sim/faults/schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { recordsBetween } from "../../sim/parts/replicated-log.ts";
@@ -9,9 +9,9 @@ import { server } from "../../sim/systems/relational/server.ts";
 import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { onRewrittenHistory } from "../histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
-import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
 import type { LoggedWrite } from "../linearizability/logged-order.ts";
 import type { World } from "../property.ts";
@@ -19,7 +19,7 @@ import type { Timing } from "../timing.ts";
 import { relationalIndexesWhole } from "./finals/relational-indexes-whole.ts";
 import { relationalServersConverge } from "./finals/relational-servers-converge.ts";
 import { relationalTransactionsEnd } from "./finals/relational-transactions-end.ts";
-import { placeOf } from "./places.ts";
+import { toWalPosition } from "./log-positions.ts";
 
 export function relationalTiming(settings: SettingValues): Timing {
   const read = (name: string): Duration => parseDuration(settings[name]!)!;
@@ -155,13 +155,13 @@ function explainStaleReads(run: RunConditions): string | undefined {
   const lock = parseDuration(settings.lockLasts!)!;
   const errorFrom = (start: number): number =>
     faults.reduce((sum, fault) => {
-      if (fault.from > start + lock || endOf(fault) < start) return sum;
+      if (fault.from > start + lock || getFaultEnd(fault) < start) return sum;
       if (fault.kind === "clock-drift") return sum + (Math.abs(fault.partsPerMillion) * lock) / 1e6;
       return fault.kind === "clock-jump" || fault.kind === "clock-offset"
         ? sum + Math.abs(fault.by)
         : sum;
     }, 0);
-  return faults.some((fault) => errorFrom(endOf(fault)) > lock / 20)
+  return faults.some((fault) => errorFrom(getFaultEnd(fault)) > lock / 20)
     ? "the clock error exceeds the 5% margin of the leader lock"
     : undefined;
 }
@@ -211,18 +211,18 @@ function explainNoRecovery(run: RunConditions): string | undefined {
   return explainLyingDisk(run);
 }
 
-/** By row: its writes in the newest log of any server. */
+/** Returns a function that lists a row's writes in the most recent log of any server. */
 function readFinalLog(world: World): (key: string) => readonly LoggedWrite[] {
   const [newest = []] = world
     .playing(server)
     .map(({ state: { wal } }) => recordsBetween(wal.log, 1, wal.log.last))
     .filter(({ length }) => length > 0)
-    .sort((one, other) => placeOf(other.at(-1)!) - placeOf(one.at(-1)!));
+    .sort((one, other) => toWalPosition(other.at(-1)!) - toWalPosition(one.at(-1)!));
   const writes = new Map<string, LoggedWrite[]>();
   for (const record of newest) {
     for (const { key, value } of record.changes) {
       if (!writes.has(key)) writes.set(key, []);
-      writes.get(key)!.push({ request: record.request, version: placeOf(record), value });
+      writes.get(key)!.push({ request: record.request, version: toWalPosition(record), value });
     }
   }
   return (key) => writes.get(key) ?? [];

@@ -1,10 +1,10 @@
 import test from "ava";
-import { readLockWaits } from "./lock-waits.ts";
+import { trackLockWaits } from "./lock-waits.ts";
 
-type Move = Parameters<ReturnType<typeof readLockWaits>["after"]>[0];
+type Move = Parameters<ReturnType<typeof trackLockWaits>["after"]>[0];
 
-/** What a server's step leaves: who waits since when, by transaction. */
-const moveOf = (
+/** Builds a server step with the given wait start time for each transaction. */
+const createMove = (
   address: string,
   at: number,
   waiting: Readonly<Record<number, number>>,
@@ -21,10 +21,10 @@ const moveOf = (
   return { event: { kind: "timer", at }, effects, who } as unknown as Move;
 };
 
-test("a wait lasts until its transaction has the lock, whatever other servers do meanwhile", (t) => {
-  const { after, found } = readLockWaits();
-  after(moveOf("primary", 100, { 1: 100 }, "lock-waited-for"));
-  after(moveOf("standby", 200, {}));
-  after(moveOf("primary", 1_100, {}));
+test("a wait lasts until its transaction gets the lock, regardless of other servers' steps", (t) => {
+  const { after, found } = trackLockWaits();
+  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"));
+  after(createMove("standby", 200, {}));
+  after(createMove("primary", 1_100, {}));
   t.deepEqual([found.size, found.quantile(1)], [1, 1_000]);
 });

@@ -1,4 +1,4 @@
-/** How long transactions wait for locks, as the primary's state shows it after each of its steps. */
+/** Measures how long transactions wait for locks, from the primary's state after each step. */
 
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
@@ -6,13 +6,13 @@ import { CountedValues } from "../../sim/parts/counted-values.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import type { Step } from "../property.ts";
 
-type Move = NonNullable<ReturnType<typeof moveOf>>;
-const moveOf = (step: Step) => step.by(server);
+type ServerMove = NonNullable<ReturnType<typeof getServerMove>>;
+const getServerMove = (step: Step) => step.by(server);
 
-/** New for each run. */
-export function readLockWaits(): { readonly found: CountedValues; after(move: Move): void } {
+/** Creates a tracker for one run. */
+export function trackLockWaits(): { readonly found: CountedValues; after(move: ServerMove): void } {
   const found = new CountedValues();
-  /** By server. */
+  /** The start time of each open wait, by server and transaction. */
   const waits = new Map<Address, Map<number, LocalTime>>();
   return {
     found,

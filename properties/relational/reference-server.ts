@@ -5,13 +5,13 @@ import type { Done, Rejected, Response, Write } from "../../sim/client/operation
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import type { WalRecord } from "../../sim/systems/relational/log.ts";
 import type {
-  Asked,
   DiskRecord,
   RelationalMessage,
+  SqlRequest,
 } from "../../sim/systems/relational/messages.ts";
 import type { ServerState } from "../../sim/systems/relational/state.ts";
 import type { Move } from "../property.ts";
-import { isMet } from "../rules/condition.ts";
+import { isConditionMet } from "../rules/condition.ts";
 import {
   applyWrite,
   compareChanges,
@@ -35,7 +35,7 @@ export class ReferenceServer {
   private isPrimary = false;
   private readonly requests = new Map<
     number,
-    { readonly request: Asked; readonly snapshot: number }
+    { readonly request: SqlRequest; readonly snapshot: number }
   >();
   private readonly transactions = new Map<number, ReferenceTransaction>();
   /** A primary's commits that are logged but not yet visible, by request. */
@@ -108,13 +108,13 @@ export class ReferenceServer {
     }
   }
 
-  private noteRequest(request: Asked): void {
+  private noteRequest(request: SqlRequest): void {
     if (this.requests.has(request.request)) return;
     this.requests.set(request.request, { request, snapshot: this.rows.sequence });
     this.findTransaction(request)?.beginStatement();
   }
 
-  private findTransaction(request: Asked | undefined): ReferenceTransaction | undefined {
+  private findTransaction(request: SqlRequest | undefined): ReferenceTransaction | undefined {
     return request !== undefined && "transaction" in request && request.transaction !== undefined
       ? this.transactions.get(request.transaction)
       : undefined;
@@ -172,7 +172,7 @@ export class ReferenceServer {
   }
 
   private checkRejection(
-    request: Asked,
+    request: SqlRequest,
     { reason, reasons }: Rejected,
     { setup }: State,
   ): string | undefined {
@@ -188,12 +188,16 @@ export class ReferenceServer {
     }
     if (reason !== "condition-failed" && !reasons?.includes("condition-failed")) return undefined;
     const isAllMet = listActions(request).every((each) =>
-      isMet(each.condition, this.rows.read(itemName(each)).change?.value),
+      isConditionMet(each.condition, this.rows.read(itemName(each)).change?.value),
     );
     return isAllMet ? "it reported a failed condition, but the condition was true" : undefined;
   }
 
-  private checkStatement(request: Asked, response: Done, { database }: State): string | undefined {
+  private checkStatement(
+    request: SqlRequest,
+    response: Done,
+    { database }: State,
+  ): string | undefined {
     const transaction = this.findTransaction(request);
     if (transaction === undefined) return "the transaction had already ended";
     if (request.kind !== "get") return transaction.checkWrite(request as Write, response);
@@ -220,7 +224,7 @@ export class ReferenceServer {
     return problem;
   }
 
-  private commit(request: Asked, record: WalRecord | undefined): string | undefined {
+  private commit(request: SqlRequest, record: WalRecord | undefined): string | undefined {
     if (this.committed.has(request.request)) return "the request was executed twice";
     this.committed.add(request.request);
     this.invisible.delete(request.request);
@@ -231,7 +235,8 @@ export class ReferenceServer {
     for (const action of listActions(request)) {
       const key = itemName(action);
       const before = this.rows.read(key).change;
-      if (!isMet(action.condition, before?.value)) return `the condition on ${key} was false`;
+      if (!isConditionMet(action.condition, before?.value))
+        return `the condition on ${key} was false`;
       if (action.kind !== "condition-check") writes.set(key, applyWrite(action, before));
     }
     const changes = record?.changes ?? [];

@@ -5,7 +5,7 @@
 
 import { itemName } from "../../sim/client/item-key.ts";
 import type { Done, Get, Write } from "../../sim/client/operation.ts";
-import { isMet } from "../rules/condition.ts";
+import { isConditionMet } from "../rules/condition.ts";
 import {
   applyWrite,
   compareValue,
@@ -60,7 +60,8 @@ export class ReferenceTransaction {
       return `it overwrote ${key}, which changed after the transaction's snapshot`;
     }
     const before = this.writes.get(key) ?? version.change;
-    if (!isMet(request.condition, before?.value)) return `the condition on ${key} was false`;
+    if (!isConditionMet(request.condition, before?.value))
+      return `the condition on ${key} was false`;
     this.lock(key, version);
     this.writes.set(key, applyWrite(request, before));
     return compareValue(key, value, this.writes.get(key));

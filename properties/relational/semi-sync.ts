@@ -1,6 +1,6 @@
 /**
- * Whether MySQL may answer commits that standbys do not have: its manual says that it stops waiting for them after a
- * time-out, and waits again once enough of them have caught up.
+ * Tracks whether MySQL may acknowledge commits that standbys do not have. According to its manual,
+ * it stops waiting for them after a timeout, and resumes once enough of them have caught up.
  */
 
 import type { Address } from "../../sim/kernel/role.ts";
@@ -8,20 +8,23 @@ import type { LocalTime } from "../../sim/kernel/time.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import type { Step } from "../property.ts";
 
-type Move = NonNullable<ReturnType<typeof moveOf>>;
-const moveOf = (step: Step) => step.by(server);
+type ServerMove = NonNullable<ReturnType<typeof getServerMove>>;
+const getServerMove = (step: Step) => step.by(server);
 
-interface Source {
+interface PrimaryProgress {
   readonly confirmed: Map<Address, number>;
-  /** What is on its disk and not confirmed, the oldest first. */
+  /** The records that are on the primary's disk but not yet confirmed, oldest first. */
   open: { readonly lsn: number; readonly since: LocalTime }[];
   last: number;
   waitsForNobody: boolean;
 }
 
-/** New for each run; to be told of each step of a server. */
-export function readSemiSync(): (move: Move) => boolean {
-  const sources = new Map<Address, Source>();
+/**
+ * Creates a tracker for one run. Call it with every step of a server; it returns true while
+ * replication is asynchronous.
+ */
+export function trackSemiSyncFallback(): (move: ServerMove) => boolean {
+  const sources = new Map<Address, PrimaryProgress>();
   return ({ event, who }) => {
     const { address, state } = who;
     const { engine, synchronousStandbys, semiSyncTimeout } = state.setup.config;
@@ -30,7 +33,7 @@ export function readSemiSync(): (move: Move) => boolean {
       sources.delete(address);
       return false;
     }
-    const source: Source = sources.get(address) ?? {
+    const source: PrimaryProgress = sources.get(address) ?? {
       confirmed: new Map(),
       open: [],
       last: 0,
@@ -44,8 +47,8 @@ export function readSemiSync(): (move: Move) => boolean {
     if (event.kind === "message" && event.message.kind === "received") {
       const { flushed, timeline } = event.message;
       if (timeline === state.timeline) source.confirmed.set(event.from, flushed);
-      const places = [...source.confirmed.values()].sort((one, other) => other - one);
-      const upTo = places[synchronousStandbys - 1] ?? 0;
+      const positions = [...source.confirmed.values()].sort((one, other) => other - one);
+      const upTo = positions[synchronousStandbys - 1] ?? 0;
       source.open = source.open.filter(({ lsn }) => lsn > upTo);
       if (upTo >= source.last) source.waitsForNobody = false;
     }

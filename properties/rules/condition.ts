@@ -1,10 +1,10 @@
 import type { Condition, Value } from "../../sim/parts/condition.ts";
 
 /**
- * Whether a write with this condition may take effect on this item, or on none (developer guide,
- * condition expressions: a comparison with an item that is not there, or is no number, is false).
+ * Whether the condition holds for this item, where undefined means no item. A numeric comparison
+ * with an absent or non-numeric item is false (Developer Guide, condition expressions).
  */
-export function isMet(condition: Condition | undefined, item: Value | undefined): boolean {
+export function isConditionMet(condition: Condition | undefined, item: Value | undefined): boolean {
   if (condition === undefined) return true;
   if (condition.kind === "absent") return item === undefined;
   if (condition.kind === "exists") return item !== undefined;

@@ -1,7 +1,7 @@
 import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
 import type { Attributes, Page, PageRequest } from "../../sim/client/operation.ts";
 import type { Value } from "../../sim/parts/condition.ts";
-import { isWanted } from "../histories/sort-order.ts";
+import { matchesSortCondition } from "../histories/sort-order.ts";
 
 export interface VisibleItem {
   readonly item: ItemKey;
@@ -34,13 +34,13 @@ export function comparePage(
     .sort((one, other) => (follows(one.token, other.token) ? 1 : -1));
   const expected = remaining.slice(0, Math.min(limit, maxItems));
   for (let index = 0; index < Math.max(expected.length, page.items.length); index += 1) {
-    const [actual, wanted] = [page.items[index], expected[index]];
+    const [actual, expectedItem] = [page.items[index], expected[index]];
     const { key, sort } = actual?.of ?? actual ?? {};
-    const isSameItem = key === wanted?.item.key && sort === wanted?.item.sort;
-    if (isSameItem && actual?.value === wanted?.value) continue;
-    const found = actual && `${key}${sort === undefined ? "" : `/${sort}`} = ${actual.value}`;
-    const due = wanted && `${itemName(wanted.item)} = ${wanted.value}`;
-    return `item ${index + 1} of the page is ${found ?? "missing"}, expected ${due ?? "no more items"}`;
+    const isSameItem = key === expectedItem?.item.key && sort === expectedItem?.item.sort;
+    if (isSameItem && actual?.value === expectedItem?.value) continue;
+    const actualText = actual && `${key}${sort === undefined ? "" : `/${sort}`} = ${actual.value}`;
+    const expectedText = expectedItem && `${itemName(expectedItem.item)} = ${expectedItem.value}`;
+    return `item ${index + 1} of the page is ${actualText ?? "missing"}, expected ${expectedText ?? "no more items"}`;
   }
   const hasMore = remaining.length > expected.length;
   return hasMore && page.last !== expected.at(-1)?.token
@@ -55,6 +55,6 @@ function matches(
 ): boolean {
   if (request.kind === "scan") return true;
   if (indexKey === undefined)
-    return item.key === request.key && isWanted(request.wanted, item.sort);
+    return item.key === request.key && matchesSortCondition(request.wanted, item.sort);
   return attributes?.[indexKey] !== undefined && String(attributes[indexKey]) === request.key;
 }

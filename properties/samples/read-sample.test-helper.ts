@@ -1,13 +1,14 @@
 /**
- * Reads histories written down by hand: first `# what it shows`, then one line for each operation,
+ * Parses sample histories. The first line is `# description`, followed by one line per operation:
  *
- *     client-1  put k=2 if equals 1     6..9   ok
- *     client-2  get k -> 2 eventual     7..    info
- *     client-3  add 5 to k -> 7         8..11  ok
- *     audit     delete k if exists      9..10  fail
+ * client-1  put k=2 if equals 1     6..9   ok
+ * client-2  get k -> 2 eventual     7..    info
+ * client-3  add 5 to k -> 7         8..11  ok
+ * audit     delete k if exists      9..10  fail
  *
- * that is: who, what, when in ms, and how it ended. Operations are numbered from 1. Behind that may
- * stand `at 7`: the position in the log of a write, or of what a read saw.
+ * The columns are the client, the request, the start and end in ms, and the outcome. Operations are
+ * numbered from 1. A line may end with `at 7`, the log position of a write or of the value that a
+ * read returned.
  */
 
 import type { History, Operation, Outcome } from "../../sim/client/history.ts";
@@ -18,12 +19,12 @@ import type { Condition, Value } from "../../sim/parts/condition.ts";
 
 export interface Sample {
   readonly shows: string;
-  /** The key that has no legal order, where there is one. */
+  /** The key that is not linearizable, if any. */
   readonly wrongKey: string | undefined;
   readonly history: History;
 }
 
-/** Fails with the line in question where the text is not as described above. */
+/** Throws an error that quotes the offending line if the text is malformed. */
 export function readSample(text: string): Sample {
   const lines = text.split("\n").filter((line) => line !== "");
   const remarks = lines.filter((line) => line.startsWith("# "));
@@ -46,7 +47,7 @@ function readOperation(line: string, index: number): Operation {
     Outcome,
     string | undefined,
   ];
-  const asked = readAsked(what);
+  const asked = parseRequest(what);
   assert(outcome === "info" || until !== "", `an answer without a time in "${line}"`);
   return {
     ...asked,
@@ -73,16 +74,19 @@ function errorOf(outcome: Outcome, condition: Condition | undefined): Operation[
   return condition === undefined ? "no-leader" : "condition-failed";
 }
 
-type Asked = Pick<Operation, "kind" | "key" | "consistency" | "argument" | "condition" | "result">;
+type ParsedRequest = Pick<
+  Operation,
+  "kind" | "key" | "consistency" | "argument" | "condition" | "result"
+>;
 
 const nothingElse = { consistency: undefined, condition: undefined, result: undefined };
 
-/** What was asked, and what the answer was if there was one. */
-function readAsked(what: string): Asked {
+/** Parses the request and its result, if any. */
+function parseRequest(what: string): ParsedRequest {
   const [, asked = "", condition, answer] =
     /^(.+?)(?: if (.+?))?(?: -> (\S+(?: eventual)?))?$/.exec(what) ?? [];
   const [result, eventual] = (answer ?? "nothing").split(" ");
-  const rest = { ...nothingElse, condition: readCondition(condition), result: readValue(result!) };
+  const rest = { ...nothingElse, condition: readCondition(condition), result: parseValue(result!) };
   const [kind, ...words] = asked.split(" ");
   if (kind === "get" && words.length === 1) {
     const consistency = eventual === undefined ? "strong" : "eventual";
@@ -90,7 +94,7 @@ function readAsked(what: string): Asked {
   }
   if (kind === "put" && words.length === 1) {
     const [key, value] = words[0]!.split("=");
-    const argument = readValue(value!);
+    const argument = parseValue(value!);
     return { ...rest, kind, key: key!, argument, result: argument };
   }
   if (kind === "delete" && words.length === 1) {
@@ -105,13 +109,13 @@ function readCondition(text: string | undefined): Condition | undefined {
   const [kind, value] = text.split(" ");
   if (kind === "exists" || kind === "absent") return { kind };
   if (kind === "below") return { kind, value: Number(value) };
-  const expected = readValue(value ?? "nothing");
+  const expected = parseValue(value ?? "nothing");
   assert(kind === "equals" && expected !== undefined, `expected a condition, got "${text}"`);
   return { kind, value: expected };
 }
 
-/** Digits are a number, other words themselves. */
-function readValue(word: string): Value | undefined {
+/** Parses digits as a number, and keeps any other word as a string. */
+function parseValue(word: string): Value | undefined {
   if (word === "nothing") return undefined;
   return /^-?\d+$/.test(word) ? Number(word) : word;
 }

@@ -4,7 +4,7 @@ import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-surv
 import { linearizable } from "../histories/linearizable.ts";
 import { isLinearizable } from "../linearizability/brute-force.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
-import { partOf } from "../linearizability/part.ts";
+import { createPart } from "../linearizability/part.ts";
 import { readSample, type Sample } from "./read-sample.test-helper.ts";
 
 const good = samplesIn("good");
@@ -29,9 +29,10 @@ for (const [file, { shows, history, wrongKey }] of bad) {
     t.true(finding.reason.startsWith(`${wrongKey} `), finding.reason);
   });
 
-  test(`bad/${file}: the operations named have no legal order by themselves`, (t) => {
+  test(`bad/${file}: the reported operations are not linearizable on their own`, (t) => {
     const named = linearizable.judge(history).operations ?? [];
-    // What nobody knows may have happened besides: leaving it out would accuse the others falsely.
+    // Keep the operations with an unknown outcome, because omitting them could make the others look
+    // wrong.
     const calls = history.operations.filter(
       ({ key, request, outcome }) =>
         key === wrongKey && (named.includes(request) || outcome === "info"),
@@ -41,7 +42,7 @@ for (const [file, { shows, history, wrongKey }] of bad) {
       invoked: call.invoked,
       returned: call.outcome === "info" ? Number.POSITIVE_INFINITY : call.completed!,
     }));
-    t.false(isLinearizable(partOf("named", timed), keyValue));
+    t.false(isLinearizable(createPart("named", timed), keyValue));
   });
 }
 
@@ -50,7 +51,7 @@ test("there are samples of both kinds", (t) => {
   t.true(bad.length >= 12);
 });
 
-test("a line that is not an operation is refused by name", (t) => {
+test("a malformed line is rejected with an error that quotes it", (t) => {
   const error = t.throws(() => readSample("# shows nothing\nclient-1 get k -> 1 yesterday ok"));
   t.regex(error?.message ?? "", /client-1 get k -> 1 yesterday ok/);
   t.throws(() => readSample("client-1 get k -> 1 0..5 ok"));

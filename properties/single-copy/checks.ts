@@ -1,4 +1,4 @@
-/** What must hold of a store of one copy: nothing beside what holds of any; its log is its order. */
+/** A single-copy store needs no invariants of its own. Its log defines the order of its writes. */
 
 import { itemName } from "../../sim/client/item-key.ts";
 import { store } from "../../sim/systems/single-copy/system.ts";

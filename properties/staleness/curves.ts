@@ -1,77 +1,86 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { partsByItem } from "../histories/by-item.ts";
-import { withoutPositions } from "../histories/positions.ts";
-import { itemsShown, type ReadType, readTypeOf, readTypes } from "../histories/shown-items.ts";
+import { splitHistoryByItem } from "../histories/by-item.ts";
+import { findItemsWithoutPositions } from "../histories/positions.ts";
+import {
+  getReadType,
+  listReturnedItems,
+  type ReadType,
+  readTypes,
+} from "../histories/read-results.ts";
 import type { StalenessCurve } from "../result.ts";
 import {
-  type Acknowledged,
-  acknowledgedWrites,
-  lastBefore,
-  missedBy,
-  versionsShown,
-} from "./acknowledged.ts";
-import { type Tally, tallyOf } from "./tally.ts";
+  type AcknowledgedWrite,
+  createVersionResolver,
+  findLastAcknowledgedBefore,
+  findMissedWrites,
+  indexAcknowledgedWrites,
+} from "./acknowledged-writes.ts";
+import { createStalenessTally, type StalenessTally } from "./tally.ts";
 
 /**
- * A curve for each type of read that clients made. None where nobody asks replicas or indexes: strong
- * reads alone miss nothing, and `linearizable` says so.
+ * Computes a staleness curve for each type of read. Returns none if there are only strong reads,
+ * because the `linearizable` check covers those.
  *
- * It answers "my write was acknowledged a moment ago: will a read show it?" Each read is held against one write
- * of each interval before it. A share of all reads would be near 100 % wherever hardly anybody reads what was
- * just written.
- *
- * @param operations the load, and what the system itself removed
+ * A curve gives the probability that a read returns a write that was acknowledged a given time
+ * earlier. Each read is compared with one write from each earlier time interval. A simple share of
+ * all reads would be near 100% whenever recently written items are rarely read.
+ * @param operations the workload's operations, plus the deletes that the system made itself
  */
-export function stalenessCurves(operations: readonly Operation[]): readonly StalenessCurve[] {
+export function computeStalenessCurves(
+  operations: readonly Operation[],
+): readonly StalenessCurve[] {
   const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
-  if (!operations.some((operation) => isWeak(readTypeOf(operation)))) return [];
+  if (!operations.some((operation) => isWeak(getReadType(operation)))) return [];
   const tallies = {
-    strong: tallyOf("strong"),
-    eventual: tallyOf("eventual"),
-    index: tallyOf("index"),
+    strong: createStalenessTally("strong"),
+    eventual: createStalenessTally("eventual"),
+    index: createStalenessTally("index"),
   };
-  for (const part of partsByItem({ operations })) noteReads(tallies, part.operations);
+  for (const part of splitHistoryByItem({ operations })) recordReads(tallies, part.operations);
   return readTypes.flatMap((type) => tallies[type].curve() ?? []);
 }
 
-function noteReads(
-  tallies: Readonly<Record<ReadType, Tally>>,
+function recordReads(
+  tallies: Readonly<Record<ReadType, StalenessTally>>,
   operations: readonly Operation[],
 ): void {
-  const acknowledged = acknowledgedWrites(operations);
-  const shownTo = versionsShown(operations);
-  const unplaced = withoutPositions(operations);
+  const acknowledged = indexAcknowledgedWrites(operations);
+  const resolveVersion = createVersionResolver(operations);
+  const itemsWithoutPositions = findItemsWithoutPositions(operations);
   for (const operation of operations) {
-    const type = readTypeOf(operation);
+    const type = getReadType(operation);
     if (type === undefined || operation.outcome !== "ok") continue;
-    for (const { item, version } of shownBy(operation, shownTo)) {
+    for (const { item, version } of listVersionsRead(operation, resolveVersion)) {
       const writes = acknowledged.get(item);
-      if (writes !== undefined && !unplaced.has(item))
-        noteShown(tallies[type], writes, version, operation.invoked);
+      if (writes !== undefined && !itemsWithoutPositions.has(item))
+        recordVersionRead(tallies[type], writes, version, operation.invoked);
     }
   }
 }
 
-/** An item that an index does not show is left out: it may be under another key by then. */
-const shownBy = (
+/**
+ * Lists the item versions that a read returned. An item that is missing from an index result is
+ * ignored, because it may have moved to another index key.
+ */
+const listVersionsRead = (
   operation: Operation,
-  shownTo: (read: Operation) => number,
+  resolveVersion: (read: Operation) => number,
 ): readonly { readonly item: string; readonly version: number }[] =>
   operation.kind === "get" && operation.result === undefined
-    ? [{ item: operation.key, version: shownTo(operation) }]
-    : itemsShown(operation);
+    ? [{ item: operation.key, version: resolveVersion(operation) }]
+    : listReturnedItems(operation);
 
-function noteShown(
-  tally: Tally,
-  writes: readonly Acknowledged[],
-  shown: number,
+function recordVersionRead(
+  tally: StalenessTally,
+  writes: readonly AcknowledgedWrite[],
+  versionRead: number,
   invoked: number,
 ): void {
-  let last = lastBefore(writes, invoked);
+  let last = findLastAcknowledgedBefore(writes, invoked);
   if (last === undefined) return;
-  tally.noteRead(missedBy(writes, shown, invoked).versions);
+  tally.noteRead(findMissedWrites(writes, versionRead, invoked).versions);
   while (last !== undefined) {
-    const next = tally.noteWrite(invoked - last.at, last.version <= shown);
-    last = lastBefore(writes, invoked - next + 1);
+    const next = tally.noteWrite(invoked - last.at, last.version <= versionRead);
+    last = findLastAcknowledgedBefore(writes, invoked - next + 1);
   }
 }

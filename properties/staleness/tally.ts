@@ -1,11 +1,15 @@
 /**
- * How soon reads show a write, and how many versions they are behind: t-visibility and k-staleness
- * (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012), counted instead of predicted.
+ * Measures how soon reads return a write and how many versions they lag. These are t-visibility and
+ * k-staleness (Bailis et al., Probabilistically Bounded Staleness, VLDB 2012), counted rather than
+ * predicted.
  */
 
 import type { StalenessCurve } from "../result.ts";
 
-/** Eight to a decade, from 100 µs to 7.5 s: 41 intervals of time, the first from 0 on. */
+/**
+ * Eight steps per decade from 100 µs to 7.5 s give 41 time intervals, the first of which starts at
+ * 0.
+ */
 const steps = [1, 1.33, 1.78, 2.37, 3.16, 4.22, 5.62, 7.5];
 const edges: readonly number[] = [
   0,
@@ -14,43 +18,44 @@ const edges: readonly number[] = [
   ),
 ];
 
-/** So many versions behind, or more. */
-const mostBehind = 20;
+/** The last histogram bucket counts reads that lag by this many versions or more. */
+const maxVersionsBehind = 20;
 
-/** What reads of one type came to. */
-export interface Tally {
+/** Accumulates the staleness of one type of read. */
+export interface StalenessTally {
   /**
-   * A read began so long after a write of its item had been acknowledged, µs. Of several writes in one
-   * interval of time the last is enough: returns the end of the interval, from which to go on.
+   * Records that a read began `after` µs after a write to its item was acknowledged. Only the
+   * latest write in each time interval is needed, so this returns the end of the interval, where
+   * the caller continues.
    */
-  noteWrite(after: number, isShown: boolean): number;
-  /** It was so many acknowledged versions behind. */
+  noteWrite(after: number, isVisible: boolean): number;
+  /** Records the number of acknowledged versions that a read missed. */
   noteRead(behind: number): void;
-  /** Undefined: there were no reads. */
+  /** Returns undefined if there were no reads. */
   curve(): StalenessCurve | undefined;
 }
 
-export function tallyOf(reads: StalenessCurve["reads"]): Tally {
-  const all = edges.map(() => 0);
-  const shown = edges.map(() => 0);
+export function createStalenessTally(reads: StalenessCurve["reads"]): StalenessTally {
+  const totals = edges.map(() => 0);
+  const visible = edges.map(() => 0);
   const behind: number[] = [];
   return {
-    noteWrite(after, isShown) {
-      const place = edges.findLastIndex((edge) => edge <= after);
-      all[place]! += 1;
-      if (isShown) shown[place]! += 1;
-      return edges[place + 1] ?? Number.POSITIVE_INFINITY;
+    noteWrite(after, isVisible) {
+      const index = edges.findLastIndex((edge) => edge <= after);
+      totals[index]! += 1;
+      if (isVisible) visible[index]! += 1;
+      return edges[index + 1] ?? Number.POSITIVE_INFINITY;
     },
     noteRead(versions) {
-      const place = Math.min(versions, mostBehind);
-      while (behind.length <= place) behind.push(0);
-      behind[place]! += 1;
+      const index = Math.min(versions, maxVersionsBehind);
+      while (behind.length <= index) behind.push(0);
+      behind[index]! += 1;
     },
     curve() {
       const items = behind.reduce((sum, count) => sum + count, 0);
       if (items === 0) return undefined;
-      const visibility = edges.flatMap((edge, place): StalenessCurve["visibility"] =>
-        all[place] === 0 ? [] : [[edge, all[place]!, shown[place]!]],
+      const visibility = edges.flatMap((edge, index): StalenessCurve["visibility"] =>
+        totals[index] === 0 ? [] : [[edge, totals[index]!, visible[index]!]],
       );
       return { reads, items, visibility, behind };
     },

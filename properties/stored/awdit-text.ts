@@ -2,31 +2,30 @@ import type {
   RegisterHistory,
   RegisterOperation,
   Transaction,
-  Written,
+  WrittenValue,
 } from "../transactions/transaction-history.ts";
-import { wholeNumber } from "./datum.ts";
-import { FormatError, quoted } from "./format-error.ts";
+import { parseExactInteger } from "./datum.ts";
+import { FormatError, quoteExcerpt } from "./format-error.ts";
 
 export const awditLine = /^\s*(?:([rw])\s+(-?\d+)\s+(-?\d+)|(-{3,})|(={3,}))\s*$/;
 
 /**
- * Reads the text of AWDIT's tests: `r KEY VALUE` or `w KEY VALUE` a line, dashes where a transaction
- * ends and double ones where a session does. No times.
- *
- * @throws FormatError naming the first line that is none of these
+ * Parses the text format of AWDIT's tests. Each line is `r KEY VALUE` or `w KEY VALUE`. A line of
+ * dashes ends a transaction, and a line of equals signs ends a session. The format has no times.
+ * @throws FormatError with the first line that cannot be parsed
  */
 export function readAwditText(text: string): RegisterHistory {
   const transactions: Transaction<RegisterOperation>[] = [];
   let session = 0;
   let operations: RegisterOperation[] = [];
   let name = "";
-  const close = (): void => {
+  const endTransaction = (): void => {
     if (operations.length === 0) return;
-    const place = transactions.length;
+    const position = transactions.length;
     transactions.push({
       name,
       process: session,
-      invoked: place,
+      invoked: position,
       completed: Infinity,
       status: "ok",
       operations,
@@ -35,25 +34,29 @@ export function readAwditText(text: string): RegisterHistory {
   };
   for (const [index, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;
-    const found = awditLine.exec(line);
-    if (found === null) {
+    const match = awditLine.exec(line);
+    if (match === null) {
       throw new FormatError(
         index + 1,
-        `found ${quoted(line)}, expected r KEY VALUE, w KEY VALUE, ----- or =====`,
+        `found ${quoteExcerpt(line)}, expected r KEY VALUE, w KEY VALUE, ----- or =====`,
       );
     }
-    const [, kind, key, value, , sessionEnds] = found;
+    const [, kind, key, value, , sessionEnds] = match;
     if (operations.length === 0) name = `line ${index + 1}`;
     if (kind !== undefined)
-      operations.push(operationOf(kind, wholeNumber(key!), wholeNumber(value!)));
-    else close();
+      operations.push(createOperation(kind, parseExactInteger(key!), parseExactInteger(value!)));
+    else endTransaction();
     if (sessionEnds !== undefined) session += 1;
   }
-  close();
+  endTransaction();
   return { transactions };
 }
 
-const operationOf = (kind: string, key: Written, value: Written): RegisterOperation => ({
+const createOperation = (
+  kind: string,
+  key: WrittenValue,
+  value: WrittenValue,
+): RegisterOperation => ({
   kind: kind === "r" ? "read" : "write",
   key,
   value,

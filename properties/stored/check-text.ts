@@ -1,145 +1,175 @@
-/**
- * Checks a stored history, ours or that of another tool: from what is in a file to verdicts.
- */
+/** Parses a history file from Quorate or another tool and checks it. */
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
-import { partsByItem } from "../histories/by-item.ts";
+import { splitHistoryByItem } from "../histories/by-item.ts";
 import { observesState } from "../histories/linearizable.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import type { RegisterHistory } from "../transactions/transaction-history.ts";
 import { readAwditText } from "./awdit-text.ts";
-import { checkEvents, knossos, nothing, nothingDone, printed } from "./checked-calls.ts";
-import type { ModelName } from "./chosen-model.ts";
 import { readDataEvents } from "./data-events.ts";
 import { readDbcop } from "./dbcop-binary.ts";
 import { readEtcdReport } from "./etcd-operations.ts";
+import {
+  checkEvents,
+  emptyHistoryVerdict,
+  knossosDialect,
+  nothingCompletedVerdict,
+  oldJepsenLogDialect,
+} from "./event-checker.ts";
+import { detectHistoryFormat, type HistoryFormat } from "./format-detection.ts";
 import { FormatError } from "./format-error.ts";
 import { isOldLog, readJepsenLog } from "./jepsen-log.ts";
+import type { ModelName } from "./model-detection.ts";
+import type { ObjectHistory } from "./object-history.ts";
 import {
-  judgedObject,
-  judgedObjects,
+  checkObjectHistories,
+  checkObjectHistory,
   type ObjectVerdict,
   requireObservation,
-} from "./judged-object.ts";
-import { judgedTransactions, type Level, type TransactionVerdict } from "./judged-transactions.ts";
-import type { ObjectHistory } from "./object-history.ts";
-import { type EtcdFile, etcdStoreOf, missingWriters } from "./objects/etcd-stores.ts";
-import { itemsOf } from "./objects/items.ts";
-import { readOwnHistory } from "./own-history.ts";
+} from "./object-verdict.ts";
+import { buildEtcdHistory, describeMissingWriters, type EtcdFile } from "./objects/etcd-stores.ts";
+import { buildItemHistory } from "./objects/items.ts";
 import { readPlumeText } from "./plume-text.ts";
-import { type Format, recognised } from "./recognised.ts";
+import { readQuorateHistory } from "./quorate-history.ts";
+import {
+  type ReportedIsolationLevel,
+  type TransactionVerdict,
+  toTransactionVerdict,
+} from "./transaction-verdict.ts";
 
-/** What the user has said of a file; what is undefined is found out. */
-export interface Asked {
+/** The options that the user specified. Undefined options are detected from the file. */
+export interface HistoryCheckOptions {
   readonly model?: ModelName | undefined;
-  readonly format?: Format | undefined;
-  /** Transactions: what must hold. */
-  readonly level?: Level | undefined;
+  readonly format?: HistoryFormat | undefined;
+  /** The isolation level that a transaction history must satisfy. */
+  readonly level?: ReportedIsolationLevel | undefined;
 }
 
-/** What became of a file, or of one case in it. */
-export interface Checked {
-  /** Our own histories: which case of the run. */
+/** The result of checking a file, or one case in it. */
+export interface HistoryCheckResult {
+  /** The case of the run, for Quorate's own histories. */
   readonly case: string | undefined;
-  readonly format: Format;
+  readonly format: HistoryFormat;
   readonly model: ModelName;
   readonly outcome: ObjectVerdict | TransactionVerdict;
 }
 
-/** @throws FormatError naming the line that cannot be read, and what was expected there */
-export function checkText(text: string, asked: Asked): readonly Checked[] {
-  const format = asked.format ?? recognised(text);
+/** @throws FormatError with the line that cannot be parsed and what was expected there */
+export function checkText(
+  text: string,
+  options: HistoryCheckOptions,
+): readonly HistoryCheckResult[] {
+  const format = options.format ?? detectHistoryFormat(text);
   switch (format) {
     case "quorate":
-      return checkOwn(text, asked);
+      return checkQuorateHistory(text, options);
     case "plume":
-      return [checkUntimed(readPlumeText(text), format, asked)];
+      return [checkUntimed(readPlumeText(text), format, options)];
     case "awdit":
-      return [checkUntimed(readAwditText(text), format, asked)];
+      return [checkUntimed(readAwditText(text), format, options)];
     case "jepsen-log": {
-      const dialect = isOldLog(text) ? printed : knossos;
-      return [{ case: undefined, format, ...checkEvents(readJepsenLog(text), dialect, asked) }];
+      const dialect = isOldLog(text) ? oldJepsenLogDialect : knossosDialect;
+      return [{ case: undefined, format, ...checkEvents(readJepsenLog(text), dialect, options) }];
     }
     case "etcd":
-      return [checkEtcd([{ name: "", ...readEtcdReport(text) }], asked)];
+      return [checkEtcd([{ name: "", ...readEtcdReport(text) }], options)];
     case "dbcop":
-      throw new FormatError(1, "a history of dbcop is binary, and this is text");
+      throw new FormatError(1, "the dbcop format is binary, but this file is text");
     case "edn":
     case "json":
-      return [{ case: undefined, format, ...checkEvents(readDataEvents(text), knossos, asked) }];
+      return [
+        { case: undefined, format, ...checkEvents(readDataEvents(text), knossosDialect, options) },
+      ];
   }
 }
 
-/** @throws FormatError where the history ends too early */
-export const checkDbcop = (bytes: Uint8Array, asked: Asked): Checked =>
-  checkUntimed(readDbcop(bytes), "dbcop", asked);
+/** @throws FormatError if the history is truncated */
+export const checkDbcop = (bytes: Uint8Array, options: HistoryCheckOptions): HistoryCheckResult =>
+  checkUntimed(readDbcop(bytes), "dbcop", options);
 
-/** One store, of which each file tells what one client did or saw. */
-export function checkEtcd(files: readonly EtcdFile[], { model }: Asked): Checked {
-  mustBe(model, ["etcd"], "etcd");
-  const missing = missingWriters(files);
-  const history = etcdStoreOf(files);
-  const isHeard = history.parts.some(({ returned }) => returned.some(Number.isFinite));
+/** Checks one etcd store. Each file holds the operations or watch events of one client. */
+export function checkEtcd(
+  files: readonly EtcdFile[],
+  { model }: HistoryCheckOptions,
+): HistoryCheckResult {
+  requireModel(model, ["etcd"], "etcd");
+  const missing = describeMissingWriters(files);
+  const history = buildEtcdHistory(files);
+  const hasResponses = history.parts.some(({ returned }) => returned.some(Number.isFinite));
   const outcome =
     missing !== undefined
-      ? { ...nothing, sentence: missing }
-      : isHeard
-        ? judgedObject(history)
-        : nothingDone;
+      ? { ...emptyHistoryVerdict, sentence: missing }
+      : hasResponses
+        ? checkObjectHistory(history)
+        : nothingCompletedVerdict;
   return { case: undefined, format: "etcd", model: "etcd", outcome };
 }
 
-/** One of ours, item by item where it is too long for memory. @throws FormatError as `checkText` does */
-export function checkOwn(
+/**
+ * Checks a Quorate history, one group of items at a time if it does not fit in memory.
+ * @throws FormatError as `checkText` does
+ */
+export function checkQuorateHistory(
   text: string | Iterable<string>,
-  { model }: Asked,
+  { model }: HistoryCheckOptions,
   scratch?: Scratch,
-): readonly Checked[] {
+): readonly HistoryCheckResult[] {
   const format = "quorate";
-  mustBe(model, ["kv"], format);
-  const cases = readOwnHistory(text, scratch);
-  if (cases.length === 0) return [{ case: undefined, format, model: "kv", outcome: nothing }];
+  requireModel(model, ["kv"], format);
+  const cases = readQuorateHistory(text, scratch);
+  if (cases.length === 0)
+    return [{ case: undefined, format, model: "kv", outcome: emptyHistoryVerdict }];
   return cases.map(({ name, operations }) => {
     let isEmpty = true;
     let isObserved = false;
     const items = function* (): Generator<ObjectHistory<Operation>> {
-      for (const part of partsByItem({ operations })) {
-        const history = itemsOf(part.operations);
+      for (const part of splitHistoryByItem({ operations })) {
+        const history = buildItemHistory(part.operations);
         if (history.parts.length > 0) isEmpty = false;
         isObserved ||= history.parts.some(({ calls }) => calls.some(observesState));
         yield history;
       }
     };
-    const isTold = operations.some(({ outcome, condition }) => {
+    const hasOutcomes = operations.some(({ outcome, condition }) => {
       return outcome === "ok" || (outcome === "fail" && condition !== undefined);
     });
-    const judged = judgedObjects(items());
+    const verdict = checkObjectHistories(items());
     const outcome = isEmpty
-      ? nothing
-      : isTold
-        ? requireObservation(judged, isObserved)
-        : nothingDone;
+      ? emptyHistoryVerdict
+      : hasOutcomes
+        ? requireObservation(verdict, isObserved)
+        : nothingCompletedVerdict;
     return { case: name, format, model: "kv", outcome };
   });
 }
 
-/** Histories without times come from tools to which a value out of nowhere is a mistake. */
-function checkUntimed(history: RegisterHistory, format: Format, { model, level }: Asked): Checked {
-  mustBe(model, ["transactions", "rw-register"], format);
+/**
+ * The tools that produce histories without times treat a read of an unwritten value as a violation.
+ */
+function checkUntimed(
+  history: RegisterHistory,
+  format: HistoryFormat,
+  { model, level }: HistoryCheckOptions,
+): HistoryCheckResult {
+  requireModel(model, ["transactions", "rw-register"], format);
   const report = checkRegisters(history, { unwritten: "violation", level });
   const outcomes = history.transactions.map(({ status }) => status);
   const hasReads = history.transactions.some(
     ({ status, operations }) => status === "ok" && operations.some(({ kind }) => kind === "read"),
   );
-  const outcome = judgedTransactions(report, { outcomes, hasReads, hasTimes: false }, level);
+  const outcome = toTransactionVerdict(report, { outcomes, hasReads, hasTimes: false }, level);
   return { case: undefined, format, model: "transactions", outcome };
 }
 
-function mustBe(model: ModelName | undefined, can: readonly ModelName[], format: Format): void {
-  if (model === undefined || can.includes(model)) return;
+function requireModel(
+  model: ModelName | undefined,
+  supported: readonly ModelName[],
+  format: HistoryFormat,
+): void {
+  if (model === undefined || supported.includes(model)) return;
   throw new FormatError(
     1,
-    `a file of the format ${format} cannot be a ${model}: expected ${can[0]}`,
+    `the ${format} format does not support the model ${model}: expected ${supported[0]}`,
   );
 }

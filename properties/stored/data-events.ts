@@ -1,14 +1,13 @@
-import { type Datum, type DatumMap, datumText, isMap } from "./datum.ts";
+import { type Datum, type DatumMap, formatEdn, isMap } from "./datum.ts";
 import { DatumReader } from "./datum-reader.ts";
-import { FormatError, quoted } from "./format-error.ts";
+import { FormatError, quoteExcerpt } from "./format-error.ts";
 import type { StoredEvent } from "./stored-call.ts";
 
 /**
- * Reads a history of maps, one for each event, in EDN or JSON: one after another, or all in one
- * list. Knossos, Elle and Jepsen write such ones, and Porcupine's key-value logs are no different.
- * What the nemesis did is left out. Where every event has an `index`, that is the order.
- *
- * @throws FormatError naming the line of the first event that is none
+ * Parses an EDN or JSON history with one map per event, either in sequence or in a list. Knossos,
+ * Elle, Jepsen and Porcupine's key-value logs use this format. Nemesis events are skipped. If every
+ * event has an `index`, events are sorted by it.
+ * @throws FormatError with the line of the first invalid event
  */
 export function readDataEvents(text: string): readonly StoredEvent[] {
   const reader = new DatumReader(text);
@@ -18,37 +17,41 @@ export function readDataEvents(text: string): readonly StoredEvent[] {
   const found: { readonly event: StoredEvent; readonly index: number }[] = [];
   for (let next = reader.peek(); !(isListed && next === close); next = reader.peek()) {
     if (next === "" && !isListed) break;
-    if (next === "") throw reader.error(`the file ends before a "${close}" that should come`);
+    if (next === "") throw reader.error(`unexpected end of file: expected "${close}"`);
     const line = reader.lineHere();
     const datum = reader.read();
-    if (!isMap(datum)) throw noEvent(line, datum);
-    const event = eventOf(datum, line);
-    if (event !== undefined) found.push({ event, index: indexOf(datum) });
+    if (!isMap(datum)) throw createInvalidEventError(line, datum);
+    const event = parseEvent(datum, line);
+    if (event !== undefined) found.push({ event, index: getEventIndex(datum) });
   }
-  if (isListed) refuseMore(reader);
+  if (isListed) rejectTrailingContent(reader);
   const isIndexed = found.every(({ index }) => !Number.isNaN(index));
   if (isIndexed) found.sort((one, two) => one.index - two.index);
   return found.map(({ event }) => event);
 }
 
-const noEvent = (line: number, datum: Datum): FormatError =>
-  new FormatError(line, `found ${quoted(datumText(datum))}, expected a map with :type and :value`);
+const createInvalidEventError = (line: number, datum: Datum): FormatError =>
+  new FormatError(
+    line,
+    `found ${quoteExcerpt(formatEdn(datum))}, expected a map with :type and :value`,
+  );
 
-function refuseMore(reader: DatumReader): void {
+function rejectTrailingContent(reader: DatumReader): void {
   reader.step();
-  const more = reader.peek();
-  if (more !== "") throw reader.error(`found ${quoted(more)} after the end of the list`);
+  const trailing = reader.peek();
+  if (trailing !== "")
+    throw reader.error(`found ${quoteExcerpt(trailing)} after the end of the list`);
 }
 
-const types: ReadonlySet<Datum> = new Set(["invoke", "ok", "fail", "info"]);
+const eventTypes: ReadonlySet<Datum> = new Set(["invoke", "ok", "fail", "info"]);
 
-/** Undefined for the nemesis. */
-function eventOf(map: DatumMap, line: number): StoredEvent | undefined {
+/** Returns undefined for a nemesis event. */
+function parseEvent(map: DatumMap, line: number): StoredEvent | undefined {
   const process = map.get("process");
   if (process === "nemesis") return undefined;
   const type = map.get("type");
-  if (type === undefined || !types.has(type)) {
-    const found = type === undefined ? "no :type" : `the :type ${datumText(type)}`;
+  if (type === undefined || !eventTypes.has(type)) {
+    const found = type === undefined ? "no :type" : `the :type ${formatEdn(type)}`;
     throw new FormatError(line, `an event has ${found}: expected invoke, ok, fail or info`);
   }
   const f = map.get("f");
@@ -56,19 +59,19 @@ function eventOf(map: DatumMap, line: number): StoredEvent | undefined {
   const error = map.get("error");
   return {
     line,
-    process: process === undefined || process === null ? undefined : nameOf(process),
+    process: process === undefined || process === null ? undefined : toName(process),
     type: type as StoredEvent["type"],
-    // Elle's readers take an event without a name for a transaction.
-    f: f === undefined || f === null ? "txn" : nameOf(f),
-    key: key === undefined ? undefined : nameOf(key),
+    // Elle treats an event without an `f` as a transaction.
+    f: f === undefined || f === null ? "txn" : toName(f),
+    key: key === undefined ? undefined : toName(key),
     value: map.get("value") ?? null,
-    ...(error === undefined ? {} : { error: nameOf(error) }),
+    ...(error === undefined ? {} : { error: toName(error) }),
   };
 }
 
-const nameOf = (datum: Datum): string => (typeof datum === "string" ? datum : datumText(datum));
+const toName = (datum: Datum): string => (typeof datum === "string" ? datum : formatEdn(datum));
 
-function indexOf(map: DatumMap): number {
+function getEventIndex(map: DatumMap): number {
   const index = map.get("index");
   return typeof index === "number" ? index : Number.NaN;
 }

@@ -1,7 +1,7 @@
 import type { Datum } from "./datum.ts";
-import { FormatError, quoted } from "./format-error.ts";
+import { FormatError, quoteExcerpt } from "./format-error.ts";
 
-/** What closes what was opened. */
+/** The closing bracket for each opening bracket. */
 const closing: Readonly<Record<string, string>> = { "[": "]", "(": ")", "{": "}" };
 
 const escapes: Readonly<Record<string, string>> = {
@@ -14,11 +14,11 @@ const characters: Readonly<Record<string, string>> = {
   ...{ backspace: "\b", formfeed: "\f" },
 };
 
-/** What ends a name or a number. */
+/** True for a character that ends a name or a number. */
 const isBoundary = (character: string): boolean =>
   character === "" || isBlank(character) || '[](){}";'.includes(character);
 
-/** Commas are blanks in EDN, and may as well be in JSON. */
+/** Commas are whitespace in EDN, and treating them as whitespace also works for JSON. */
 const isBlank = (character: string): boolean =>
   character === " " ||
   character === "\n" ||
@@ -28,24 +28,23 @@ const isBlank = (character: string): boolean =>
   character === "\ufeff";
 
 /**
- * Reads EDN (github.com/edn-format/edn) and JSON alike, one datum after another: a colon that
- * stands between the name and the value of an entry is passed over. Tags mean nothing to us and are
- * left out, all but what they stand before.
+ * Parses EDN (github.com/edn-format/edn) and JSON, one datum at a time. A colon between a map key
+ * and its value is skipped. Tags are ignored, and the tagged value is kept.
  */
 export class DatumReader {
   private readonly text: string;
   private place = 0;
-  /** Lines are counted up to here. */
+  /** The offset up to which lines have been counted. */
   private counted = 0;
   private line = 1;
-  /** How many lists and maps are open. */
+  /** The number of open lists and maps. */
   private depth = 0;
 
   constructor(text: string) {
     this.text = text;
   }
 
-  /** The line of what comes next, from 1. Never asked of a place before the last one asked. */
+  /** Returns the 1-based line number of the current position, which must never move backward. */
   lineHere(): number {
     for (; this.counted < this.place; this.counted += 1) {
       if (this.text.charCodeAt(this.counted) === 10) this.line += 1;
@@ -53,7 +52,7 @@ export class DatumReader {
     return this.line;
   }
 
-  /** The next character that means something; "" at the end. */
+  /** Returns the next significant character, or "" at the end of the text. */
   peek(): string {
     for (;;) {
       const character = this.text.charAt(this.place);
@@ -64,7 +63,7 @@ export class DatumReader {
     }
   }
 
-  /** Steps over one character, which `peek` has shown. */
+  /** Advances past the character that `peek` returned. */
   step(): void {
     this.place += 1;
   }
@@ -93,7 +92,7 @@ export class DatumReader {
     }
   }
 
-  /** @throws FormatError always, to be thrown where it is called */
+  /** Creates an error at the current line for the caller to throw. */
   error(message: string): FormatError {
     return new FormatError(this.lineHere(), message);
   }
@@ -110,26 +109,29 @@ export class DatumReader {
     const entries = new Map<Datum, Datum>();
     this.enter();
     while (!this.isClosedBy("}")) {
-      const isText = this.peek() === '"';
+      const isString = this.peek() === '"';
       const name = this.read();
-      if (isText) this.passColon();
-      if (this.peek() === "}") throw this.error("a map has a name without a value");
+      if (isString) this.passColon();
+      if (this.peek() === "}") throw this.error("a map has a key without a value");
       entries.set(name, this.read());
     }
     return entries;
   }
 
-  /** The colon of JSON stands right behind the name, or has a blank behind it; a keyword's neither. */
+  /**
+   * Skips a JSON colon, which directly follows the key or is followed by whitespace. The colon of
+   * an EDN keyword does neither.
+   */
   private passColon(): void {
-    const isClose = this.text.charAt(this.place) === ":";
+    const isAdjacent = this.text.charAt(this.place) === ":";
     if (this.peek() !== ":") return;
-    if (isClose || isBoundary(this.text.charAt(this.place + 1))) this.step();
+    if (isAdjacent || isBoundary(this.text.charAt(this.place + 1))) this.step();
   }
 
   private enter(): void {
     this.step();
     this.depth += 1;
-    if (this.depth > 200) throw this.error("values are nested more than 200 deep");
+    if (this.depth > 200) throw this.error("values are nested more than 200 levels deep");
   }
 
   private isClosedBy(close: string): boolean {
@@ -139,7 +141,7 @@ export class DatumReader {
       this.depth -= 1;
       return true;
     }
-    if (next === "") throw this.error(`the file ends before a "${close}" that should come`);
+    if (next === "") throw this.error(`unexpected end of file: expected "${close}"`);
     if ("])}".includes(next)) throw this.error(`found "${next}", expected "${close}"`);
     return false;
   }
@@ -148,7 +150,7 @@ export class DatumReader {
     const from = this.place + 1;
     let end = from;
     while (this.text[end] !== '"' && this.text[end] !== "\\") {
-      if (end >= this.text.length) throw this.error("the file ends in the middle of a text");
+      if (end >= this.text.length) throw this.error("the file ends in the middle of a string");
       end += 1;
     }
     this.place = end;
@@ -158,26 +160,28 @@ export class DatumReader {
     return text;
   }
 
-  /** One character of a text, which may be written as an escape. */
+  /** Reads one character of a string, which may be an escape sequence. */
   private readPiece(): string {
     const character = this.text.charAt(this.place);
-    if (character === "") throw this.error("the file ends in the middle of a text");
+    if (character === "") throw this.error("the file ends in the middle of a string");
     this.step();
     if (character !== "\\") return character;
     const letter = this.text.charAt(this.place);
     this.step();
     if (letter !== "u") {
-      const meant = escapes[letter];
-      if (meant === undefined) throw this.error(`a text has the unknown escape "\\${letter}"`);
-      return meant;
+      const unescaped = escapes[letter];
+      if (unescaped === undefined)
+        throw this.error(`a string contains the unknown escape "\\${letter}"`);
+      return unescaped;
     }
     const digits = this.text.slice(this.place, this.place + 4);
-    if (!/^[0-9a-fA-F]{4}$/.test(digits)) throw this.error("a text has a \\u without four digits");
+    if (!/^[0-9a-fA-F]{4}$/.test(digits))
+      throw this.error("a string contains \\u without four hexadecimal digits");
     this.place += 4;
     return String.fromCharCode(Number.parseInt(digits, 16));
   }
 
-  /** `#{…}` is a set; of `#tag value` the value is left. */
+  /** Reads a set (`#{…}`) or a tagged value (`#tag value`), dropping the tag. */
   private readTagged(): Datum {
     this.step();
     if (this.text.charAt(this.place) === "{") {
@@ -203,17 +207,17 @@ export class DatumReader {
     const from = this.place;
     while (!isBoundary(this.text.charAt(this.place))) this.place += 1;
     if (this.place > from) return this.text.slice(from, this.place);
-    throw this.error(`found ${quoted(this.text.charAt(from))}, expected a value`);
+    throw this.error(`found ${quoteExcerpt(this.text.charAt(from))}, expected a value`);
   }
 
-  /** A number, one of the three constants, or a symbol, which is as good as a keyword. */
+  /** Parses a number, nil, true, false or a symbol. A symbol is treated like a keyword. */
   private plain(word: string): Datum {
     if (word === "nil" || word === "null") return null;
     if (word === "true") return true;
     if (word === "false") return false;
     if (!/^[-+]?\d/.test(word)) return word;
     const number = Number(word.replace(/[NM]$/, ""));
-    if (Number.isNaN(number)) throw this.error(`found ${quoted(word)}, expected a number`);
+    if (Number.isNaN(number)) throw this.error(`found ${quoteExcerpt(word)}, expected a number`);
     const isExact = Number.isSafeInteger(number) || !Number.isInteger(number);
     return isExact ? number : word;
   }
@@ -223,7 +227,7 @@ export class DatumReader {
     this.place = end < 0 ? this.text.length : end;
   }
 
-  /** `#_` leaves out the datum that follows. */
+  /** Skips the datum that follows `#_`. */
   private discard(): void {
     this.place += 2;
     this.read();

@@ -1,14 +1,14 @@
 /**
- * What EDN and JSON have in common. A keyword is its name without the colon, so that `:x` and "x"
- * are the same; sets are lists; whole numbers beyond 2^53 are their digits.
+ * A value in either EDN or JSON. A keyword becomes its name without the colon, so `:x` equals "x".
+ * Sets become lists, and integers beyond 2^53 become strings of digits.
  */
 export type Datum = null | boolean | number | string | readonly Datum[] | DatumMap;
 
-/** A map, its entries in the order of the file. */
+/** A map whose entries are in file order. */
 export type DatumMap = ReadonlyMap<Datum, Datum>;
 
-/** A whole number in digits, as exactly as it stands there. */
-export function wholeNumber(digits: string): number | string {
+/** Parses an integer without losing precision. An unsafe integer stays a string. */
+export function parseExactInteger(digits: string): number | string {
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : digits;
 }
@@ -17,11 +17,11 @@ export const isList = (datum: Datum | undefined): datum is readonly Datum[] => A
 
 export const isMap = (datum: Datum | undefined): datum is DatumMap => datum instanceof Map;
 
-/** The datum as EDN would have it, for sentences and as a key: equal texts for equal data. */
-export function datumText(datum: Datum): string {
+/** Formats a datum as EDN. Equal data give equal text, so the result can also serve as a key. */
+export function formatEdn(datum: Datum): string {
   if (datum === null) return "nil";
-  if (isList(datum)) return `[${datum.map(datumText).join(" ")}]`;
+  if (isList(datum)) return `[${datum.map(formatEdn).join(" ")}]`;
   if (!isMap(datum)) return typeof datum === "string" ? JSON.stringify(datum) : String(datum);
-  const entries = [...datum].map(([key, value]) => `${datumText(key)} ${datumText(value)}`);
+  const entries = [...datum].map(([key, value]) => `${formatEdn(key)} ${formatEdn(value)}`);
   return `{${entries.sort((one, other) => (one < other ? -1 : 1)).join(", ")}}`;
 }

@@ -4,7 +4,7 @@ import { dbcopBytes } from "./dbcop.test-helper.ts";
 import { isDbcop, readDbcop } from "./dbcop-binary.ts";
 import { FormatError } from "./format-error.ts";
 
-test("sessions, transactions and operations are read, numbers beyond 2^53 exactly", (t) => {
+test("sessions, transactions and operations are parsed, with exact numbers beyond 2^53", (t) => {
   const bytes = dbcopBytes([[[["w", 7, 2n ** 53n + 1n]], [["r", 7, 0]]], [[["w", 8, 2 ** 40]]]]);
   t.true(isDbcop(bytes));
   const { transactions } = readDbcop(bytes);
@@ -18,7 +18,7 @@ test("sessions, transactions and operations are read, numbers beyond 2^53 exactl
   );
 });
 
-test("a 0 that nobody wrote was there before: two who write over it have lost an update", (t) => {
+test("an unwritten 0 is the initial value, so two transactions that overwrite it lose an update", (t) => {
   const bytes = dbcopBytes([
     [
       [
@@ -37,7 +37,7 @@ test("a 0 that nobody wrote was there before: two who write over it have lost an
   t.is(outcome.sentence, "not serializable: causal at most");
 });
 
-test("a history that ends too early is refused, other bytes are not taken for one", (t) => {
+test("a truncated history is rejected, and other data is not detected as dbcop", (t) => {
   const bytes = dbcopBytes([[[["w", 1, 5]]]]);
   t.throws(() => readDbcop(bytes.subarray(0, -1)), { instanceOf: FormatError });
   t.false(isDbcop(Buffer.from('{"case":"a"}'.repeat(20))));

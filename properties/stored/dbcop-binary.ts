@@ -2,30 +2,31 @@ import type {
   RegisterHistory,
   RegisterOperation,
   Transaction,
-  Written,
+  WrittenValue,
 } from "../transactions/transaction-history.ts";
 import { FormatError } from "./format-error.ts";
 
-/** Five counts and the length of a remark come first, and behind the remark the date of the test. */
-const headLength = 48;
+/**
+ * The header has five counts and the length of a comment. The comment and the test date follow it.
+ */
+const headerLength = 48;
 
-/** Whether bytes are the beginning of a history of dbcop, which PolySI's examples are too. */
+/** True if the bytes start a dbcop history. PolySI's examples use the same format. */
 export function isDbcop(bytes: Uint8Array): boolean {
-  if (bytes.length < headLength) return false;
-  const remark = viewOf(bytes).getBigUint64(headLength - 8, true);
-  if (remark > 1_000n) return false;
-  const date = headLength + Number(remark) + 8;
+  if (bytes.length < headerLength) return false;
+  const commentLength = toDataView(bytes).getBigUint64(headerLength - 8, true);
+  if (commentLength > 1_000n) return false;
+  const date = headerLength + Number(commentLength) + 8;
   return /^\d{4}-\d\d-\d\dT/.test(String.fromCharCode(...bytes.subarray(date, date + 11)));
 }
 
-const viewOf = ({ buffer, byteOffset, byteLength }: Uint8Array): DataView =>
+const toDataView = ({ buffer, byteOffset, byteLength }: Uint8Array): DataView =>
   new DataView(buffer, byteOffset, byteLength);
 
 /**
- * Reads dbcop's binary histories (bincode of Rust, numbers with their low bytes first): sessions of
- * transactions, no times. A read of 0 where nobody writes 0 saw what was there before.
- *
- * @throws FormatError when the file ends before its sessions do
+ * Parses dbcop's binary format (little-endian Rust bincode), which has sessions of transactions and
+ * no times. A read of 0 that no transaction wrote observes the initial value.
+ * @throws FormatError if the file is truncated
  */
 export function readDbcop(bytes: Uint8Array): RegisterHistory {
   const reader = new BincodeReader(bytes);
@@ -35,21 +36,21 @@ export function readDbcop(bytes: Uint8Array): RegisterHistory {
   const sessions = reader.number();
   for (let session = 0; session < sessions; session += 1) {
     const count = reader.number();
-    for (let place = 0; place < count; place += 1) {
-      const operations = operationsIn(reader);
+    for (let index = 0; index < count; index += 1) {
+      const operations = readOperations(reader);
       const status = reader.flag() ? "ok" : "fail";
-      const name = `transaction ${place + 1} of session ${session + 1}`;
+      const name = `transaction ${index + 1} of session ${session + 1}`;
       const times = { invoked: transactions.length, completed: Infinity };
       transactions.push({ name, process: session, ...times, status, operations });
     }
   }
-  return { transactions, before: zeroes(transactions) };
+  return { transactions, before: createInitialZeroes(transactions) };
 }
 
-function operationsIn(reader: BincodeReader): readonly RegisterOperation[] {
+function readOperations(reader: BincodeReader): readonly RegisterOperation[] {
   const operations: RegisterOperation[] = [];
   const count = reader.number();
-  for (let place = 0; place < count; place += 1) {
+  for (let index = 0; index < count; index += 1) {
     const kind = reader.flag() ? "write" : "read";
     const key = reader.whole();
     const value = reader.whole();
@@ -60,7 +61,7 @@ function operationsIn(reader: BincodeReader): readonly RegisterOperation[] {
   return operations;
 }
 
-const zeroes = (transactions: readonly Transaction<RegisterOperation>[]) =>
+const createInitialZeroes = (transactions: readonly Transaction<RegisterOperation>[]) =>
   new Map(transactions.flatMap(({ operations }) => operations.map(({ key }) => [key, 0] as const)));
 
 class BincodeReader {
@@ -68,18 +69,18 @@ class BincodeReader {
   private place = 0;
 
   constructor(bytes: Uint8Array) {
-    this.view = viewOf(bytes);
+    this.view = toDataView(bytes);
   }
 
-  /** A whole number, beyond 2^53 its digits. */
-  whole(): Written {
+  /** Reads an integer. Values beyond 2^53 are returned as strings. */
+  whole(): WrittenValue {
     const at = this.step(8);
     const high = this.view.getUint32(at + 4, true);
     if (high < 0x20_0000) return high * 0x1_0000_0000 + this.view.getUint32(at, true);
     return String(this.view.getBigUint64(at, true));
   }
 
-  /** A length or a count. */
+  /** Reads a length or a count. */
   number(): number {
     const found = this.whole();
     return typeof found === "number" ? found : Infinity;

@@ -1,6 +1,6 @@
 type Operation = readonly [kind: "r" | "w", key: number | bigint, value: number | bigint];
 
-/** A history as dbcop writes it: sessions of transactions that all committed. */
+/** Encodes sessions of committed transactions in dbcop's binary format. */
 export function dbcopBytes(sessions: readonly (readonly (readonly Operation[])[])[]): Uint8Array {
   const bytes: number[] = [];
   const whole = (value: number | bigint): void => {

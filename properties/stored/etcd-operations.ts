@@ -5,20 +5,20 @@ import type {
   EtcdResult,
 } from "../linearizability/models/etcd.ts";
 import { FormatError } from "./format-error.ts";
-import { objectsApart } from "./json-objects.ts";
+import { parseMultilineObjects } from "./json-objects.ts";
 
-/** A request of one client, as etcd's robustness tests write it to `operations.json`. */
+/** One client request from the `operations.json` file of etcd's robustness tests. */
 export interface EtcdRecord {
   readonly line: number;
   readonly client: number;
   readonly call: EtcdCall;
-  /** In nanoseconds, which may be too many for a number. */
+  /** In nanoseconds, which can exceed the safe range of a number. */
   readonly invoked: bigint;
-  /** Undefined where the client did not hear how it ended. */
+  /** Undefined if the client did not learn the outcome. */
   readonly returned: bigint | undefined;
 }
 
-/** A write of which a watch told, in `watch.json`: it has happened, whoever asked for it. */
+/** A write that a watch reported in `watch.json`. It took effect, whichever client sent it. */
 export interface EtcdEvent {
   readonly key: string;
   readonly value: string;
@@ -26,58 +26,62 @@ export interface EtcdEvent {
   readonly time: bigint;
 }
 
-/** What one file tells. */
+/** The contents of one file. */
 export interface EtcdReport {
   readonly records: readonly EtcdRecord[];
   readonly events: readonly EtcdEvent[];
 }
 
-/** Numbers beyond 2^53 are texts. */
-type Whole = number | string;
+/** Integers beyond 2^53 are strings. */
+type JsonInteger = number | string;
 
-interface Range {
+interface RawRange {
   readonly Start: string;
   readonly End?: string;
   readonly Limit?: number;
   readonly Revision?: number;
 }
 
-interface Result {
+interface RawResult {
   readonly KVs?:
-    | readonly { readonly Key: string; readonly Value?: Value; readonly ModRevision?: number }[]
+    | readonly { readonly Key: string; readonly Value?: RawValue; readonly ModRevision?: number }[]
     | null;
   readonly Count?: number;
   readonly Deleted?: number;
 }
 
-interface Value {
+interface RawValue {
   readonly Value?: string;
   readonly Hash?: number;
 }
 
-interface Step {
+interface RawOperation {
   readonly Type: string;
-  readonly Range?: Range;
-  readonly Put?: { readonly Key: string; readonly Value?: Value; readonly LeaseID?: Whole };
+  readonly Range?: RawRange;
+  readonly Put?: {
+    readonly Key: string;
+    readonly Value?: RawValue;
+    readonly LeaseID?: JsonInteger;
+  };
   readonly Delete?: { readonly Key: string };
 }
 
-interface Line {
+interface RawRecord {
   readonly ClientId: number;
-  readonly Call: Whole;
-  readonly Return: Whole;
+  readonly Call: JsonInteger;
+  readonly Return: JsonInteger;
   readonly Input: {
     readonly Type: string;
-    readonly Range?: Range | null;
+    readonly Range?: RawRange | null;
     readonly Txn?: {
       readonly Conditions?:
         | readonly { readonly Key: string; readonly ExpectedRevision?: number }[]
         | null;
-      readonly OperationsOnSuccess?: readonly Step[] | null;
-      readonly OperationsOnFailure?: readonly Step[] | null;
+      readonly OperationsOnSuccess?: readonly RawOperation[] | null;
+      readonly OperationsOnFailure?: readonly RawOperation[] | null;
     } | null;
-    readonly LeaseGrant?: { readonly LeaseID: Whole } | null;
-    readonly LeaseRevoke?: { readonly LeaseID: Whole } | null;
+    readonly LeaseGrant?: { readonly LeaseID: JsonInteger } | null;
+    readonly LeaseRevoke?: { readonly LeaseID: JsonInteger } | null;
   };
   readonly Output: {
     readonly Revision?: number;
@@ -86,23 +90,23 @@ interface Line {
     readonly ClientError?: string;
     readonly Persisted?: boolean;
     readonly PartialResponse?: boolean;
-    readonly Range?: Result | null;
+    readonly Range?: RawResult | null;
     readonly Txn?: {
       readonly Failure?: boolean;
-      readonly Results?: readonly Result[] | null;
+      readonly Results?: readonly RawResult[] | null;
     } | null;
   };
 }
 
-interface Watch {
+interface RawWatch {
   readonly Responses:
     | readonly {
-        readonly Time: Whole;
+        readonly Time: JsonInteger;
         readonly Events?:
           | readonly {
               readonly Type: string;
               readonly Key: string;
-              readonly Value?: Value;
+              readonly Value?: RawValue;
               readonly Revision: number;
             }[]
           | null;
@@ -111,62 +115,64 @@ interface Watch {
 }
 
 /**
- * Reads the operations of a client, or what its watches told it. Reads of a past revision say nothing
- * about order, and are left out with what the client library refused.
- *
- * @throws FormatError naming the line of the first object that is neither
+ * Parses a client's operations or watch events. Reads of a past revision are skipped because they
+ * do not constrain the order, and so are requests that the client library rejected.
+ * @throws FormatError with the line of the first invalid object
  */
 export function readEtcdReport(text: string): EtcdReport {
   const records: EtcdRecord[] = [];
   const events: EtcdEvent[] = [];
-  for (const { value, at } of objectsApart(text)) {
+  for (const { value, at: lineNumber } of parseMultilineObjects(text)) {
     try {
-      if ("Responses" in (value as object)) events.push(...eventsOf(value as Watch));
-      else records.push(...recordsOf(value as Line, at));
+      if ("Responses" in (value as object)) events.push(...parseEvents(value as RawWatch));
+      else records.push(...parseRecords(value as RawRecord, lineNumber));
     } catch (error) {
       if (error instanceof FormatError) throw error;
-      throw new FormatError(at, 'expected an operation with "ClientId", "Input" and "Output"');
+      throw new FormatError(
+        lineNumber,
+        'expected an operation with "ClientId", "Input" and "Output"',
+      );
     }
   }
   return { records, events };
 }
 
-const eventsOf = ({ Responses }: Watch): readonly EtcdEvent[] =>
+const parseEvents = ({ Responses }: RawWatch): readonly EtcdEvent[] =>
   (Responses ?? []).flatMap(({ Time, Events }) =>
     (Events ?? [])
       .filter(({ Type }) => Type === "put-operation")
       .map(({ Key, Value, Revision }) => {
-        return { key: Key, value: textOf(Value), revision: Revision, time: BigInt(Time) };
+        return { key: Key, value: formatValue(Value), revision: Revision, time: BigInt(Time) };
       }),
   );
 
-function recordsOf(line: Line, at: number): readonly EtcdRecord[] {
+function parseRecords(line: RawRecord, lineNumber: number): readonly EtcdRecord[] {
   const { Input, Output, ClientId, Call, Return } = line;
   if ((Input.Range?.Revision ?? 0) > 0 || (Output.ClientError ?? "") !== "") return [];
-  const isHeard = !Output.Error && Output.Persisted !== true && Output.PartialResponse !== true;
+  const hasResponse = !Output.Error && Output.Persisted !== true && Output.PartialResponse !== true;
   const revision = Output.PersistedRevision || Output.Revision || 0;
   const call: EtcdCall = {
-    request: requestOf(line, at),
+    request: parseRequest(line, lineNumber),
     revision: revision > 0 ? revision : undefined,
-    answer: isHeard ? answerOf(line) : undefined,
+    answer: hasResponse ? parseResponse(line) : undefined,
   };
-  const returned = isHeard ? BigInt(Return) : undefined;
-  return [{ line: at, client: ClientId, call, invoked: BigInt(Call), returned }];
+  const returned = hasResponse ? BigInt(Return) : undefined;
+  return [{ line: lineNumber, client: ClientId, call, invoked: BigInt(Call), returned }];
 }
 
-function requestOf({ Input }: Line, at: number): EtcdRequest {
+function parseRequest({ Input }: RawRecord, lineNumber: number): EtcdRequest {
   const { Type, Txn, LeaseGrant, LeaseRevoke, Range } = Input;
   switch (Type) {
     case "range":
-      return { kind: "txn", conditions: [], success: [rangeOf(Range!)], failure: [] };
+      return { kind: "txn", conditions: [], success: [parseRange(Range!)], failure: [] };
     case "txn":
       return {
         kind: "txn",
         conditions: (Txn!.Conditions ?? []).map(({ Key, ExpectedRevision = 0 }) => {
           return { key: Key, revision: ExpectedRevision };
         }),
-        success: (Txn!.OperationsOnSuccess ?? []).map((step) => stepOf(step, at)),
-        failure: (Txn!.OperationsOnFailure ?? []).map((step) => stepOf(step, at)),
+        success: (Txn!.OperationsOnSuccess ?? []).map((step) => parseOperation(step, lineNumber)),
+        failure: (Txn!.OperationsOnFailure ?? []).map((step) => parseOperation(step, lineNumber)),
       };
     case "leaseGrant":
       return { kind: "grant", lease: String(LeaseGrant!.LeaseID) };
@@ -177,51 +183,54 @@ function requestOf({ Input }: Line, at: number): EtcdRequest {
       return { kind: "nothing" };
     default:
       throw new FormatError(
-        at,
+        lineNumber,
         `an operation has the type ${JSON.stringify(Type)}: expected range, txn, leaseGrant, leaseRevoke, defragment or compact`,
       );
   }
 }
 
-function stepOf({ Type, Range, Put, Delete }: Step, at: number): EtcdOperation {
+function parseOperation(
+  { Type, Range, Put, Delete }: RawOperation,
+  lineNumber: number,
+): EtcdOperation {
   switch (Type) {
     case "range-operation":
-      return rangeOf(Range!);
+      return parseRange(Range!);
     case "put-operation": {
       const { Key, Value, LeaseID = 0 } = Put!;
       const lease = LeaseID === 0 ? "" : String(LeaseID);
-      return { kind: "put", key: Key, value: textOf(Value), lease };
+      return { kind: "put", key: Key, value: formatValue(Value), lease };
     }
     case "delete-operation":
       return { kind: "delete", key: Delete!.Key };
     default:
       throw new FormatError(
-        at,
+        lineNumber,
         `a transaction has the operation ${JSON.stringify(Type)}: expected range-operation, put-operation or delete-operation`,
       );
   }
 }
 
-const rangeOf = ({ Start, End = "", Limit = 0 }: Range): EtcdOperation => ({
+const parseRange = ({ Start, End = "", Limit = 0 }: RawRange): EtcdOperation => ({
   kind: "range",
   start: Start,
   end: End,
   limit: Limit,
 });
 
-/** Of long values the tests keep a hash. */
-const textOf = ({ Value = "", Hash = 0 }: Value = {}): string =>
+/** The tests store only a hash of a long value. */
+const formatValue = ({ Value = "", Hash = 0 }: RawValue = {}): string =>
   Hash === 0 ? Value : `hash ${Hash}`;
 
-function answerOf({ Input, Output }: Line): EtcdCall["answer"] {
-  if (Input.Type === "range") return { failed: false, results: [resultOf(Output.Range!)] };
+function parseResponse({ Input, Output }: RawRecord): EtcdCall["answer"] {
+  if (Input.Type === "range") return { failed: false, results: [parseResult(Output.Range!)] };
   const { Failure = false, Results } = Output.Txn ?? {};
-  return { failed: Failure, results: (Results ?? []).map(resultOf) };
+  return { failed: Failure, results: (Results ?? []).map(parseResult) };
 }
 
-const resultOf = ({ KVs, Count = 0, Deleted = 0 }: Result): EtcdResult => ({
+const parseResult = ({ KVs, Count = 0, Deleted = 0 }: RawResult): EtcdResult => ({
   items: (KVs ?? []).map(({ Key, Value, ModRevision = 0 }) => {
-    return { key: Key, value: textOf(Value), revision: ModRevision };
+    return { key: Key, value: formatValue(Value), revision: ModRevision };
   }),
   count: Count,
   deleted: Deleted,

@@ -1,6 +1,6 @@
-/** A stored history that cannot be read: which line, and what is wrong with it in a sentence. */
+/** An error in a history file, with its line number and a description. */
 export class FormatError extends Error {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
 
   constructor(line: number, message: string) {
@@ -10,6 +10,6 @@ export class FormatError extends Error {
   }
 }
 
-/** Something found in a file, short enough for a sentence. */
-export const quoted = (text: string): string =>
+/** Quotes and truncates file content for use in an error message. */
+export const quoteExcerpt = (text: string): string =>
   JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}…` : text);

@@ -37,7 +37,7 @@ test("an operation that cannot be parsed is an error, not a skipped line", (t) =
   }
 });
 
-test("keywords are values", (t) => {
+test("keywords are parsed as values", (t) => {
   t.is(
     check(["0 :invoke :write :a", "0 :ok :write :a", "0 :invoke :read nil", "0 :ok :read :b"]),
     "broken",

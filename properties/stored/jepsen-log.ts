@@ -1,31 +1,31 @@
 import type { Datum } from "./datum.ts";
 import { DatumReader } from "./datum-reader.ts";
-import { FormatError, quoted } from "./format-error.ts";
+import { FormatError, quoteExcerpt } from "./format-error.ts";
 import type { StoredEvent } from "./stored-call.ts";
 
 /**
- * Reads events as Jepsen prints them, a line each: process, type, operation, value and perhaps an
- * error, with tabs or blanks between. In `history.txt` that is all. In `jepsen.log` and on the console it
- * follows the logger (`jepsen.util`, later `jepsen.print`). Nemesis events and other lines are skipped.
- *
- * @throws FormatError for a line of the test whose value is none
+ * Parses events as Jepsen prints them. Each line has a process, a type, an operation, a value and
+ * an optional error, separated by tabs or spaces. In `history.txt` that is the whole line. In
+ * `jepsen.log` and on the console it follows the logger name (`jepsen.util`, or `jepsen.print` in
+ * later versions). Nemesis events and other lines are skipped.
+ * @throws FormatError for an operation line that cannot be parsed
  */
 export function readJepsenLog(text: string): readonly StoredEvent[] {
   const events: StoredEvent[] = [];
   for (const [index, line] of text.split("\n").entries()) {
-    const [, process, type, f, words] = jepsenLine.exec(line.replaceAll(colorCode, "")) ?? [];
+    const [, process, type, f, valueText] = jepsenLine.exec(line.replaceAll(colorCode, "")) ?? [];
     if (process === undefined && operationFields.test(line)) {
       throw new FormatError(
         index + 1,
-        `found an operation in an unknown layout, ${quoted(line)}: expected PROCESS :TYPE :F VALUE, alone or after a jepsen logger`,
+        `found an operation in an unknown layout, ${quoteExcerpt(line)}: expected PROCESS :TYPE :F VALUE, alone or after a jepsen logger`,
       );
     }
-    if (process === undefined || words === undefined) continue;
-    // A reason such as `:timed-out` may take the place of the value.
-    const isErrorAlone = (type === "fail" || type === "info") && /^(:|$)/.test(words);
-    const value = isErrorAlone ? null : valueIn(words, index + 1);
-    const asked = { type: type as StoredEvent["type"], f: f! };
-    events.push({ line: index + 1, process, ...asked, key: undefined, value });
+    if (process === undefined || valueText === undefined) continue;
+    // An error such as `:timed-out` may appear instead of the value.
+    const isErrorAlone = (type === "fail" || type === "info") && /^(:|$)/.test(valueText);
+    const value = isErrorAlone ? null : parseValue(valueText, index + 1);
+    const fields = { type: type as StoredEvent["type"], f: f! };
+    events.push({ line: index + 1, process, ...fields, key: undefined, value });
   }
   return events;
 }
@@ -39,21 +39,21 @@ const operationFields = /\d\t:(invoke|ok|fail|info)(\t|$)/;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal colors begin with ESC
 export const colorCode = /\u001b\[[\d;]*m/g;
 
-/** Whether it is a log of those days, in which an answer of nil and a failure meant something. */
+/** True for an old-style log, in which reads of nil and failed operations carry information. */
 export const isOldLog = (text: string): boolean => /jepsen\.util - \d/.test(text);
 
-function valueIn(words: string, line: number): Datum {
-  if (words === "nil") return null;
+function parseValue(valueText: string, line: number): Datum {
+  if (valueText === "nil") return null;
   let value: Datum;
   try {
-    value = new DatumReader(words).read();
+    value = new DatumReader(valueText).read();
   } catch (error) {
     throw error instanceof FormatError ? new FormatError(line, error.message) : error;
   }
-  const isWord = typeof value === "string" && !/^[":]/.test(words) && !/^[-+]?\d/.test(value);
+  const isWord = typeof value === "string" && !/^[":]/.test(valueText) && !/^[-+]?\d/.test(value);
   if (!isWord) return value;
   throw new FormatError(
     line,
-    `found ${quoted(words)}, expected nil, a number, a text in quotes or a list such as [FROM TO]`,
+    `found ${quoteExcerpt(valueText)}, expected nil, a number, a quoted string or a list such as [FROM TO]`,
   );
 }

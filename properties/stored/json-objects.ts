@@ -1,73 +1,81 @@
-import { linesIn } from "../../sim/parts/lines.ts";
+import { splitIntoLines } from "../../sim/parts/lines.ts";
 import { type Datum, isList, isMap } from "./datum.ts";
 import { DatumReader } from "./datum-reader.ts";
-import { FormatError, quoted } from "./format-error.ts";
+import { FormatError, quoteExcerpt } from "./format-error.ts";
 
-/** A value of JSON and the line where it begins, from 1. */
-interface Placed {
+/** A JSON value and the 1-based line on which it starts. */
+interface LocatedValue {
   readonly value: unknown;
   readonly at: number;
 }
 
 /**
- * The objects of a JSON text, one after another or in one list. Those that have a line each, as
- * Quorate writes them, go the quick way, and may come in pieces.
- *
- * @throws FormatError naming the first line that is no JSON
+ * Yields the objects of a JSON text, given either in sequence or as one array. Text with one object
+ * per line, as Quorate writes it, takes a fast path and may be passed in chunks.
+ * @throws FormatError with the first line that is not valid JSON
  */
-export function* objectsIn(text: string | Iterable<string>): Generator<Placed> {
-  if (typeof text !== "string") yield* linesOf(text);
-  else if (isLineEach(text)) yield* linesOf([text]);
-  else yield* objectsApart(text);
+export function* parseJsonObjects(text: string | Iterable<string>): Generator<LocatedValue> {
+  if (typeof text !== "string") yield* parseLines(text);
+  else if (isOneObjectPerLine(text)) yield* parseLines([text]);
+  else yield* parseMultilineObjects(text);
 }
 
-/** Not where jq has written an object over several lines, nor in a list, which begins with a bracket. */
-export const isLineEach = (beginning: string): boolean => !/^\s*(\[|\{\s*\n)/.test(beginning);
+/**
+ * True if the text appears to have one object per line. That excludes arrays and pretty-printed
+ * objects, such as jq's output.
+ */
+export const isOneObjectPerLine = (beginning: string): boolean =>
+  !/^\s*(\[|\{\s*\n)/.test(beginning);
 
-function* linesOf(pieces: Iterable<string>): Generator<Placed> {
+function* parseLines(chunks: Iterable<string>): Generator<LocatedValue> {
   let at = 0;
-  for (const lines of linesIn(pieces)) {
-    for (const words of lines) {
+  for (const lines of splitIntoLines(chunks)) {
+    for (const line of lines) {
       at += 1;
-      if (words.trim() !== "") yield { value: parsed(words, at), at };
+      if (line.trim() !== "") yield { value: parseLine(line, at), at };
     }
   }
 }
 
-function parsed(words: string, at: number): unknown {
+function parseLine(line: string, at: number): unknown {
   try {
-    return JSON.parse(words);
+    return JSON.parse(line);
   } catch (error) {
-    const found = forgiven(words);
+    const found = parseLeniently(line);
     if (found !== undefined) return found;
-    throw new FormatError(at, `found ${quoted(words)}: ${(error as Error).message}`);
+    throw new FormatError(at, `found ${quoteExcerpt(line)}: ${(error as Error).message}`);
   }
 }
 
-/** A line that is JSON but for a comma too many. */
-function forgiven(words: string): unknown {
+/** Parses a line that is valid JSON except for an extra comma. */
+function parseLeniently(line: string): unknown {
   try {
-    const [only, ...more] = objectsApart(words);
-    return more.length === 0 && typeof only?.value === "object" ? only.value : undefined;
+    const [only, ...rest] = parseMultilineObjects(line);
+    return rest.length === 0 && typeof only?.value === "object" ? only.value : undefined;
   } catch {
     return undefined;
   }
 }
 
-export function* objectsApart(text: string): Generator<Placed> {
+export function* parseMultilineObjects(text: string): Generator<LocatedValue> {
   const reader = new DatumReader(text);
   const isListed = reader.peek() === "[";
   if (isListed) reader.step();
   for (let next = reader.peek(); next !== "" && next !== "]"; next = reader.peek()) {
     const at = reader.lineHere();
-    yield { value: plain(reader.read()), at };
+    yield { value: toJsonValue(reader.read()), at };
   }
-  if (isListed && reader.peek() === "") throw reader.error('the file ends before a "]"');
+  if (isListed && reader.peek() === "") throw reader.error('unexpected end of file: expected "]"');
 }
 
-/** The datum as `JSON.parse` would have given it, but for whole numbers beyond 2^53. */
-function plain(datum: Datum): unknown {
-  if (isList(datum)) return datum.map(plain);
+/**
+ * Converts a datum to the value that `JSON.parse` would return, except that integers beyond 2^53
+ * stay strings.
+ */
+function toJsonValue(datum: Datum): unknown {
+  if (isList(datum)) return datum.map(toJsonValue);
   if (!isMap(datum)) return datum;
-  return Object.fromEntries(Array.from(datum, ([name, value]) => [String(name), plain(value)]));
+  return Object.fromEntries(
+    Array.from(datum, ([name, value]) => [String(name), toJsonValue(value)]),
+  );
 }

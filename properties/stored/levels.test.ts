@@ -3,7 +3,10 @@ import { checkText } from "./check-text.ts";
 
 type Operation = readonly [name: string, key: string, value: unknown];
 
-/** The strongest level of transactions that came one after another, each `[client, ...operations]`. */
+/**
+ * Returns the strongest level that holds for sequential transactions, each given as `[client,
+ * ...operations]`.
+ */
 function strongestOf(...transactions: readonly (readonly [number, ...Operation[]])[]): string {
   const lines = transactions.flatMap(([process, ...value]) => [
     JSON.stringify({ process, type: "invoke", value }),
@@ -15,23 +18,23 @@ function strongestOf(...transactions: readonly (readonly [number, ...Operation[]
   return levels.findLast(([, verdict]) => verdict === "holds")?.[0] ?? "none";
 }
 
-test("a client that does not see its own write has read committed, in lists as in registers", (t) => {
+test("a client that misses its own write satisfies only read committed, for lists and registers", (t) => {
   t.is(strongestOf([0, ["append", "x", 1]], [0, ["r", "x", null]]), "read-committed");
   t.is(strongestOf([0, ["w", "x", 1]], [0, ["r", "x", null]]), "read-committed");
 });
 
-test("another client that does not see it has read something stale", (t) => {
+test("another client that misses the write has a stale read", (t) => {
   t.is(strongestOf([0, ["append", "x", 1]], [1, ["r", "x", null]]), "serializable");
   t.is(strongestOf([0, ["w", "x", 1]], [1, ["r", "x", null]]), "serializable");
 });
 
-test("no level lets a transaction read what it writes only afterwards", (t) => {
+test("no level allows a transaction to read a value that it writes later", (t) => {
   t.is(strongestOf([0, ["r", "x", [1]], ["append", "x", 1]]), "none");
   t.is(strongestOf([0, ["r", "x", 1], ["w", "x", 1]]), "none");
 });
 
 for (const first of [0, 7]) {
-  test(`a ${first} that nobody wrote and that was there before counts as the first version`, (t) => {
+  test(`an unwritten ${first} that existed before the history counts as the first version`, (t) => {
     const [x, y]: readonly Operation[] = [
       ["r", "x", first],
       ["r", "y", first],
@@ -42,7 +45,7 @@ for (const first of [0, 7]) {
   });
 }
 
-test("a value that turns up only after a write leaves every level unknown, unless it is 0", (t) => {
+test("an unwritten value that appears only after a write makes every level unknown, unless it is 0", (t) => {
   t.is(strongestOf([0, ["w", "x", 1]], [1, ["r", "x", 7]]), "none");
   t.is(strongestOf([0, ["w", "x", 1]], [1, ["r", "x", 0]]), "serializable");
 });

@@ -1,9 +1,9 @@
 import test from "ava";
-import { type Asked, checkText } from "./check-text.ts";
+import { checkText, type HistoryCheckOptions } from "./check-text.ts";
 import { FormatError } from "./format-error.ts";
 
-/** What is wrong with a text: the line, and the sentence. */
-function complaint(text: string, asked: Asked = {}): string {
+/** Returns the line number and message of the parse error for a text. */
+function complaint(text: string, asked: HistoryCheckOptions = {}): string {
   try {
     checkText(text, asked);
   } catch (error) {
@@ -15,11 +15,16 @@ function complaint(text: string, asked: Asked = {}): string {
 
 const invoke = "{:process 0, :type :invoke, :f :write, :value 1}";
 
-/** The beginning of a history.jsonl whose first line has lost its case. */
+/** The start of a history.jsonl whose first line lacks the "case" field. */
 const ownWithoutCase =
   '{"time":10,"type":"invoke","process":0,"client":"client-a-1","f":"put","key":"k","value":1,"request":1}';
 
-const cases: readonly (readonly [what: string, text: string, said: RegExp, asked?: Asked])[] = [
+const cases: readonly (readonly [
+  what: string,
+  text: string,
+  said: RegExp,
+  asked?: HistoryCheckOptions,
+])[] = [
   [
     "prose",
     "Call me Ishmael.\nSome years ago",
@@ -124,12 +129,12 @@ const cases: readonly (readonly [what: string, text: string, said: RegExp, asked
 ];
 
 for (const [what, text, said, asked] of cases) {
-  test(`${what}: the line and what was expected there`, (t) => {
+  test(`${what}: the error gives the line and what was expected`, (t) => {
     t.regex(complaint(text, asked), said);
   });
 }
 
-test("a comma too many does not spoil our own history", (t) => {
+test("a Quorate history with an extra comma is still parsed", (t) => {
   const event = {
     case: "a",
     f: "get",
@@ -144,12 +149,12 @@ test("a comma too many does not spoil our own history", (t) => {
   t.is(found!.outcome.verdict, "holds");
 });
 
-test("an empty file is undecided", (t) => {
+test("an empty file has an unknown verdict", (t) => {
   const [found] = checkText("\n", {});
   t.is(found!.outcome.verdict, "unknown");
 });
 
-test("no cut of a right history brings anything but a verdict or a complaint", (t) => {
+test("every truncation of a valid history gives a verdict or a format error", (t) => {
   const text = [
     '{:process 0, :type :invoke, :f :write, :value "a\\nb", :time 1.5e3}',
     "{:process 0, :type :ok, :f :write, :value #{1 2} ; remark",

@@ -1,60 +1,68 @@
 import type { Model } from "../linearizability/model.ts";
-import { type Part, partOf, type Timed } from "../linearizability/part.ts";
-import { callInWords } from "./call-in-words.ts";
+import { createPart, type Part, type TimedCall } from "../linearizability/part.ts";
+import { describeStoredCall } from "./call-description.ts";
 import type { StoredCall } from "./stored-call.ts";
 
-/** What a file says about objects of one kind, in the terms of their model. */
+/** The history of objects of one kind, converted to the calls of their model. */
 export interface ObjectHistory<Call = unknown> {
   readonly model: Model<unknown, Call>;
-  /** One for each object. */
+  /** One part per object. */
   readonly parts: readonly Part<Call>[];
-  /** Who did what in which lines, for sentences. */
+  /** Describes a call with its process and line numbers. */
   wordsOf(call: Call): string;
-  /** What needs no search: two answers or so that contradict one another. */
+  /**
+   * A violation that was found without a search, such as two responses that contradict each other.
+   */
   readonly contradiction?: Contradiction | undefined;
 }
 
-/** Why a history is broken, in a clause, and the operations that show it, in words. */
+/** The reason for a violation, as a clause, and descriptions of the operations that prove it. */
 export interface Contradiction {
   readonly because: string;
   readonly operations: readonly string[];
 }
 
-/** How the author of a format means it. */
+/** The semantics that a file format gives to its operations. */
 export interface Dialect {
-  /** The value of a register that nobody has written. */
+  /** The value of a register before its first write. */
   readonly initial: string | number | undefined;
-  /** Whether a read of nil found nothing there, or its answer is not known. */
+  /**
+   * True if a read of nil means that the register was empty, and false if it means that the result
+   * is unknown.
+   */
   readonly nilIsAValue: boolean;
-  /** Whether a comparison that failed was wrong when it was made, or just did not happen. */
+  /**
+   * True if a failed compare-and-set means that the comparison failed, and false if it only means
+   * that nothing happened.
+   */
   readonly failuresTell: boolean;
 }
 
 /**
- * Sorts calls by their objects. `callOf` says what a call is to the model; undefined: nothing, as
- * what failed, and a read that nobody answered.
+ * Groups calls by object. `toModelCall` converts a call for the model, or returns undefined to
+ * ignore it, as for a failed operation or a read without a response.
  */
-export function objectHistory<Call extends object>(
+export function buildHistoryByObject<Call extends object>(
   model: Model<unknown, Call>,
   stored: readonly StoredCall[],
-  callOf: (stored: StoredCall) => Call | undefined,
-  returnOf: (stored: StoredCall) => number = ({ returned }) => returned,
+  toModelCall: (stored: StoredCall) => Call | undefined,
+  getReturnTime: (stored: StoredCall) => number = ({ returned }) => returned,
 ): ObjectHistory<Call> {
   const origins = new Map<Call, StoredCall>();
-  const byKey = new Map<string, Timed<Call>[]>();
+  const byKey = new Map<string, TimedCall<Call>[]>();
   for (const each of stored) {
-    const call = callOf(each);
+    const call = toModelCall(each);
     if (call === undefined) continue;
     origins.set(call, each);
     const key = each.key ?? model.name;
     const list = byKey.get(key);
-    const timed = { call, invoked: each.invoked, returned: returnOf(each) };
+    const timed = { call, invoked: each.invoked, returned: getReturnTime(each) };
     if (list === undefined) byKey.set(key, [timed]);
     else list.push(timed);
   }
   return {
     model,
-    parts: [...byKey].map(([key, timed]) => partOf(key, timed)),
-    wordsOf: (call) => callInWords(origins.get(call)!),
+    parts: [...byKey].map(([key, timed]) => createPart(key, timed)),
+    wordsOf: (call) => describeStoredCall(origins.get(call)!),
   };
 }

@@ -2,82 +2,89 @@ import type {
   RegisterHistory,
   RegisterOperation,
   Transaction,
-  Written,
+  WrittenValue,
 } from "../transactions/transaction-history.ts";
-import { wholeNumber } from "./datum.ts";
-import { FormatError, quoted } from "./format-error.ts";
+import { parseExactInteger } from "./datum.ts";
+import { FormatError, quoteExcerpt } from "./format-error.ts";
 
-/** `r(key,value,session,transaction)`; the same with `w`. */
+/** Matches `r(key,value,session,transaction)` or `w(key,value,session,transaction)`. */
 export const plumeLine =
   /^\s*([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(-?\d+)\s*\)\s*$/;
 
-/** What Plume, PolySI and IsoVista have in place of the number of a transaction that was undone. */
-const undone = -1;
+/** The transaction number that Plume, PolySI and IsoVista use for an aborted transaction. */
+const abortedTransaction = -1;
 
-type Four = readonly [Written, Written, Written, Written];
+type LineFields = readonly [WrittenValue, WrittenValue, WrittenValue, WrittenValue];
 
-interface Drafted {
+interface DraftTransaction {
   readonly name: string;
-  readonly session: Written;
+  readonly session: WrittenValue;
   readonly status: Transaction["status"];
   readonly operations: {
     readonly isRead: boolean;
-    readonly key: Written;
-    readonly value: Written;
+    readonly key: WrittenValue;
+    readonly value: WrittenValue;
   }[];
 }
 
 /**
- * Reads the text that Plume, PolySI and IsoVista exchange: an operation a line, sessions in the
- * order of the file, no times. A read of 0 where nobody writes 0 saw what was there before.
- *
- * @throws FormatError naming the first line that is no operation
+ * Parses the text format of Plume, PolySI and IsoVista. It has one operation per line, session
+ * order is file order, and there are no times. A read of 0 that no transaction wrote observes the
+ * initial value.
+ * @throws FormatError with the first line that is not an operation
  */
 export function readPlumeText(text: string): RegisterHistory {
-  const drafts = new Map<string, Drafted>();
+  const drafts = new Map<string, DraftTransaction>();
   const written = new Set<string>();
   for (const [index, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;
-    const found = plumeLine.exec(line);
-    if (found === null) {
+    const match = plumeLine.exec(line);
+    if (match === null) {
       throw new FormatError(
         index + 1,
-        `found ${quoted(line)}, expected r(KEY,VALUE,SESSION,TRANSACTION)`,
+        `found ${quoteExcerpt(line)}, expected r(KEY,VALUE,SESSION,TRANSACTION)`,
       );
     }
-    const [key, value, session, transaction] = found.slice(2).map(wholeNumber) as unknown as Four;
-    const isRead = found[1] === "r";
+    const [key, value, session, transaction] = match
+      .slice(2)
+      .map(parseExactInteger) as unknown as LineFields;
+    const isRead = match[1] === "r";
     if (!isRead) written.add(`${key} ${value}`);
-    const id = transaction === undone ? `${session} undone ${index}` : `${session} ${transaction}`;
+    const id =
+      transaction === abortedTransaction
+        ? `${session} undone ${index}`
+        : `${session} ${transaction}`;
     const draft = drafts.get(id) ?? {
       name: `line ${index + 1}`,
       session,
-      status: transaction === undone ? "fail" : "ok",
+      status: transaction === abortedTransaction ? "fail" : "ok",
       operations: [],
     };
     drafts.set(id, draft);
     draft.operations.push({ isRead, key, value });
   }
   return {
-    transactions: [...drafts.values()].map((draft, place) => finished(draft, place, written)),
+    transactions: [...drafts.values()].map((draft, position) =>
+      toTransaction(draft, position, written),
+    ),
   };
 }
 
-function finished(
-  { name, session, status, operations }: Drafted,
-  place: number,
+function toTransaction(
+  { name, session, status, operations }: DraftTransaction,
+  position: number,
   written: ReadonlySet<string>,
 ): Transaction<RegisterOperation> {
   return {
     name,
     process: session,
-    invoked: place,
+    invoked: position,
     completed: Infinity,
     status,
     operations: operations.map(({ isRead, key, value }) => {
       if (!isRead) return { kind: "write", key, value };
-      const isFirst = value === 0 && !written.has(`${key} 0`);
-      return { kind: "read", key, value: isFirst ? null : value };
+      const isInitial = value === 0 && !written.has(`${key} 0`);
+      return { kind: "read", key, value: isInitial ? null : value };
     }),
   };
 }

@@ -1,17 +1,18 @@
 /**
- * Recorded histories of real systems with the verdicts of other checkers: Porcupine, Knossos, Elle,
- * AWDIT, PolySI. They are not part of this project; the tests are skipped without them.
+ * Compares our verdicts on recorded histories of real systems with those of Porcupine, Knossos,
+ * Elle, AWDIT and PolySI. The histories are not part of this project, and the tests are skipped
+ * without them.
  */
 
 import { readFileSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
 import { checkerData } from "../../scripts/requirements.js";
 import { checkText } from "./check-text.ts";
-import type { Level } from "./judged-transactions.ts";
+import type { ReportedIsolationLevel } from "./transaction-verdict.ts";
 
 type Row = readonly string[];
 
-/** Judges the files that a table names; `judge` is told the row of each and the text. */
+/** Checks each file that a table lists. The callback receives the file's row and text. */
 function compare(
   t: ExecutionContext,
   table: string,
@@ -34,12 +35,12 @@ for (const [table, folder] of [
   ["knossos", "knossos/"],
   ["elle-cli-other", ""],
 ] as const) {
-  test(`histories of ${table} are judged as recorded [needs checker-data]`, (t) => {
+  test(`histories in ${table} get the recorded verdicts [needs checker-data]`, (t) => {
     const verdicts = new Set<string>();
     compare(t, table, folder, ([file, , isValid], text) => {
       const [found] = checkText(text, {});
       const { verdict } = found!.outcome;
-      // To the others a history in which nothing succeeded is valid.
+      // The other checkers accept a history in which no operation succeeded.
       const valid =
         /:type :ok|:ok\s/.test(text) && !undecidable.includes(file!) ? "holds" : "unknown";
       t.is(verdict, isValid === "yes" ? valid : "broken", file);
@@ -49,15 +50,15 @@ for (const [table, folder] of [
   });
 }
 
-/** Columns of a table and the levels that they stand for. */
-type Columns = Readonly<Record<number, Level>>;
+/** Maps table columns to isolation levels. */
+type Columns = Readonly<Record<number, ReportedIsolationLevel>>;
 
 function compareLevels(t: ExecutionContext, table: string, folder: string, columns: Columns): void {
   let compared = 0;
   compare(t, table, folder, (row, text) => {
     const [found] = checkText(text, {});
     const { outcome } = found!;
-    const levels: Readonly<Partial<Record<Level, string>>> =
+    const levels: Readonly<Partial<Record<ReportedIsolationLevel, string>>> =
       "level" in outcome ? outcome.levels : {};
     for (const [column, level] of Object.entries(columns)) {
       const recorded = row[Number(column)]!;
@@ -70,11 +71,11 @@ function compareLevels(t: ExecutionContext, table: string, folder: string, colum
   t.log(`${compared} verdicts`);
 }
 
-test("transactions of AWDIT's tests have the levels recorded [needs checker-data]", (t) => {
+test("AWDIT's test histories have the recorded isolation levels [needs checker-data]", (t) => {
   compareLevels(t, "awdit", "awdit/", { 1: "read-committed", 2: "read-atomic", 3: "causal" });
 });
 
-test("transactions of real databases have the levels recorded [needs checker-data]", (t) => {
+test("histories of real databases have the recorded isolation levels [needs checker-data]", (t) => {
   compareLevels(t, "polysi-isovista", "", {
     3: "read-committed",
     4: "read-atomic",
@@ -84,7 +85,7 @@ test("transactions of real databases have the levels recorded [needs checker-dat
   });
 });
 
-test("transactions of Elle's examples have the levels recorded [needs checker-data]", (t) => {
+test("Elle's examples have the recorded isolation levels [needs checker-data]", (t) => {
   compareLevels(t, "elle", "", {
     2: "read-committed",
     3: "snapshot-isolation",

@@ -1,23 +1,23 @@
 /**
- * Short histories in every format and for every model, in `samples/holds`, `samples/broken` and `samples/unknown`; the
- * name of a file begins with the model, where that is not to be found out.
+ * Checks the short histories for every format and model in `samples/holds`, `samples/broken` and
+ * `samples/unknown`. A file name starts with the model if the model cannot be inferred.
  */
 
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
-import { type Checked, checkText } from "./check-text.ts";
-import { models } from "./chosen-model.ts";
-import { formats } from "./recognised.ts";
+import { checkText, type HistoryCheckResult } from "./check-text.ts";
+import { historyFormats } from "./format-detection.ts";
+import { historyModels } from "./model-detection.ts";
 
 const folder = new URL("samples/", import.meta.url);
 
-const checked = new Map<string, Checked>();
+const checked = new Map<string, HistoryCheckResult>();
 
 for (const verdict of ["holds", "broken", "unknown"] as const) {
   for (const file of readdirSync(new URL(`${verdict}/`, folder)).sort()) {
     const name = `${verdict}/${file}`;
     const text = readFileSync(new URL(name, folder), "utf8");
-    test.serial(`${name} is judged as it should be`, (t) => {
+    test.serial(`${name} gets the expected verdict`, (t) => {
       const [found, ...more] = checkText(text, {});
       t.is(found!.outcome.verdict, verdict, found!.outcome.sentence);
       t.deepEqual(more, []);
@@ -29,16 +29,16 @@ for (const verdict of ["holds", "broken", "unknown"] as const) {
 test.serial("every format and every model has a sample", (t) => {
   const found = [...checked.values()];
   const known = new Set<string>(found.map(({ format }) => format));
-  // Binary ones are built in dbcop-binary.test.ts.
-  t.deepEqual([...known, "dbcop"].sort(), Object.keys(formats).sort());
+  // Binary samples are built in dbcop-binary.test.ts.
+  t.deepEqual([...known, "dbcop"].sort(), Object.keys(historyFormats).sort());
   const judged = new Set<string>(found.map(({ model }) => model));
   t.deepEqual(
-    [...models].filter((model) => !judged.has(model)),
+    [...historyModels].filter((model) => !judged.has(model)),
     [],
   );
 });
 
-test.serial("what is broken is shown by operations of the file", (t) => {
+test.serial("a violation is proved by operations from the file", (t) => {
   for (const [name, { outcome }] of checked) {
     if (outcome.verdict !== "broken") continue;
     const shown =
@@ -52,7 +52,7 @@ const contradictionOf = (name: string): readonly string[] => {
   return "level" in outcome ? [] : outcome.contradiction!;
 };
 
-test.serial("a contradiction has the operations that it takes and no others", (t) => {
+test.serial("a contradiction lists only the operations that it needs", (t) => {
   t.deepEqual(contradictionOf("broken/cas-register.edn"), [
     "process 0 write 1 (lines 2 to 3)",
     "process 1 read, got 2 (lines 6 to 7)",

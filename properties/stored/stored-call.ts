@@ -1,35 +1,35 @@
 import type { Datum } from "./datum.ts";
 
-/** One line of a stored history: an invocation, or what became of it. */
+/** One event in a history file: an invocation or its outcome. */
 export interface StoredEvent {
-  /** Where it stands in the file, from 1. */
+  /** The line number in the file, starting at 1. */
   readonly line: number;
-  /** Who; undefined where the file does not say. */
+  /** The client process, or undefined if the file does not name one. */
   readonly process: string | undefined;
   readonly type: "invoke" | "ok" | "fail" | "info";
-  /** What was asked for: "read", "write", "txn" and so on. */
+  /** The operation name, such as "read", "write" or "txn". */
   readonly f: string;
-  /** Which of several objects; undefined where there is one. */
+  /** The object's key, or undefined if there is only one object. */
   readonly key: string | undefined;
   readonly value: Datum;
   readonly error?: string;
 }
 
-/** An operation, from its invocation to its answer. */
+/** An operation from its invocation to its response. */
 export interface StoredCall {
   readonly process: string | undefined;
   readonly f: string;
   readonly key: string | undefined;
-  /** The value that it was invoked with. */
+  /** The argument of the invocation. */
   readonly asked: Datum;
-  /** The value that came back: `asked` again where nothing did. */
+  /** The value in the response, or the same as `asked` if there was no response. */
   readonly answer: Datum;
-  /** `info`: nobody knows, and it may yet take effect. */
+  /** `info` means that the outcome is unknown and the operation may still take effect. */
   readonly outcome: "ok" | "fail" | "info";
-  /** Places in the order of events, from 0; `returned` is infinite for `info`. */
+  /** Positions in the order of events, starting at 0. `returned` is infinite for `info`. */
   readonly invoked: number;
   readonly returned: number;
-  /** Lines of the invocation and of the answer. */
+  /** The line numbers of the invocation and the response. */
   readonly line: number;
   readonly lastLine: number;
 }

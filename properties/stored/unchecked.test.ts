@@ -1,10 +1,14 @@
-/** A history holds only if the checker looked at something that could have failed. */
+/** A history holds only if the checker examined something that could have failed. */
 
 import test from "ava";
-import { type Asked, checkText } from "./check-text.ts";
+import { checkText, type HistoryCheckOptions } from "./check-text.ts";
 
 /** Checks calls that completed one after another, each given as "F VALUE". */
-function check(calls: readonly string[], options: Asked = {}, types = ["invoke", "ok"]) {
+function check(
+  calls: readonly string[],
+  options: HistoryCheckOptions = {},
+  types = ["invoke", "ok"],
+) {
   const events = calls.flatMap((call, process) =>
     types.map(
       (type) => `{:process ${process} :type :${type} :f :${call.replace(" ", " :value ")}}`,
@@ -56,7 +60,7 @@ test("many mild anomalies do not hide a severe one of the same name", (t) => {
   t.is(check([...mild, "txn [[:w :y 1] [:r :y nil]]"], { level }).verdict, "broken");
 });
 
-test("stronger levels than the requested one are not searched at length", (t) => {
+test("levels stronger than the requested one get only a short search", (t) => {
   // A long fork that only the search for an order finds, after enough transactions to make that costly.
   const filler = Array.from({ length: 1_500 }, (_, key) => `txn [[:w ${key} 1]]`);
   const writes = [

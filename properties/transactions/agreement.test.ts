@@ -1,6 +1,6 @@
 import test, { type ExecutionContext } from "ava";
-import { streamsOf } from "../../sim/kernel/random/random.ts";
-import { modelsOf, type SmallHistory } from "./brute-force.ts";
+import { createStreams } from "../../sim/kernel/random/random.ts";
+import { findModelsByBruteForce, type SmallHistory } from "./brute-force.ts";
 import { checkKnownVersions } from "./known-versions.ts";
 import { checkListAppend } from "./list-append/list-append.ts";
 import { type Drawn, drawTransactions } from "./random-transactions.test-helper.ts";
@@ -12,55 +12,55 @@ import {
 } from "./transaction-history.ts";
 
 const rounds = 2_500;
-/** The weakest has no definition in terms of orders of commits. */
+/** Read uncommitted has no definition in terms of commit orders. */
 const compared = transactionModels.filter((model) => model !== "read-uncommitted");
 
-test(`lists are judged as trying every order judges them, ${rounds} times [long]`, (t) => {
+test(`the list checker agrees with brute force on ${rounds} histories [long]`, (t) => {
   compare(t, "lists", false, ({ lists, bareLists }) => [checkListAppend(lists), bareLists]);
 });
 
-test(`lists in sessions are judged as trying every order judges them, ${rounds} times`, (t) => {
+test(`the list checker with sessions agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "lists in sessions", true, ({ lists, bareLists }) => [
     checkListAppend(lists, { sessions: true }),
     bareLists,
   ]);
 });
 
-test(`known versions are judged as trying every order judges them, ${rounds} times`, (t) => {
+test(`the known-version checker agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "versions", false, ({ versions, bareVersions }) => [
     checkKnownVersions(versions),
     bareVersions,
   ]);
 });
 
-test(`known versions in sessions are judged as trying every order judges them, ${rounds} times`, (t) => {
+test(`the known-version checker with sessions agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "sessions", true, ({ versions, bareVersions }) => [
     checkKnownVersions(versions, { sessions: true }),
     bareVersions,
   ]);
 });
 
-test(`registers are judged as trying every order judges them, ${rounds} times`, (t) => {
+test(`the register checker agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "registers", true, ({ registers, bareRegisters }) => [
     checkRegisters(registers),
     bareRegisters,
   ]);
 });
 
-/** Each model must hold in some histories and be broken in others, and every verdict be right. */
+/** Every verdict must be correct, and each model must hold in some histories and fail in others. */
 function compare(
   t: ExecutionContext,
   purpose: string,
   sessions: boolean,
   judge: (drawn: Drawn) => [TransactionReport, SmallHistory],
 ): void {
-  const random = streamsOf(20_261_122)(purpose);
+  const random = createStreams(20_261_122)(purpose);
   const counts = new Map<TransactionModel, number>(compared.map((model) => [model, 0]));
   let unknown = 0;
   for (let round = 0; round < rounds; round += 1) {
     const drawn = drawTransactions(random);
     const [report, bare] = judge(drawn);
-    const expected = modelsOf(bare, { sessions, monotonic: purpose === "registers" });
+    const expected = findModelsByBruteForce(bare, { sessions, monotonic: purpose === "registers" });
     for (const model of compared) {
       const verdict = expected.has(model) ? "holds" : "broken";
       if (report.models[model] === "unknown") unknown += 1;

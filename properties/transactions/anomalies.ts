@@ -7,40 +7,44 @@ import {
   transactionModels,
 } from "./transaction-history.ts";
 
-/** How many anomalies of one name a report describes. */
-const describedOfEach = 10;
+/** The maximum number of anomalies of one type in a report. */
+const maxPerType = 10;
 
-/** Collects anomalies, of each name the first few. */
+/** Collects the first few anomalies of each type. */
 export class Anomalies {
   readonly found: Anomaly[] = [];
   private readonly counts = new Map<AnomalyName, number>();
 
-  /** Whether another one of this name would be left out. Ask before taking pains over a proof. */
+  /**
+   * True if another anomaly of this type would be dropped. Check this before building an expensive
+   * proof.
+   */
   isFull(name: AnomalyName): boolean {
-    return (this.counts.get(name) ?? 0) >= describedOfEach;
+    return (this.counts.get(name) ?? 0) >= maxPerType;
   }
 
   add(anomaly: Anomaly): void {
     // The limit shortens the report. It must not drop an anomaly that changes a verdict.
-    if (this.isFull(anomaly.name) && rankOf(anomaly) >= this.ruledOutFrom()) return;
-    const same = this.found.findIndex(
+    if (this.isFull(anomaly.name) && getModelRank(anomaly) >= this.ruledOutFrom()) return;
+    const duplicateIndex = this.found.findIndex(
       ({ name, proof }) => name === anomaly.name && proof === anomaly.proof,
     );
-    if (same >= 0) {
-      // One proof may do for two models: the weaker one is what counts.
-      if (rankOf(anomaly) < rankOf(this.found[same]!)) this.found[same] = anomaly;
+    if (duplicateIndex >= 0) {
+      // The same proof may apply to two models. Keep the one for the weaker model.
+      if (getModelRank(anomaly) < getModelRank(this.found[duplicateIndex]!))
+        this.found[duplicateIndex] = anomaly;
       return;
     }
     this.counts.set(anomaly.name, (this.counts.get(anomaly.name) ?? 0) + 1);
     this.found.push(anomaly);
   }
 
-  /** Rank of the weakest model that is ruled out; `Infinity`: none is. */
+  /** Returns the rank of the weakest model that is ruled out, or `Infinity` if none is. */
   ruledOutFrom(): number {
-    return Math.min(...this.found.map(rankOf));
+    return Math.min(...this.found.map(getModelRank));
   }
 
-  /** One that is not a cycle. */
+  /** Adds an anomaly that is not a cycle. */
   addDirect(
     name: AnomalyName,
     rulesOut: TransactionModel | undefined,
@@ -51,20 +55,23 @@ export class Anomalies {
   }
 }
 
-const rankOf = ({ rulesOut }: Anomaly): number =>
+const getModelRank = ({ rulesOut }: Anomaly): number =>
   rulesOut === undefined ? Number.POSITIVE_INFINITY : transactionModels.indexOf(rulesOut);
 
-/** The models that anomalies rule out are broken, those in `open` unknown, all others hold. */
-export function reportOn(
+/**
+ * Builds the report. Models that an anomaly rules out are broken, those in `undecided` are unknown,
+ * and all others hold.
+ */
+export function createTransactionReport(
   anomalies: Anomalies,
-  open: ReadonlySet<TransactionModel>,
+  undecided: ReadonlySet<TransactionModel>,
 ): TransactionReport {
   const weakest = anomalies.ruledOutFrom();
-  const verdictOf = (model: TransactionModel, rank: number): Verdict => {
+  const decideVerdict = (model: TransactionModel, rank: number): Verdict => {
     if (rank >= weakest) return "broken";
-    return open.has(model) ? "unknown" : "holds";
+    return undecided.has(model) ? "unknown" : "holds";
   };
-  const verdicts = transactionModels.map(verdictOf);
+  const verdicts = transactionModels.map(decideVerdict);
   const models = Object.fromEntries(
     transactionModels.map((model, rank) => [model, verdicts[rank]!]),
   ) as Record<TransactionModel, Verdict>;

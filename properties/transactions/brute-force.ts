@@ -1,50 +1,60 @@
 import { type TransactionModel, transactionModels } from "./transaction-history.ts";
 
-/** A small history laid bare; transactions and keys by number, all of them committed. */
+/**
+ * A small history of committed transactions with all relations explicit. Transactions and keys are
+ * numbers.
+ */
 export interface SmallHistory {
-  /** By transaction, in the order of reading: from whom; -1 for the initial value. */
+  /** Each transaction's reads in order. `from` is the writer, or -1 for the initial value. */
   readonly reads: readonly (readonly { readonly key: number; readonly from: number }[])[];
-  /** By transaction: the keys that it writes. */
+  /** The keys that each transaction writes. */
   readonly writes: readonly (readonly number[])[];
-  /** Whether one comes before the other in their process. */
+  /** True if `one` precedes `two` in the same process. */
   isBefore(one: number, two: number): boolean;
-  /** Whether one had ended when the other began. */
+  /** True if `one` ended before `two` began. */
   hadEnded(one: number, two: number): boolean;
-  /** Whether one's version of the key is known to come before the other's. */
+  /**
+   * True if the version of the key that `one` wrote is known to precede the version that `two`
+   * wrote.
+   */
   isOlder(key: number, one: number, two: number): boolean;
 }
 
-/** What a model adds to the order of commits. */
-interface Demands {
+/** The constraints that a model places on the commit order. */
+interface ModelConstraints {
   readonly sessions: boolean;
   readonly realtime: boolean;
-  /** Whether `other` must have been seen by the reader at its read number `place`. */
-  isSeen(other: number, reader: number, place: number, order: Order): boolean;
+  /** True if `other` must be visible to the reader's read at the given index. */
+  isSeen(other: number, reader: number, readIndex: number, order: CommitOrder): boolean;
 }
 
-/** By transaction its place in an order of commits; the initial state is at -1. */
-type Order = (transaction: number) => number;
+/** Maps a transaction to its position in a commit order. The initial state is at -1. */
+type CommitOrder = (transaction: number) => number;
 
 /**
- * The slow and obvious answer, to check the quick ones by: tries every order of commits against the
- * axioms of Biswas and Enea (OOPSLA 2019, figure 2 and section 2.2): whoever is seen by a reader,
- * writes what it reads, and is not whom it reads from comes before that one. For up to about six
- * transactions. Returns the models that hold. `sessions`: whether all models bind processes;
- * `monotonic`: whether read committed sees what was read from before.
+ * Returns the models that hold, by brute force, as a reference for testing the fast checkers. It is
+ * practical for up to about six transactions. It tries every commit order against the axiom of
+ * Biswas and Enea (OOPSLA 2019, figure 2 and section 2.2): if a transaction is visible to a read
+ * and writes its key, it must commit before the transaction that the read observed.
+ *
+ * If `sessions` is set, every model requires session order. If `monotonic` is set, read committed
+ * makes the writers of earlier reads visible.
  */
-export function modelsOf(
+export function findModelsByBruteForce(
   history: SmallHistory,
   { sessions, monotonic }: { readonly sessions: boolean; readonly monotonic: boolean },
 ): ReadonlySet<TransactionModel> {
   const direct = (other: number, reader: number): boolean =>
     history.reads[reader]!.some(({ from }) => from === other) ||
     (sessions && history.isBefore(other, reader));
-  const demands: Readonly<Record<Exclude<TransactionModel, "read-uncommitted">, Demands>> = {
+  const constraints: Readonly<
+    Record<Exclude<TransactionModel, "read-uncommitted">, ModelConstraints>
+  > = {
     "read-committed": {
       sessions,
       realtime: false,
-      isSeen: (other, reader, place) =>
-        monotonic && history.reads[reader]!.slice(0, place).some(({ from }) => from === other),
+      isSeen: (other, reader, readIndex) =>
+        monotonic && history.reads[reader]!.slice(0, readIndex).some(({ from }) => from === other),
     },
     "read-atomic": { sessions, realtime: false, isSeen: direct },
     causal: {
@@ -61,34 +71,39 @@ export function modelsOf(
     "strong-session-serializable": { sessions: true, realtime: false, isSeen: comesBefore },
     "strict-serializable": { sessions: true, realtime: true, isSeen: comesBefore },
   };
-  const orders = ordersOf(history.reads.length);
+  const orders = listOrders(history.reads.length);
   const holds = (model: TransactionModel): boolean =>
-    model !== "read-uncommitted" && orders.some((order) => isLegal(history, order, demands[model]));
+    model !== "read-uncommitted" &&
+    orders.some((order) => isLegal(history, order, constraints[model]));
   return new Set(transactionModels.filter(holds));
 }
 
-const comesBefore = (other: number, reader: number, _: number, order: Order): boolean =>
+const comesBefore = (other: number, reader: number, _: number, order: CommitOrder): boolean =>
   order(other) < order(reader);
 
-function isLegal(history: SmallHistory, order: Order, demands: Demands): boolean {
+function isLegal(
+  history: SmallHistory,
+  order: CommitOrder,
+  constraints: ModelConstraints,
+): boolean {
   const all = [...history.reads.keys()];
   const mustPrecede = (one: number, two: number): boolean =>
     history.reads[two]!.some(({ from }) => from === one) ||
-    (demands.sessions && history.isBefore(one, two)) ||
-    (demands.realtime && history.hadEnded(one, two)) ||
+    (constraints.sessions && history.isBefore(one, two)) ||
+    (constraints.realtime && history.hadEnded(one, two)) ||
     history.writes[one]!.some((key) => history.isOlder(key, one, two));
   if (all.some((one) => all.some((two) => order(one) > order(two) && mustPrecede(one, two)))) {
     return false;
   }
   return all.every((reader) =>
-    history.reads[reader]!.every(({ key, from }, place) =>
+    history.reads[reader]!.every(({ key, from }, readIndex) =>
       all.every(
         (other) =>
           other === from ||
           other === reader ||
           order(other) < order(from) ||
           !history.writes[other]!.includes(key) ||
-          !demands.isSeen(other, reader, place, order),
+          !constraints.isSeen(other, reader, readIndex, order),
       ),
     ),
   );
@@ -109,12 +124,15 @@ function isCausallyBefore(
   return one !== two && past.includes(one);
 }
 
-/** Prefix and conflict: a snapshot has all up to somebody seen, or up to a rival writer. */
+/**
+ * The prefix and conflict axioms: a snapshot contains everything up to a transaction that the
+ * reader observed, or up to an earlier transaction that wrote one of the same keys.
+ */
 function isInSnapshot(
   history: SmallHistory,
   one: number,
   reader: number,
-  order: Order,
+  order: CommitOrder,
   direct: (other: number, reader: number) => boolean,
 ): boolean {
   const writes = history.writes[reader]!;
@@ -127,23 +145,23 @@ function isInSnapshot(
   );
 }
 
-const known = new Map<number, readonly Order[]>();
+const orderCache = new Map<number, readonly CommitOrder[]>();
 
-/** All orders of so many transactions. */
-function ordersOf(count: number): readonly Order[] {
-  const before = known.get(count);
-  if (before !== undefined) return before;
-  const orders = permutationsOf([...Array(count).keys()]).map((sequence): Order => {
-    const places = sequence.map((_, transaction) => sequence.indexOf(transaction));
-    return (transaction) => places[transaction] ?? -1;
+/** Returns all orders of `count` transactions. */
+function listOrders(count: number): readonly CommitOrder[] {
+  const cached = orderCache.get(count);
+  if (cached !== undefined) return cached;
+  const orders = listPermutations([...Array(count).keys()]).map((sequence): CommitOrder => {
+    const positions = sequence.map((_, transaction) => sequence.indexOf(transaction));
+    return (transaction) => positions[transaction] ?? -1;
   });
-  known.set(count, orders);
+  orderCache.set(count, orders);
   return orders;
 }
 
-function permutationsOf(left: readonly number[]): number[][] {
-  if (left.length === 0) return [[]];
-  return left.flatMap((first) =>
-    permutationsOf(left.filter((each) => each !== first)).map((rest) => [first, ...rest]),
+function listPermutations(remaining: readonly number[]): number[][] {
+  if (remaining.length === 0) return [[]];
+  return remaining.flatMap((first) =>
+    listPermutations(remaining.filter((each) => each !== first)).map((rest) => [first, ...rest]),
   );
 }

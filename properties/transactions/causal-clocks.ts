@@ -1,23 +1,24 @@
 import type { RegisterIndex } from "./register-index.ts";
-import { membersOf, type Precede } from "./seen-writers.ts";
+import { type AddPrecedence, listSessionMembers } from "./visible-writers.ts";
 
-/** More would take a gigabyte. */
-const clocksAtMost = 268_435_456;
+/** More vector clock entries than this would take over a gigabyte. */
+const maxClockEntries = 268_435_456;
 
 export const hasRoomForClocks = ({ transactions, sessions }: RegisterIndex): boolean =>
-  transactions.length * sessions.count <= clocksAtMost;
+  transactions.length * sessions.count <= maxClockEntries;
 
 /**
- * Causal consistency: seen is all that came before the reader by sessions and reading-from, as
- * clocks tell that have an entry for each session; of a session the last to write the key will do
- * (AWDIT, PLDI 2025, section 4). `order`: the transactions, each after all it read from.
+ * Adds the commit order constraints of causal consistency. Every transaction that precedes a reader
+ * through session order and reads-from is visible to it. Vector clocks with one entry per session
+ * track this, and only each session's last writer of a key matters (AWDIT, PLDI 2025, section 4).
+ * `order` must list each transaction after all that it read from.
  */
 export function addCausalWriters(
   index: RegisterIndex,
   order: Iterable<number>,
-  precede: Precede,
+  precede: AddPrecedence,
 ): void {
-  const clocks = new Clocks(index);
+  const clocks = new VectorClocks(index);
   const writers = new WritersByKey(index);
   const { reads, transactions } = index;
   for (const reader of order) {
@@ -27,7 +28,7 @@ export function addCausalWriters(
       const from = reads.from[row]!;
       writers.forEachLast(reads.key[row]!, clocks, reader, (writer) => {
         if (writer === from) return;
-        // What came before it anyway need not be said again.
+        // Skip a constraint that the causal order already implies.
         if (from < transactions.length && clocks.isBefore(writer, from)) return;
         precede(writer, from, reader, reads.key[row]!);
       });
@@ -35,11 +36,14 @@ export function addCausalWriters(
   }
 }
 
-/** By transaction and session: how many transactions of that session come before it. */
-class Clocks {
+/**
+ * Vector clocks: for each transaction and session, the number of that session's transactions that
+ * causally precede it.
+ */
+class VectorClocks {
   private readonly index: RegisterIndex;
   private readonly entries: Int32Array;
-  /** By transaction: how many of its session come before it. */
+  /** The position of each transaction within its session. */
   readonly place: Int32Array;
 
   constructor(index: RegisterIndex) {
@@ -47,7 +51,7 @@ class Clocks {
     const { transactions, sessions } = index;
     this.entries = new Int32Array(transactions.length * sessions.count);
     this.place = new Int32Array(transactions.length);
-    for (const members of membersOf(sessions)) {
+    for (const members of listSessionMembers(sessions)) {
       members.forEach((member, place) => {
         this.place[member] = place;
       });
@@ -75,8 +79,8 @@ class Clocks {
         entries[to + session] = entries[from + session]!;
       }
     }
-    const own = to + of[other]!;
-    if (this.place[other]! >= entries[own]!) entries[own] = this.place[other]! + 1;
+    const entryIndex = to + of[other]!;
+    if (this.place[other]! >= entries[entryIndex]!) entries[entryIndex] = this.place[other]! + 1;
   }
 
   isBefore(transaction: number, other: number): boolean {
@@ -88,10 +92,13 @@ class Clocks {
   }
 }
 
-/** For each key who wrote it, session by session in order. */
+/** The writers of each key, grouped by session and in session order. */
 class WritersByKey {
   private readonly sessions: RegisterIndex["sessions"];
-  /** By key, and one more: its first group; by group, and one more: its first row. */
+  /**
+   * `groups` holds the first group of each key, and `start` holds the first row of each group. Both
+   * end with a sentinel.
+   */
   private readonly groups: Int32Array;
   private readonly start: number[] = [];
   private readonly writers: Int32Array;
@@ -103,7 +110,7 @@ class WritersByKey {
     for (let key = 0; key < keys.length; key += 1) ends[key + 1]! += ends[key]!;
     const next = ends.slice();
     this.writers = new Int32Array(writes.key.length);
-    for (const members of membersOf(sessions)) {
+    for (const members of listSessionMembers(sessions)) {
       for (const member of members) {
         for (let row = writes.start[member]!; row < writes.start[member + 1]!; row += 1) {
           this.writers[next[writes.key[row]!]!++] = member;
@@ -124,16 +131,21 @@ class WritersByKey {
     this.groups[key + 1] = this.start.length;
   }
 
-  /** Of each session the last to write the key before `reader`. */
-  forEachLast(key: number, clocks: Clocks, reader: number, visit: (writer: number) => void): void {
+  /** Visits each session's last writer of the key that causally precedes `reader`. */
+  forEachLast(
+    key: number,
+    clocks: VectorClocks,
+    reader: number,
+    visit: (writer: number) => void,
+  ): void {
     for (let group = this.groups[key]!; group < this.groups[key + 1]!; group += 1) {
       const first = this.start[group]!;
-      const seen = clocks.seen(reader, this.sessions.of[this.writers[first]!]!);
-      if (seen === 0) continue;
+      const visibleCount = clocks.seen(reader, this.sessions.of[this.writers[first]!]!);
+      if (visibleCount === 0) continue;
       let [low, high] = [first, this.start[group + 1]!];
       while (low < high) {
         const middle = (low + high) >>> 1;
-        if (clocks.place[this.writers[middle]!]! < seen) low = middle + 1;
+        if (clocks.place[this.writers[middle]!]! < visibleCount) low = middle + 1;
         else high = middle;
       }
       if (low > first) visit(this.writers[low - 1]!);

@@ -1,16 +1,19 @@
+import { toCycleStep } from "./explanations.ts";
 import type { Footprints } from "./footprints.ts";
-import { missedOf } from "./fractured-reads.ts";
+import { findMissedWrite } from "./fractured-reads.ts";
 import type { CycleSearch } from "./graph/cycles.ts";
 import { type Digraph, process, wr } from "./graph/dependency-graph.ts";
-import type { Missed } from "./missed.ts";
-import { stepOf } from "./words.ts";
+import type { MissedVersion } from "./missed-version.ts";
 
-/** The first reader of a part that missed a version of its causal past, as far as the steps go. */
-export function causalViolationOf(
+/**
+ * Finds the first reader in a component that missed a write in its causal past, within the search
+ * budget.
+ */
+export function findCausalViolation(
   part: Digraph,
   footprints: Footprints,
   search: CycleSearch,
-): Missed | undefined {
+): MissedVersion | undefined {
   const past = new CausalPast(part, search);
   for (let reader = 0; reader < part.size; reader += 1) {
     if (search.allowance.steps <= 0) return undefined;
@@ -21,14 +24,17 @@ export function causalViolationOf(
   return undefined;
 }
 
-/** Walks a part backwards along what was read, and along processes where they count. */
+/**
+ * Searches a component backward along reads-from edges, and along process edges if session order
+ * applies.
+ */
 class CausalPast {
   private readonly part: Digraph;
   private readonly search: CycleSearch;
-  /** By node: the edges that lead to it. */
+  /** The incoming edges of each node. */
   private readonly incoming: readonly (readonly number[])[];
   private readonly seen: Int32Array;
-  /** By node: the edge by which a walk left it towards the reader. */
+  /** For each node, the edge that leads from it toward the reader. */
   private readonly left: Int32Array;
 
   constructor(part: Digraph, search: CycleSearch) {
@@ -44,7 +50,7 @@ class CausalPast {
     this.incoming = incoming;
   }
 
-  missedBy(reader: number, footprints: Footprints): Missed | undefined {
+  missedBy(reader: number, footprints: Footprints): MissedVersion | undefined {
     const { source, origin } = this.part;
     const round = reader + 1;
     const queue = [reader];
@@ -57,7 +63,7 @@ class CausalPast {
         this.seen[before] = round;
         this.left[before] = edge;
         const writes = footprints.writes.get(origin[before]!);
-        const missed = missedOf(origin[reader]!, writes, footprints);
+        const missed = findMissedWrite(origin[reader]!, writes, footprints);
         if (missed !== undefined) return this.told(before, reader, missed);
         queue.push(before);
       }
@@ -65,7 +71,11 @@ class CausalPast {
     return undefined;
   }
 
-  private told(writer: number, reader: number, missed: Pick<Missed, "key" | "position">): Missed {
+  private told(
+    writer: number,
+    reader: number,
+    missed: Pick<MissedVersion, "key" | "position">,
+  ): MissedVersion {
     const { target, origin } = this.part;
     const path: number[] = [];
     for (let node = writer; node !== reader; node = target[this.left[node]!]!) {
@@ -75,7 +85,7 @@ class CausalPast {
       ...missed,
       reader: origin[reader]!,
       writer: origin[writer]!,
-      path: path.map((edge) => stepOf(this.part, edge, origin[target[edge]!]!, this.search)),
+      path: path.map((edge) => toCycleStep(this.part, edge, origin[target[edge]!]!, this.search)),
     };
   }
 }

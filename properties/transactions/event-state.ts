@@ -1,15 +1,18 @@
-import { beginning, type EventPlan } from "./event-plan.ts";
+import { type EventPlan, initialStateEvent } from "./event-plan.ts";
 import type { Digraph } from "./graph/dependency-graph.ts";
 
-/** How far an order has come: what each key holds, and who may come next. */
+/**
+ * The state after a prefix of an event order: the last writer of each key, and which events can
+ * come next.
+ */
 export class EventState {
   private readonly plan: EventPlan;
   private readonly graph: Digraph;
-  /** By event: how many that must come before it are not done. */
+  /** For each event, the number of its predecessors that are not yet ordered. */
   private readonly waiting: Int32Array;
-  /** By key: the event that wrote it last, and those before it. */
+  /** For each key, the stack of events that wrote it, with the latest on top. */
   private readonly holders = new Map<number, number[]>();
-  /** By key and writer: how many readers of that are not done. */
+  /** For each key and writer, the number of readers of that write that are not yet ordered. */
   private readonly readers = new Map<number, Map<number, number>>();
   private readonly reserved = new Set<number>();
 
@@ -23,7 +26,10 @@ export class EventState {
     }
   }
 
-  /** Whether the event reads what is there, and takes away nothing that others must read. */
+  /**
+   * True if the event reads the current values and overwrites no value that another event still has
+   * to read.
+   */
   isPossible(event: number): boolean {
     if (this.waiting[event] !== 0) return false;
     const planned = this.plan.events[event];
@@ -32,12 +38,12 @@ export class EventState {
     if (reads.some(({ key, from }) => this.holderOf(key) !== from)) return false;
     if (reserves.some((key) => this.reserved.has(key))) return false;
     return writes.every((key) => {
-      const left = this.readers.get(key)?.get(this.holderOf(key)) ?? 0;
-      return left === (reads.some((read) => read.key === key) ? 1 : 0);
+      const remainingReaders = this.readers.get(key)?.get(this.holderOf(key)) ?? 0;
+      return remainingReaders === (reads.some((read) => read.key === key) ? 1 : 0);
     });
   }
 
-  /** Whether it changes nothing that others could miss. */
+  /** True if the event neither writes nor reserves a key, so it cannot affect other events. */
   isFree(event: number): boolean {
     const planned = this.plan.events[event];
     return planned === undefined || planned.writes.length + planned.reserves.length === 0;
@@ -55,7 +61,7 @@ export class EventState {
     }
   }
 
-  /** Undoes the last `take` not undone. */
+  /** Reverts the most recent `take`. */
   putBack(event: number): void {
     this.release(event, 1);
     const planned = this.plan.events[event];
@@ -74,7 +80,7 @@ export class EventState {
   }
 
   private holderOf(key: number): number {
-    return this.holders.get(key)?.at(-1) ?? beginning;
+    return this.holders.get(key)?.at(-1) ?? initialStateEvent;
   }
 
   private countReaders(key: number, from: number, change: number): void {

@@ -1,35 +1,48 @@
-import type { Observed } from "./observed.ts";
+import type { ObservedVersions } from "./observed-versions.ts";
 
-/** Where a transaction read or wrote: the number of the key and the place among its versions. */
-export interface Place {
+/**
+ * A read or written version, identified by the key's number and the position among its versions.
+ */
+export interface VersionPosition {
   readonly key: number;
   readonly position: number;
 }
 
-/** What some transactions read and wrote, by transaction. */
+/** The versions that each transaction read and wrote. */
 export interface Footprints {
-  readonly reads: ReadonlyMap<number, readonly Place[]>;
-  readonly writes: ReadonlyMap<number, readonly Place[]>;
+  readonly reads: ReadonlyMap<number, readonly VersionPosition[]>;
+  readonly writes: ReadonlyMap<number, readonly VersionPosition[]>;
 }
 
-/** Of the transactions in `members` alone. */
-export function footprintsOf({ keys, reads }: Observed, members: ReadonlySet<number>): Footprints {
-  const footprints = { reads: new Map<number, Place[]>(), writes: new Map<number, Place[]>() };
-  const note = (to: Map<number, Place[]>, transaction: number, key: number, position: number) => {
+/** Collects the footprints of the transactions in `members`. */
+export function collectFootprints(
+  { keys, reads }: ObservedVersions,
+  members: ReadonlySet<number>,
+): Footprints {
+  const footprints = {
+    reads: new Map<number, VersionPosition[]>(),
+    writes: new Map<number, VersionPosition[]>(),
+  };
+  const record = (
+    to: Map<number, VersionPosition[]>,
+    transaction: number,
+    key: number,
+    position: number,
+  ) => {
     if (!members.has(transaction)) return;
-    const places = to.get(transaction);
-    if (places === undefined) to.set(transaction, [{ key, position }]);
-    else places.push({ key, position });
+    const positions = to.get(transaction);
+    if (positions === undefined) to.set(transaction, [{ key, position }]);
+    else positions.push({ key, position });
   };
   keys.forEach(({ writers, late }, key) => {
     writers.forEach((writer, position) => {
-      note(footprints.writes, writer, key, position);
+      record(footprints.writes, writer, key, position);
     });
-    for (const writer of late) note(footprints.writes, writer, key, writers.length);
+    for (const writer of late) record(footprints.writes, writer, key, writers.length);
   });
   reads.transaction.forEach((reader, read) => {
     const position = reads.position[read]!;
-    if (position >= 0) note(footprints.reads, reader, reads.key[read]!, position);
+    if (position >= 0) record(footprints.reads, reader, reads.key[read]!, position);
   });
   return footprints;
 }

@@ -1,38 +1,39 @@
-import type { Footprints, Place } from "./footprints.ts";
+import { explainDependency, toCycleStep } from "./explanations.ts";
+import type { Footprints, VersionPosition } from "./footprints.ts";
 import type { CycleSearch } from "./graph/cycles.ts";
 import { type Digraph, wr } from "./graph/dependency-graph.ts";
-import type { Missed } from "./missed.ts";
+import type { MissedVersion } from "./missed-version.ts";
 import { overlaps } from "./order-edges.ts";
 import type { CycleStep, Key } from "./transaction-history.ts";
-import { becauseOf, stepOf } from "./words.ts";
 
 /**
- * Reads that missed a version made by a transaction that the same reader read from; with sessions
- * also by an earlier transaction of its process.
+ * Finds reads that missed a write by a transaction that the same reader also read from. With
+ * session order, it also finds reads that missed a write by an earlier transaction of the same
+ * process.
  */
-export function fracturedReadsOf(
+export function findFracturedReads(
   part: Digraph,
   footprints: Footprints,
   search: CycleSearch,
-): Missed[] {
-  const found: Missed[] = [];
+): MissedVersion[] {
+  const found: MissedVersion[] = [];
   part.source.forEach((source, edge) => {
     if (part.kind[edge] !== wr) return;
     const writer = part.origin[source]!;
     const reader = part.origin[part.target[edge]!]!;
-    const missed = missedOf(reader, footprints.writes.get(writer), footprints);
+    const missed = findMissedWrite(reader, footprints.writes.get(writer), footprints);
     if (missed === undefined) return;
-    found.push({ ...missed, reader, writer, path: [stepOf(part, edge, reader, search)] });
+    found.push({ ...missed, reader, writer, path: [toCycleStep(part, edge, reader, search)] });
   });
-  return search.sessions ? [...found, ...missedInSessions(part, footprints, search)] : found;
+  return search.sessions ? [...found, ...findMissedSessionWrites(part, footprints, search)] : found;
 }
 
-/** The first place of `writes` that a reader should have seen and did not. */
-export function missedOf(
+/** Returns the first of `writes` that the reader should have observed but missed. */
+export function findMissedWrite(
   reader: number,
-  writes: readonly Place[] | undefined,
+  writes: readonly VersionPosition[] | undefined,
   footprints: Footprints,
-): Place | undefined {
+): VersionPosition | undefined {
   const reads = footprints.reads.get(reader);
   if (reads === undefined || writes === undefined) return undefined;
   return writes.find((write) =>
@@ -40,24 +41,28 @@ export function missedOf(
   );
 }
 
-interface Newest extends Place {
+interface LatestWrite extends VersionPosition {
   readonly writer: number;
 }
 
-function missedInSessions(part: Digraph, footprints: Footprints, search: CycleSearch): Missed[] {
+function findMissedSessionWrites(
+  part: Digraph,
+  footprints: Footprints,
+  search: CycleSearch,
+): MissedVersion[] {
   const { transactions } = search;
-  const byProcess = new Map<Key, Map<number, Newest>>();
-  const found: Missed[] = [];
+  const byProcess = new Map<Key, Map<number, LatestWrite>>();
+  const found: MissedVersion[] = [];
   for (const member of part.origin) {
     const transaction = transactions[member];
     if (transaction === undefined) continue;
-    const newest = byProcess.get(transaction.process) ?? new Map<number, Newest>();
+    const newest = byProcess.get(transaction.process) ?? new Map<number, LatestWrite>();
     byProcess.set(transaction.process, newest);
     for (const read of footprints.reads.get(member) ?? []) {
       const write = newest.get(read.key);
       if (write === undefined || write.position < read.position) continue;
       if (overlaps(transactions[write.writer]!, transaction)) continue;
-      const path = [processStep(write.writer, member, search)];
+      const path = [createProcessStep(write.writer, member, search)];
       found.push({ ...write, reader: member, path });
     }
     if (transaction.status !== "ok") continue;
@@ -69,7 +74,7 @@ function missedInSessions(part: Digraph, footprints: Footprints, search: CycleSe
   return found;
 }
 
-function processStep(from: number, to: number, search: CycleSearch): CycleStep {
-  const because = becauseOf(search, "process", from, to, -1, -1);
+function createProcessStep(from: number, to: number, search: CycleSearch): CycleStep {
+  const because = explainDependency(search, "process", from, to, -1, -1);
   return { from, to, kind: "process", key: undefined, because };
 }

@@ -1,80 +1,88 @@
 /**
- * Isolation of transactions on registers when every version is known: what a simulator, or a store
- * that tells its versions, makes of a history. All dependencies are then there to see, and every
- * verdict is the definition's.
+ * Checks the isolation of register transactions when every version number is known, as in a
+ * simulator or a store that reports versions. All dependencies are then visible, so every verdict
+ * follows directly from the definitions.
  */
 
 import { Anomalies } from "./anomalies.ts";
-import { judge, type TransactionOptions } from "./judge.ts";
-import { judgeLostUpdate } from "./lost-update.ts";
-import { type KeyVersions, type Observed, unknownWriter, type VersionRead } from "./observed.ts";
+import { checkLostUpdate } from "./lost-update.ts";
+import {
+  type KeyVersions,
+  type ObservedVersions,
+  unknownWriter,
+  type VersionRead,
+} from "./observed-versions.ts";
 import type {
   RegisterHistory,
   RegisterOperation,
   TransactionReport,
-  Written,
+  WrittenValue,
 } from "./transaction-history.ts";
-import { type VersionIndex, type VersionKey, versionIndexOf } from "./version-index.ts";
-import { judgeVersionRead, judgeWriters } from "./version-reads.ts";
+import { buildVersionIndex, type VersionIndex, type VersionKey } from "./version-index.ts";
+import { checkVersionOrder, type TransactionOptions } from "./version-order-checker.ts";
+import { checkDuplicateVersionWriters, checkVersionRead } from "./version-reads.ts";
 
 /**
- * Reads without a version are not looked at. A write without one is taken for the maker of the
- * version with its value that somebody read and nobody else made, if it alone can be; otherwise it
- * is taken not to have happened.
+ * Reads without a version are ignored. A write without a version is assigned the version of a read
+ * that returned its value, if it is the only possible writer of that version. Otherwise it is
+ * assumed not to have happened.
  */
 export function checkKnownVersions(
   history: RegisterHistory,
   options: TransactionOptions = {},
 ): TransactionReport {
-  const index = versionIndexOf(history);
+  const index = buildVersionIndex(history);
   const anomalies = new Anomalies();
-  const chains = index.keys.map((entry) => chainOf(index, entry));
+  const chains = index.keys.map((entry) => buildVersionChain(index, entry));
   chains.forEach(({ makers }, key) => {
-    judgeWriters(index, index.keys[key]!, makers, anomalies);
+    checkDuplicateVersionWriters(index, index.keys[key]!, makers, anomalies);
   });
   const observed = observe(index, chains);
   addReadAnomalies(index, chains, observed, anomalies);
-  return judge(observed, anomalies, options);
+  return checkVersionOrder(observed, anomalies, options);
 }
 
-/** The versions of one key in their order. */
-interface Chain {
+/** The versions of one key, in order. */
+interface VersionChain {
   readonly versions: KeyVersions;
-  /** By version number: its place. */
+  /** Maps a version number to its position. */
   readonly places: ReadonlyMap<number, number>;
-  /** By place: who made it, failed or not. */
+  /** The writer at each position, including failed transactions. */
   readonly makers: readonly number[];
 }
 
-function chainOf({ transactions }: VersionIndex, entry: VersionKey): Chain {
+function buildVersionChain({ transactions }: VersionIndex, entry: VersionKey): VersionChain {
   const { key, writes, reads } = entry;
-  const numbers = Float64Array.from(new Set([...writes.version, ...reads.version])).sort(); // as numbers
+  const numbers = Float64Array.from(new Set([...writes.version, ...reads.version])).sort(); // A typed array sorts numerically.
   const known = numbers.filter((version) => version > 0);
   const places = new Map<number, number>();
   known.forEach((version, place) => {
     places.set(version, place);
   });
   const makers = new Array<number>(known.length).fill(unknownWriter);
-  const values = new Array<Written | null | undefined>(known.length).fill(undefined);
+  const values = new Array<WrittenValue | null | undefined>(known.length).fill(undefined);
   reads.transaction.forEach((reader, row) => {
     const place = places.get(reads.version[row]!);
     if (place === undefined) return;
     values[place] ??= transactions[reader]!.operations[reads.place[row]!]!.value;
-    const maker = entry.unplaced.get(values[place] ?? null);
-    makers[place] = maker === undefined || maker < 0 ? unknownWriter : maker;
+    const candidate = entry.unplaced.get(values[place] ?? null);
+    makers[place] = candidate === undefined || candidate < 0 ? unknownWriter : candidate;
   });
   writes.transaction.forEach((writer, row) => {
     const place = places.get(writes.version[row]!)!;
     makers[place] = writer;
     values[place] = transactions[writer]!.operations[writes.place[row]!]!.value;
   });
-  const writers = makers.map((maker) =>
-    maker >= 0 && transactions[maker]!.status === "fail" ? unknownWriter : maker,
+  const writers = makers.map((candidate) =>
+    candidate >= 0 && transactions[candidate]!.status === "fail" ? unknownWriter : candidate,
   );
   return { versions: { key, values, writers, late: [] }, places, makers };
 }
 
-function observe({ transactions, keys }: VersionIndex, chains: readonly Chain[]): Observed {
+function observe(
+  { transactions, keys }: VersionIndex,
+  chains: readonly VersionChain[],
+): ObservedVersions {
   const columns = { transaction: [] as number[], key: [] as number[], position: [] as number[] };
   keys.forEach(({ reads }, key) => {
     const { places } = chains[key]!;
@@ -89,8 +97,8 @@ function observe({ transactions, keys }: VersionIndex, chains: readonly Chain[])
 
 function addReadAnomalies(
   { transactions, keys }: VersionIndex,
-  chains: readonly Chain[],
-  { reads }: Observed,
+  chains: readonly VersionChain[],
+  { reads }: ObservedVersions,
   anomalies: Anomalies,
 ): void {
   const lastReaders = new Map<number, number>();
@@ -108,9 +116,9 @@ function addReadAnomalies(
         versions,
         position,
       };
-      judgeVersionRead(read, makers[position - 1] ?? unknownWriter, anomalies);
+      checkVersionRead(read, makers[position - 1] ?? unknownWriter, anomalies);
       if (transactions[reader]!.operations.length > 1) {
-        judgeLostUpdate(read, lastReaders, anomalies);
+        checkLostUpdate(read, lastReaders, anomalies);
       }
       number += 1;
     });

@@ -3,10 +3,10 @@ import { type Digraph, through } from "./graph/dependency-graph.ts";
 import type { Transaction } from "./transaction-history.ts";
 
 /**
- * All events and relays in an order worth trying: that in which the transactions were asked for,
- * relays before whom they lead to. Undefined for a history without times.
+ * Returns a promising first order for the search: events by transaction start time, with each relay
+ * before its targets. Returns undefined for a history without times.
  */
-export function likelyOrder(
+export function guessEventOrder(
   { events }: EventPlan,
   graph: Digraph,
   transactions: readonly Transaction<unknown>[],
@@ -24,7 +24,7 @@ export function likelyOrder(
   });
   const isEvent = (node: number): number => (node < events.length ? 1 : 0);
   const order = Int32Array.from(times.keys());
-  // Not by subtraction alone: a relay to nobody is infinitely late, and so may another be.
+  // Subtraction would give NaN, because relays without targets have an infinite time.
   return order.sort((one, two) => {
     if (times[one] !== times[two]) return times[one]! < times[two]! ? -1 : 1;
     return isEvent(one) - isEvent(two) || one - two;

@@ -1,13 +1,14 @@
 import type { Anomalies } from "./anomalies.ts";
-import type { VersionRead } from "./observed.ts";
+import { createTransactionNamer, describeTransactionOperation } from "./explanations.ts";
+import type { VersionRead } from "./observed-versions.ts";
 import type { ListOperation, RegisterOperation } from "./transaction-history.ts";
-import { nameIn, told } from "./words.ts";
 
 /**
- * Somebody's write came between a transaction's read of an item and its own write to it.
- * `lastReaders`: by key a transaction that read all that anybody saw of it, and wrote unseen.
+ * Reports a lost update: another transaction's write came between a transaction's read of an item
+ * and its own write to it. `lastReaders` maps each key to a transaction that read its last observed
+ * version and then made an unobserved write.
  */
-export function judgeLostUpdate<Operation extends ListOperation | RegisterOperation>(
+export function checkLostUpdate<Operation extends ListOperation | RegisterOperation>(
   { transactions, reader, place, key: number, versions, position }: VersionRead<Operation>,
   lastReaders: Map<number, number>,
   anomalies: Anomalies,
@@ -29,8 +30,8 @@ export function judgeLostUpdate<Operation extends ListOperation | RegisterOperat
     lastReaders.set(number, other ?? reader);
   }
   if (other === undefined || other === reader || anomalies.isFull("lost-update")) return;
-  const nameOf = nameIn(transactions);
-  const what = write.kind === "append" ? "appended to" : "wrote";
-  const proof = `${nameOf(reader)} ${told(operations[place]!)} and ${told(write)}; ${nameOf(other)} ${what} ${key} in between, or after the same read.`;
+  const nameOf = createTransactionNamer(transactions);
+  const verb = write.kind === "append" ? "appended to" : "wrote";
+  const proof = `${nameOf(reader)} ${describeTransactionOperation(operations[place]!)} and ${describeTransactionOperation(write)}, but ${nameOf(other)} ${verb} ${key} in between or after reading the same version.`;
   anomalies.addDirect("lost-update", "snapshot-isolation", [other, reader], proof);
 }

@@ -1,11 +1,11 @@
 import { type Dependencies, process, realtime, through } from "./graph/dependency-graph.ts";
 import type { Key, Transaction } from "./transaction-history.ts";
 
-const nobody = -1;
+const none = -1;
 
 /**
- * The order in which each process asked. A transaction that nobody knows the end of may take
- * effect at any later time, so it comes after what its process did before it and before nothing.
+ * Adds edges for the order of transactions within each process. A transaction with an unknown
+ * outcome may take effect at any later time, so it has a predecessor but no successor.
  */
 export function addProcessOrder(
   graph: Dependencies,
@@ -16,59 +16,66 @@ export function addProcessOrder(
     if (transaction.status === "fail") return;
     const before = last.get(transaction.process);
     if (before !== undefined && !overlaps(transactions[before]!, transaction)) {
-      graph.add(before, index, process, nobody, nobody);
+      graph.add(before, index, process, none, none);
     }
     if (transaction.status === "ok") last.set(transaction.process, index);
   });
 }
 
-/** Some clients have several transactions under way; these bind one another to nothing. */
+/**
+ * True if two transactions of one client were in flight at the same time, in which case they are
+ * unordered.
+ */
 export const overlaps = (first: Transaction<unknown>, second: Transaction<unknown>): boolean =>
   first.completed !== Number.POSITIVE_INFINITY && first.completed > second.invoked;
 
 /**
- * What had been answered before something else was asked for: a chain of relays, one for each time
- * at which asking follows answering, in place of an edge for each pair.
+ * Orders each transaction after all that completed before it started. A chain of relays, one for
+ * each time a start follows a completion, replaces an edge per pair.
  */
 export function addRealtimeOrder(
   graph: Dependencies,
   transactions: readonly Transaction<unknown>[],
 ): void {
-  const asked = inOrder(transactions, (transaction) =>
+  const byStart = sortByTime(transactions, (transaction) =>
     transaction.status === "fail" ? Number.POSITIVE_INFINITY : transaction.invoked,
   );
-  const answered = inOrder(transactions, (transaction) =>
+  const byCompletion = sortByTime(transactions, (transaction) =>
     transaction.status === "ok" ? transaction.completed : Number.POSITIVE_INFINITY,
   );
-  let barrier = nobody;
+  let barrier = none;
   let next = 0;
-  for (const index of asked) {
+  for (const index of byStart) {
     const { invoked } = transactions[index]!;
     const first = next;
-    while (next < answered.length && transactions[answered[next]!]!.completed < invoked) next += 1;
+    while (next < byCompletion.length && transactions[byCompletion[next]!]!.completed < invoked)
+      next += 1;
     if (next > first) {
-      const fresh = graph.relay();
-      if (barrier !== nobody) graph.add(barrier, fresh, through, nobody, nobody);
-      for (const before of answered.subarray(first, next)) {
-        graph.add(before, fresh, realtime, nobody, nobody);
+      const relay = graph.relay();
+      if (barrier !== none) graph.add(barrier, relay, through, none, none);
+      for (const before of byCompletion.subarray(first, next)) {
+        graph.add(before, relay, realtime, none, none);
       }
-      barrier = fresh;
+      barrier = relay;
     }
-    if (barrier !== nobody) graph.add(barrier, index, through, nobody, nobody);
+    if (barrier !== none) graph.add(barrier, index, through, none, none);
   }
 }
 
-/** Indices by rising time, ties by index; those without one are left out. */
-function inOrder(
+/**
+ * Returns transaction indexes sorted by time and then by index. Transactions without a time are
+ * omitted.
+ */
+function sortByTime(
   transactions: readonly Transaction<unknown>[],
-  timeOf: (transaction: Transaction<unknown>) => number,
+  getTime: (transaction: Transaction<unknown>) => number,
 ): Int32Array {
   const times = new Float64Array(transactions.length);
   const indices = new Int32Array(transactions.length);
   let count = 0;
   let isSorted = true;
   transactions.forEach((transaction, index) => {
-    const time = timeOf(transaction);
+    const time = getTime(transaction);
     if (time === Number.POSITIVE_INFINITY) return;
     times[index] = time;
     if (count > 0 && times[indices[count - 1]!]! > time) isSorted = false;
@@ -76,24 +83,27 @@ function inOrder(
     count += 1;
   });
   const timed = indices.subarray(0, count);
-  return isSorted ? timed : sorted(timed, times);
+  return isSorted ? timed : sortIndices(timed, times);
 }
 
-/** Whole numbers go with their indices into one number each: those sort several times as fast. */
-function sorted(indices: Int32Array, times: Float64Array): Int32Array {
+/**
+ * Packs each integer time and its index into one number, which sorts several times faster than a
+ * comparator.
+ */
+function sortIndices(indices: Int32Array, times: Float64Array): Int32Array {
   const size = times.length;
   const packed = new Float64Array(indices.length);
-  for (let place = 0; place < indices.length; place += 1) {
-    const time = times[indices[place]!]!;
-    packed[place] = time * size + indices[place]!;
+  for (let position = 0; position < indices.length; position += 1) {
+    const time = times[indices[position]!]!;
+    packed[position] = time * size + indices[position]!;
     if (!Number.isInteger(time) || time < 0 || !Number.isSafeInteger((time + 1) * size)) {
       return indices.sort((one, two) => times[one]! - times[two]! || one - two);
     }
   }
-  packed.sort(); // as numbers
+  packed.sort(); // A typed array sorts numerically.
   const order = new Int32Array(packed.length);
-  for (let place = 0; place < order.length; place += 1) {
-    order[place] = packed[place]! - Math.floor(packed[place]! / size) * size;
+  for (let position = 0; position < order.length; position += 1) {
+    order[position] = packed[position]! - Math.floor(packed[position]! / size) * size;
   }
   return order;
 }

@@ -1,22 +1,25 @@
 import { BitWindow } from "../linearizability/bit-window.ts";
-import type { Allowance } from "../linearizability/budget.ts";
+import type { RemainingBudget } from "../linearizability/budget.ts";
 import { RecordSet } from "../linearizability/record-set.ts";
 import { zobrist } from "../linearizability/zobrist.ts";
 import type { EventPlan } from "./event-plan.ts";
 import { EventState } from "./event-state.ts";
-import type { Saturated } from "./saturation.ts";
+import type { SaturatedOrder } from "./saturation.ts";
 
 /**
- * Looks for an order of all events in which each reads what the event named wrote last. Depth
- * first, in the order given as far as it goes; which events are done tells all about what can
- * still be, so that no such set is tried twice.
+ * Searches for a total order of events in which each read observes the latest write, made by the
+ * event that it names. The search is depth-first and prefers the given order. The set of ordered
+ * events determines what remains possible, so no set is explored twice.
  */
 export class OrderSearch {
   private readonly state: EventState;
   private readonly sequence: Int32Array;
-  /** By event: its place in the sequence. */
+  /** The position of each event in the sequence. */
   private readonly rank: Int32Array;
-  /** Places of the events not done: a doubly linked list; the last place plus one is its end. */
+  /**
+   * A doubly linked list of the positions of unordered events. The position after the last one is
+   * its sentinel.
+   */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   private readonly done: BitWindow;
@@ -26,44 +29,47 @@ export class OrderSearch {
   private readonly path: number[] = [];
   private readonly end: number;
 
-  constructor(plan: EventPlan, { graph }: Saturated, order: Int32Array) {
+  constructor(plan: EventPlan, { graph }: SaturatedOrder, order: Int32Array) {
     this.sequence = order;
     this.end = order.length;
     this.state = new EventState(plan, graph);
     this.rank = new Int32Array(order.length);
-    order.forEach((event, place) => {
-      this.rank[event] = place;
+    order.forEach((event, position) => {
+      this.rank[event] = position;
     });
-    this.next = Int32Array.from({ length: this.end + 1 }, (_, place) => place + 1);
+    this.next = Int32Array.from({ length: this.end + 1 }, (_, position) => position + 1);
     this.next[this.end] = 0;
-    this.previous = Int32Array.from({ length: this.end + 1 }, (_, place) => place - 1);
+    this.previous = Int32Array.from({ length: this.end + 1 }, (_, position) => position - 1);
     this.previous[0] = this.end;
     this.done = new BitWindow(this.end);
   }
 
-  /** The order, relays in it; "none" where there is none; "unknown" when the allowance ended. */
-  run(allowance: Allowance): readonly number[] | "none" | "unknown" {
-    let place = this.first();
+  /**
+   * Returns the order including relays, "none" if no order exists, or "unknown" if the budget ran
+   * out.
+   */
+  run(budget: RemainingBudget): readonly number[] | "none" | "unknown" {
+    let position = this.first();
     while (this.path.length < this.end) {
-      allowance.steps -= 1;
-      if (allowance.steps <= 0 || this.tried.words > allowance.words) return "unknown";
-      if (place === this.end) {
+      budget.steps -= 1;
+      if (budget.steps <= 0 || this.tried.words > budget.words) return "unknown";
+      if (position === this.end) {
         const last = this.takeBack();
         if (last === undefined) return "none";
-        place = last;
+        position = last;
         continue;
       }
-      const event = this.sequence[place]!;
+      const event = this.sequence[position]!;
       if (!this.state.isPossible(event)) {
-        place = this.next[place]!;
+        position = this.next[position]!;
         continue;
       }
-      this.take(place);
-      // One that leaves everything as it is may as well come now, so that set is not worth a note.
-      if (this.state.isFree(event) || this.isNew()) place = this.first();
+      this.take(position);
+      // An event without effects can always be taken immediately, so its set need not be recorded.
+      if (this.state.isFree(event) || this.isNew()) position = this.first();
       else {
         this.putBack();
-        place = this.next[place]!;
+        position = this.next[position]!;
       }
     }
     return this.path.map((taken) => this.sequence[taken]!);
@@ -73,30 +79,33 @@ export class OrderSearch {
     return this.next[this.end]!;
   }
 
-  private take(place: number): void {
-    this.path.push(place);
-    this.state.take(this.sequence[place]!);
-    this.done.add(place);
-    this.hash ^= zobrist(place);
-    this.next[this.previous[place]!] = this.next[place]!;
-    this.previous[this.next[place]!] = this.previous[place]!;
+  private take(position: number): void {
+    this.path.push(position);
+    this.state.take(this.sequence[position]!);
+    this.done.add(position);
+    this.hash ^= zobrist(position);
+    this.next[this.previous[position]!] = this.next[position]!;
+    this.previous[this.next[position]!] = this.previous[position]!;
   }
 
   private putBack(): number {
-    const place = this.path.pop()!;
-    this.state.putBack(this.sequence[place]!);
-    this.done.remove(place);
-    this.hash ^= zobrist(place);
-    this.next[this.previous[place]!] = place;
-    this.previous[this.next[place]!] = place;
-    return place;
+    const position = this.path.pop()!;
+    this.state.putBack(this.sequence[position]!);
+    this.done.remove(position);
+    this.hash ^= zobrist(position);
+    this.next[this.previous[position]!] = position;
+    this.previous[this.next[position]!] = position;
+    return position;
   }
 
-  /** Undoes steps up to one that had a choice; returns the place to go on from. */
+  /**
+   * Backtracks to the last step that had alternatives and returns the position at which to
+   * continue.
+   */
   private takeBack(): number | undefined {
     while (this.path.length > 0) {
-      const place = this.putBack();
-      if (!this.state.isFree(this.sequence[place]!)) return this.next[place]!;
+      const position = this.putBack();
+      if (!this.state.isFree(this.sequence[position]!)) return this.next[position]!;
     }
     return undefined;
   }

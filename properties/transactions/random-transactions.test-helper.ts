@@ -1,4 +1,7 @@
-/** Draws small histories of transactions, right and wrong ones, in three tellings each. */
+/**
+ * Generates small random transaction histories, both valid and invalid, each in three
+ * representations.
+ */
 
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { SmallHistory } from "./brute-force.ts";
@@ -10,7 +13,10 @@ import type {
   Transaction,
 } from "./transaction-history.ts";
 
-/** One history, as the checkers are told it, and laid bare as far as that telling goes. */
+/**
+ * One history in each checker's input form, and in the explicit form for brute force with the same
+ * information.
+ */
 export interface Drawn {
   readonly registers: RegisterHistory;
   readonly versions: RegisterHistory;
@@ -24,7 +30,7 @@ interface Plan {
   readonly process: number;
   readonly invoked: number;
   readonly completed: number;
-  /** Otherwise nobody knows its end, nor what it read. */
+  /** If false, the transaction's outcome and reads are unknown. */
   readonly isAnswered: boolean;
   readonly reads: { readonly key: number; readonly from: number }[];
   readonly writes: readonly number[];
@@ -32,7 +38,7 @@ interface Plan {
 
 const keys = 2;
 
-/** Each transaction reads some keys, from anybody, and then writes some. */
+/** Each transaction reads some keys from arbitrary writers and then writes some keys. */
 export function drawTransactions(random: RandomStream): Drawn {
   const count = 2 + Math.min(random.below(4), random.below(4));
   const writes = Array.from({ length: count }, () => subset(random));
@@ -57,7 +63,7 @@ export function drawTransactions(random: RandomStream): Drawn {
 const subset = (random: RandomStream): number[] =>
   [...Array(keys).keys()].filter(() => random.below(5) < 3);
 
-/** Somebody who wrote the key, mostly one of the last; -1 for nobody. */
+/** Picks a writer of the key, usually a recent one, or -1 for the initial value. */
 function source(random: RandomStream, order: readonly number[], reader: number): number {
   const others = [-1, ...order.filter((writer) => writer !== reader)];
   return others[random.below(others.length)]!;
@@ -70,7 +76,10 @@ function shuffled(random: RandomStream, values: readonly number[]): number[] {
   return drawn;
 }
 
-/** Processes ask one thing after another; by transaction, in the order of asking. */
+/**
+ * Returns the times of each transaction in start order. Each process runs its transactions
+ * sequentially.
+ */
 function timesOf(random: RandomStream, count: number) {
   const free = [0, 0, 0];
   const times = Array.from({ length: count }, () => {
@@ -100,7 +109,7 @@ function told(plans: readonly Plan[], orders: readonly (readonly number[])[]): D
   return {
     bareRegisters: bare(plans, isRead, () => false),
     bareVersions: bare(plans, () => true, isOlder),
-    // Of what no read shows, the order among itself is not told.
+    // The relative order of appends that no read observed is unknown.
     bareLists: bare(
       plans,
       isShown,
@@ -120,7 +129,10 @@ function told(plans: readonly Plan[], orders: readonly (readonly number[])[]): D
   };
 }
 
-/** `hasHappened`: whether one that nobody answered left a trace; others may as well not be there. */
+/**
+ * `hasHappened` says whether a transaction with an unknown outcome had a visible effect. Those
+ * without one can be ignored.
+ */
 function bare(
   plans: readonly Plan[],
   hasHappened: (transaction: number) => boolean,

@@ -1,12 +1,13 @@
 /**
- * Reads histories of transactions written down by hand. A line for each, T1 first:
+ * Parses a compact notation for transaction histories. Each line is one transaction, starting with
+ * T1:
  *
- *     p0  1..4  ok    ax1 ry12 r-z
- *     p1  2..   info  wx3@2 rx1@1 ry
+ * `p0  1..4  ok    ax1 ry12 r-z`
+ * `p1  2..   info  wx3@2 rx1@1 ry`
  *
- * that is: process, when, how it ended, and what it asked for: `ax1` appends 1 to x, `ry12` reads y
- * and sees the list 1 2, or in a history of registers the value 12; `ry` sees nothing, and of `r-z`
- * nobody knows what it saw. `wx3@2` writes 3 to x as version 2 of it.
+ * The fields are the process, the time interval, the outcome and the operations. `ax1` appends 1 to
+ * x. `ry12` reads y and returns the list 1 2, or the value 12 in a register history. `ry` returns
+ * nothing, and the result of `r-z` is unknown. `wx3@2` writes 3 to x as version 2.
  */
 
 import { assert } from "../../sim/kernel/assert.ts";

@@ -1,10 +1,13 @@
-/** Reads the histories that come with the checkers AWDIT and Plume, which carry no times. */
+/** Parses the histories that come with the AWDIT and Plume checkers. They have no times. */
 
 import type { RegisterHistory, RegisterOperation, Transaction } from "./transaction-history.ts";
 
 const never = Number.POSITIVE_INFINITY;
 
-/** `r KEY VALUE` or `w KEY VALUE` a line; `-----` ends a transaction and `=====` a session. */
+/**
+ * Each line is `r KEY VALUE` or `w KEY VALUE`. `-----` ends a transaction and `=====` ends a
+ * session.
+ */
 export function readAwdit(text: string): RegisterHistory {
   const transactions = text
     .split("=====")
@@ -24,8 +27,8 @@ function transactionOf(process: number, part: string): Transaction<RegisterOpera
 }
 
 /**
- * `r(key,value,session,transaction)` or `w(...)` a line; session order is that of the file, and
- * transaction -1 holds writes that were undone. A 0 that nobody wrote is the initial value.
+ * Each line is `r(key,value,session,transaction)` or `w(...)`. Session order is file order, and
+ * transaction -1 holds aborted writes. An unwritten 0 is the initial value.
  */
 export function readPlume(text: string): RegisterHistory {
   const byName = new Map<string, { process: number; operations: RegisterOperation[] }>();

@@ -1,7 +1,7 @@
 /**
- * Histories with the verdicts of other checkers: those of AWDIT (github.com/lassemoldrup/AWDIT,
- * `histories/tests`), and bugs of real databases from PolySI and IsoVista. They are not part of this
- * project; the tests are skipped without them.
+ * Compares our verdicts with those of other checkers on AWDIT's tests
+ * (github.com/lassemoldrup/AWDIT, `histories/tests`) and on real database bugs from PolySI and
+ * IsoVista. The histories are not part of this project, and the tests are skipped without them.
  */
 
 import { readFileSync } from "node:fs";
@@ -11,15 +11,15 @@ import { readAwdit, readPlume } from "./recorded-histories.test-helper.ts";
 import { checkRegisters } from "./registers.ts";
 import type { RegisterHistory, TransactionModel } from "./transaction-history.ts";
 
-test("histories of AWDIT are judged as AWDIT judges them [needs checker-data]", (t) => {
+test("AWDIT's histories get the same verdicts as in AWDIT [needs checker-data]", (t) => {
   compare(t, "verdicts/awdit.tsv", "awdit/", readAwdit);
 });
 
-test("what was found to be wrong with real databases is found wrong [needs checker-data]", (t) => {
+test("known violations in real databases are detected [needs checker-data]", (t) => {
   compare(t, "verdicts/polysi-isovista.tsv", "", readPlume);
 });
 
-test("histories of AWDIT and Plume are read line by line", (t) => {
+test("AWDIT and Plume histories are parsed line by line", (t) => {
   const awdit = readAwdit("w 0 1\nr 1 2\n-----\nr 0 1\n=====\nw 1 2");
   t.deepEqual(
     awdit.transactions.map(({ process, operations }) => [process, operations.length]),
@@ -53,7 +53,9 @@ const columns: Readonly<Record<string, TransactionModel>> = {
   serializable: "serializable",
 };
 
-/** Compares each file of a table with what its columns say, "ok" or "violation". */
+/**
+ * Compares the verdicts for each file in a table with its columns, which say "ok" or "violation".
+ */
 function compare(
   t: ExecutionContext,
   table: string,

@@ -1,14 +1,18 @@
 import type { Anomalies } from "./anomalies.ts";
-import { type RegisterOptions, type RegisterReads, registerReadsOf } from "./register-reads.ts";
+import {
+  type RegisterOptions,
+  type RegisterReads,
+  resolveRegisterReads,
+} from "./register-reads.ts";
 import type {
   Key,
   RegisterHistory,
   RegisterOperation,
   Transaction,
 } from "./transaction-history.ts";
-import { type ValueIndex, valueIndexOf } from "./value-index.ts";
+import { buildValueIndex, type ValueIndex } from "./value-index.ts";
 
-/** Who read what from whom in a history of registers, as far as the values tell. */
+/** The reads-from relation of a register history, as far as the values identify it. */
 export interface RegisterIndex {
   readonly transactions: readonly Transaction<RegisterOperation>[];
   readonly keys: readonly Key[];
@@ -17,42 +21,45 @@ export interface RegisterIndex {
   readonly sessions: Sessions;
 }
 
-/** What each transaction that happened left, keys rising. */
+/** The keys that each included transaction wrote, in ascending order. */
 export interface RegisterWrites {
-  /** By transaction, and one more: its first row. */
+  /** The first row of each transaction, followed by the total number of rows. */
   readonly start: Int32Array;
   readonly key: Int32Array;
 }
 
 /**
- * Sessions are processes, except that a transaction of unknown end may take effect at any later
- * time: it comes after what its process did before, and is a session of its own.
+ * A session is a process, except that a transaction with an unknown outcome may take effect at any
+ * later time. It follows the earlier transactions of its process but forms its own session.
  */
 export interface Sessions {
-  /** By transaction: 1 where it happened: it committed, or somebody read from it. */
+  /**
+   * 1 for each transaction that took effect, meaning that it committed or another transaction read
+   * from it.
+   */
   readonly isIncluded: Uint8Array;
-  /** By transaction: the one before it in its process; -1 for none. */
+  /** Each transaction's predecessor in its process, or -1. */
   readonly before: Int32Array;
-  /** By transaction: number of its session; -1 for those not included. */
+  /** Each transaction's session number, or -1 if it is not included. */
   readonly of: Int32Array;
   readonly count: number;
 }
 
-/** Adds to the anomalies what is wrong with single reads. */
-export function registerIndexOf(
+/** Builds the index and reports the anomalies of individual reads. */
+export function buildRegisterIndex(
   history: RegisterHistory,
   options: RegisterOptions,
   anomalies: Anomalies,
 ): RegisterIndex {
   const { transactions } = history;
-  const values = valueIndexOf(transactions);
-  const reads = registerReadsOf(history, values, options, anomalies);
-  const sessions = sessionsOf(transactions, reads);
-  const writes = writesOf(transactions, values, sessions);
+  const values = buildValueIndex(transactions);
+  const reads = resolveRegisterReads(history, values, options, anomalies);
+  const sessions = assignSessions(transactions, reads);
+  const writes = indexWrites(transactions, values, sessions);
   return { transactions, keys: values.keys, reads, writes, sessions };
 }
 
-function writesOf(
+function indexWrites(
   transactions: readonly Transaction<RegisterOperation>[],
   values: ValueIndex,
   { isIncluded }: Sessions,
@@ -61,19 +68,23 @@ function writesOf(
   const keys: number[] = [];
   transactions.forEach(({ operations }, transaction) => {
     const first = values.start[transaction]!;
-    const own: number[] = [];
-    for (let place = 0; isIncluded[transaction] === 1 && place < operations.length; place += 1) {
-      if (operations[place]!.kind === "read" || values.isIntermediate[first + place] === 1)
+    const writtenKeys: number[] = [];
+    for (
+      let position = 0;
+      isIncluded[transaction] === 1 && position < operations.length;
+      position += 1
+    ) {
+      if (operations[position]!.kind === "read" || values.isIntermediate[first + position] === 1)
         continue;
-      own.push(values.keyOf[first + place]!);
+      writtenKeys.push(values.keyOf[first + position]!);
     }
-    keys.push(...own.sort((one, two) => one - two));
+    keys.push(...writtenKeys.sort((one, two) => one - two));
     start[transaction + 1] = keys.length;
   });
   return { start, key: Int32Array.from(keys) };
 }
 
-function sessionsOf(
+function assignSessions(
   transactions: readonly Transaction<RegisterOperation>[],
   { from }: RegisterReads,
 ): Sessions {
@@ -94,17 +105,17 @@ function sessionsOf(
   return { isIncluded, before, of, count };
 }
 
-/** Whether a transaction left a value of the key. */
+/** True if the transaction wrote the key. */
 export function writesTo(
   { start, key }: RegisterWrites,
   transaction: number,
-  sought: number,
+  wantedKey: number,
 ): boolean {
   let [low, high] = [start[transaction]!, start[transaction + 1]!];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (key[middle]! < sought) low = middle + 1;
+    if (key[middle]! < wantedKey) low = middle + 1;
     else high = middle;
   }
-  return low < start[transaction + 1]! && key[low] === sought;
+  return low < start[transaction + 1]! && key[low] === wantedKey;
 }

@@ -1,34 +1,36 @@
 import type { Anomalies } from "./anomalies.ts";
-import { Followers } from "./followers.ts";
+import { createTransactionNamer } from "./explanations.ts";
 import { Dependencies, rw, wr } from "./graph/dependency-graph.ts";
 import { addProcessOrder, addRealtimeOrder } from "./order-edges.ts";
 import { type RegisterIndex, writesTo } from "./register-index.ts";
-import { nameIn } from "./words.ts";
+import { UnorderedWriters } from "./unordered-writers.ts";
 
-/** One version of an item: who saw it, and who wrote over it knowing it. */
-interface Version {
+/**
+ * One version of an item, with its readers and the readers that then overwrote it (`followers`).
+ */
+interface ReadVersion {
   readonly key: number;
-  /** The number after the last transaction for the initial value. */
+  /** The writing transaction, or the number of transactions for the initial value. */
   readonly writer: number;
   readonly readers: number[];
   readonly followers: number[];
 }
 
 /**
- * What reads tell of the order of versions: every write comes after the initial value, and what a
- * transaction writes comes after what it read of the same item (Kingsbury and Alvaro, VLDB 2020).
- * All of it is so, but there may be more that takes reasoning about several items.
+ * Infers dependencies from reads. Every write follows the initial value, and a transaction's write
+ * follows the version that it read of the same item (Kingsbury and Alvaro, VLDB 2020). These
+ * dependencies are sound but incomplete, because others require reasoning across items.
  */
-export function inferredDependencies(
+export function inferDependencies(
   index: RegisterIndex,
-  versions: readonly Version[],
+  versions: readonly ReadVersion[],
 ): Dependencies {
   const { transactions } = index;
   const graph = new Dependencies(transactions.length);
-  const writers = writersByKey(index);
+  const writers = groupWritersByKey(index);
   for (const { key, writer, readers, followers } of versions) {
     const isInitial = writer === transactions.length;
-    const next = new Followers(graph, key, -1, isInitial ? writers[key]! : followers);
+    const next = new UnorderedWriters(graph, key, -1, isInitial ? writers[key]! : followers);
     for (const reader of readers) {
       if (!isInitial) graph.add(writer, reader, wr, key, -1);
       next.after(reader, rw);
@@ -39,9 +41,9 @@ export function inferredDependencies(
   return graph;
 }
 
-/** The versions that somebody read. */
-export function versionsSeen({ transactions, reads, writes }: RegisterIndex): Version[] {
-  const versions = new Map<number, Version>();
+/** Returns the versions that were read. */
+export function listVersionsRead({ transactions, reads, writes }: RegisterIndex): ReadVersion[] {
+  const versions = new Map<number, ReadVersion>();
   transactions.forEach((_, reader) => {
     for (let row = reads.start[reader]!; row < reads.start[reader + 1]!; row += 1) {
       const [key, writer] = [reads.key[row]!, reads.from[row]!];
@@ -58,24 +60,26 @@ export function versionsSeen({ transactions, reads, writes }: RegisterIndex): Ve
   return [...versions.values()];
 }
 
-/** Two that each wrote over a version without seeing what the other made of it. */
+/** Reports two transactions that both read the same version and overwrote it. */
 export function addLostUpdates(
   { transactions, keys }: RegisterIndex,
-  versions: readonly Version[],
+  versions: readonly ReadVersion[],
   anomalies: Anomalies,
 ): void {
-  const nameOf = nameIn(transactions);
+  const nameOf = createTransactionNamer(transactions);
   for (const { key, writer, followers } of versions) {
     if (followers.length < 2 || anomalies.isFull("lost-update")) continue;
     const [one, two] = [followers[0]!, followers[1]!];
     const source =
-      writer === transactions.length ? "its initial value" : `what ${nameOf(writer)} wrote`;
-    const proof = `${nameOf(one)} and ${nameOf(two)} both read ${keys[key]}, found ${source}, and wrote over it.`;
+      writer === transactions.length
+        ? "its initial value"
+        : `the value that ${nameOf(writer)} wrote`;
+    const proof = `${nameOf(one)} and ${nameOf(two)} both read ${keys[key]}, found ${source}, and overwrote it.`;
     anomalies.addDirect("lost-update", "snapshot-isolation", [one, two], proof);
   }
 }
 
-function writersByKey({ keys, writes, transactions }: RegisterIndex): number[][] {
+function groupWritersByKey({ keys, writes, transactions }: RegisterIndex): number[][] {
   const writers = keys.map((): number[] => []);
   transactions.forEach((_, writer) => {
     for (let row = writes.start[writer]!; row < writes.start[writer + 1]!; row += 1) {

@@ -1,66 +1,73 @@
 import type { Anomalies } from "./anomalies.ts";
+import { createTransactionNamer, describeTransactionOperation } from "./explanations.ts";
 import type {
   Key,
   RegisterHistory,
   RegisterOperation,
   Transaction,
   TransactionModel,
-  Written,
+  WrittenValue,
 } from "./transaction-history.ts";
 import { severalWrites, type ValueIndex } from "./value-index.ts";
-import { nameIn, told } from "./words.ts";
 
-/** Reads of what others wrote, by transaction, in the order of reading. */
+/** Each transaction's reads of other transactions' writes, in read order. */
 export interface RegisterReads {
-  /** By transaction, and one more: its first row. */
+  /** The first row of each transaction, followed by the total number of rows. */
   readonly start: Int32Array;
   readonly key: Int32Array;
-  /** The writer: a transaction, or the number after the last for the initial values. */
+  /** The writing transaction, or the number of transactions for an initial value. */
   readonly from: Int32Array;
-  /** Whether some read could have been of several writes, and was left out. */
+  /** True if a read was omitted because it matched several writes. */
   readonly isAmbiguous: boolean;
 }
 
 export interface RegisterOptions {
   /**
-   * What a read means of a value that no transaction of the history wrote. `allowed`, the default
-   * and as in Elle: nothing, it may come from elsewhere; `violation`: that it is out of thin air.
+   * How to treat a read of a value that no transaction wrote. `allowed` (the default, as in Elle)
+   * ignores it, because the value may come from outside the history. `violation` reports it as a
+   * thin-air read.
    */
   readonly unwritten?: "allowed" | "violation";
 }
 
-/** Finds the writers, and adds what is wrong with single reads (Biswas and Enea 2019, section 2). */
-export function registerReadsOf(
+/**
+ * Finds the writer of each read and reports the anomalies of individual reads (Biswas and Enea
+ * 2019, section 2).
+ */
+export function resolveRegisterReads(
   history: RegisterHistory,
   values: ValueIndex,
   options: RegisterOptions,
   anomalies: Anomalies,
 ): RegisterReads {
   const { transactions } = history;
-  const resolution = new Resolution(history, values, options, anomalies);
+  const resolver = new ReadResolver(history, values, options, anomalies);
   const start = new Int32Array(transactions.length + 1);
   transactions.forEach(({ status, operations }, transaction) => {
-    if (status === "ok") resolution.resolve(transaction, operations);
-    start[transaction + 1] = resolution.key.length;
+    if (status === "ok") resolver.resolve(transaction, operations);
+    start[transaction + 1] = resolver.key.length;
   });
   return {
     start,
-    key: Int32Array.from(resolution.key),
-    from: Int32Array.from(resolution.from),
-    isAmbiguous: resolution.isAmbiguous,
+    key: Int32Array.from(resolver.key),
+    from: Int32Array.from(resolver.from),
+    isAmbiguous: resolver.isAmbiguous,
   };
 }
 
-class Resolution {
+class ReadResolver {
   readonly key: number[] = [];
   readonly from: number[] = [];
   isAmbiguous = false;
   private readonly transactions: readonly Transaction<RegisterOperation>[];
-  private readonly before: ReadonlyMap<Key, Written> | undefined;
+  private readonly before: ReadonlyMap<Key, WrittenValue> | undefined;
   private readonly values: ValueIndex;
   private readonly forbidsUnwritten: boolean;
   private readonly anomalies: Anomalies;
-  /** By key: the last operation that wrote it, and the last row that read it from another. */
+  /**
+   * For each key, the last operation that wrote it, and the last row that read it from another
+   * transaction.
+   */
   private readonly lastWrite: Int32Array;
   private readonly lastRow: Int32Array;
 
@@ -82,14 +89,14 @@ class Resolution {
   resolve(transaction: number, operations: readonly RegisterOperation[]): void {
     const first = this.values.start[transaction]!;
     const firstRow = this.key.length;
-    for (let place = 0; place < operations.length; place += 1) {
-      const operation = operations[place]!;
-      const key = this.values.keyOf[first + place]!;
-      if (operation.kind === "write") this.lastWrite[key] = first + place;
+    for (let position = 0; position < operations.length; position += 1) {
+      const operation = operations[position]!;
+      const key = this.values.keyOf[first + position]!;
+      if (operation.kind === "write") this.lastWrite[key] = first + position;
       else if (operation.value === undefined) continue;
       else if (this.lastWrite[key]! >= first) {
-        const own = operations[this.lastWrite[key]! - first]!;
-        if (own.value !== operation.value) this.addInternal(transaction, own, operation);
+        const ownWrite = operations[this.lastWrite[key]! - first]!;
+        if (ownWrite.value !== operation.value) this.addInternal(transaction, ownWrite, operation);
       } else {
         const from = this.writerOf(transaction, key, operation);
         if (from !== undefined) this.addRow(transaction, key, from, firstRow, operation);
@@ -107,45 +114,57 @@ class Resolution {
     const row = this.lastRow[key]!;
     if (row >= firstRow) {
       if (this.from[row] === from) return;
-      const what = `${this.nameOf(transaction)} ${told(operation)}, after it had read another value`;
-      this.anomalies.addDirect("internal", "read-atomic", [transaction], `${what}.`);
+      const description = `${this.nameOf(transaction)} ${describeTransactionOperation(operation)} after it had read a different value`;
+      this.anomalies.addDirect("internal", "read-atomic", [transaction], `${description}.`);
     }
     this.lastRow[key] = this.key.length;
     this.key.push(key);
     this.from.push(from);
   }
 
-  /** Undefined where it is unknown, or the transaction itself. */
+  /** Returns undefined if the writer is unknown or is the reader itself. */
   private writerOf(reader: number, key: number, read: RegisterOperation): number | undefined {
     const write = this.values.writes[key]!.get(read.value!);
-    const isFirst = read.value === null || this.before?.get(read.key) === read.value;
-    if (isFirst && write === undefined) return this.transactions.length;
+    const isInitial = read.value === null || this.before?.get(read.key) === read.value;
+    if (isInitial && write === undefined) return this.transactions.length;
     if (write === severalWrites) {
       this.isAmbiguous = true;
       return undefined;
     }
     if (write === undefined) {
       const rulesOut = this.forbidsUnwritten ? "read-committed" : undefined;
-      return this.add("unwritten-read", rulesOut, reader, read, "and nobody wrote that");
+      return this.add(
+        "unwritten-read",
+        rulesOut,
+        reader,
+        read,
+        "but no transaction wrote that value",
+      );
     }
     const writer = this.values.transactionOf[write]!;
     if (writer === reader) {
-      const what = "before it wrote that itself";
-      return this.add("internal", "read-committed", reader, read, what);
+      const description = "before it wrote that value itself";
+      return this.add("internal", "read-committed", reader, read, description);
     }
     if (this.transactions[writer]!.status === "fail") {
-      const what = `and ${this.nameOf(writer)}, which wrote that, failed`;
-      return this.add("G1a", "read-committed", reader, read, what, writer);
+      const description = `but ${this.nameOf(writer)}, which wrote that value, failed`;
+      return this.add("G1a", "read-committed", reader, read, description, writer);
     }
     if (this.values.isIntermediate[write] === 1) {
-      const what = `and ${this.nameOf(writer)}, which wrote that, then wrote over it`;
-      this.add("G1b", "read-committed", reader, read, what, writer);
+      const description = `but ${this.nameOf(writer)}, which wrote that value, overwrote it before committing`;
+      this.add("G1b", "read-committed", reader, read, description, writer);
     }
     return writer;
   }
 
-  private addInternal(reader: number, own: RegisterOperation, read: RegisterOperation): void {
-    this.add("internal", "read-committed", reader, read, `after it ${told(own)}`);
+  private addInternal(reader: number, ownWrite: RegisterOperation, read: RegisterOperation): void {
+    this.add(
+      "internal",
+      "read-committed",
+      reader,
+      read,
+      `after it ${describeTransactionOperation(ownWrite)}`,
+    );
   }
 
   private add(
@@ -153,14 +172,14 @@ class Resolution {
     rulesOut: TransactionModel | undefined,
     reader: number,
     read: RegisterOperation,
-    what: string,
+    description: string,
     ...others: number[]
   ): undefined {
-    const proof = `${this.nameOf(reader)} ${told(read)}, ${what}.`;
+    const proof = `${this.nameOf(reader)} ${describeTransactionOperation(read)}, ${description}.`;
     this.anomalies.addDirect(name, rulesOut, [reader, ...others], proof);
   }
 
   private nameOf(transaction: number): string {
-    return nameIn(this.transactions)(transaction);
+    return createTransactionNamer(this.transactions)(transaction);
   }
 }

@@ -1,14 +1,15 @@
 /**
- * Isolation of transactions that write to registers and read them, told from the values alone,
- * which must be distinct for each item.
+ * Checks the isolation of transactions that read and write registers, using only the values. The
+ * values written to each item must be distinct.
  */
 
-import type { Allowance } from "../linearizability/budget.ts";
-import { Anomalies, reportOn } from "./anomalies.ts";
+import type { RemainingBudget } from "../linearizability/budget.ts";
+import { Anomalies, createTransactionReport } from "./anomalies.ts";
 import { addCommitCycles } from "./commit-order.ts";
+import { createTransactionNamer } from "./explanations.ts";
 import { addCycles } from "./graph/cycles.ts";
-import { type RegisterIndex, registerIndexOf } from "./register-index.ts";
-import { addLostUpdates, inferredDependencies, versionsSeen } from "./register-inference.ts";
+import { buildRegisterIndex, type RegisterIndex } from "./register-index.ts";
+import { addLostUpdates, inferDependencies, listVersionsRead } from "./register-inference.ts";
 import type { RegisterOptions } from "./register-reads.ts";
 import { findOrder } from "./serial-order.ts";
 import {
@@ -17,77 +18,97 @@ import {
   type TransactionReport,
   transactionModels,
 } from "./transaction-history.ts";
-import { nameIn } from "./words.ts";
 
 export interface RegisterCheckOptions extends RegisterOptions {
-  /** What each search for an order may use; the verdict is unknown when it ends. */
+  /** The budget of each search for an order. The verdict is unknown if it runs out. */
   readonly steps?: number;
   readonly words?: number;
-  /** The model to decide. The others get a token budget, and may be unknown. Default: all. */
+  /**
+   * The model to decide. The others get a minimal budget and may be unknown. Defaults to all
+   * models.
+   */
   readonly level?: TransactionModel | undefined;
 }
 
-/** Some seconds of one processor, and 160 MB. */
-const ordinarySteps = 200_000_000;
-const ordinaryWords = 40_000_000;
+/** A few seconds of CPU time and 160 MB. */
+const defaultSteps = 200_000_000;
+const defaultWords = 40_000_000;
 /** Enough to decide every model of a small history. */
-const tokenSteps = 100_000;
+const minimalSteps = 100_000;
 
 /** The models that need a search, strongest first. */
 const searchedModels = ["strict-serializable", "serializable", "snapshot-isolation"] as const;
 type SearchedModel = (typeof searchedModels)[number];
 
 /**
- * Read committed, read atomic and causal are decided in near-linear time, the stronger models as
- * far as the budget goes. All bind a process to the order of its own transactions (Biswas and Enea,
- * OOPSLA 2019), so that serializable and strong session serializable are the same.
+ * Read committed, read atomic and causal consistency are decided in near-linear time, and the
+ * stronger models as far as the budget allows. Every model requires session order (Biswas and Enea,
+ * OOPSLA 2019), so serializable and strong session serializable are equivalent.
  */
 export function checkRegisters(
   history: RegisterHistory,
-  { steps = ordinarySteps, words = ordinaryWords, level, ...options }: RegisterCheckOptions = {},
+  { steps = defaultSteps, words = defaultWords, level, ...options }: RegisterCheckOptions = {},
 ): TransactionReport {
   const anomalies = new Anomalies();
-  const index = registerIndexOf(history, options, anomalies);
-  const open = new Set<TransactionModel>(addCommitCycles(index, anomalies));
-  addInferred(index, { steps, words }, anomalies);
+  const index = buildRegisterIndex(history, options, anomalies);
+  const undecided = new Set<TransactionModel>(addCommitCycles(index, anomalies));
+  addInferredAnomalies(index, { steps, words }, anomalies);
   for (const model of transactionModels.slice(transactionModels.indexOf("snapshot-isolation")))
-    open.add(model);
+    undecided.add(model);
   const search = (models: readonly SearchedModel[], limit: number): void =>
-    addOrders(index, models, { steps: limit, words }, anomalies, open);
+    searchOrders(index, models, { steps: limit, words }, anomalies, undecided);
   const others = searchedModels.filter((model) => model !== level);
   search(
     searchedModels.filter((model) => model === level),
     steps,
   );
   // The search for another model may settle a level that its own search could not.
-  const isDecided = level !== undefined && reportOn(anomalies, open).models[level] !== "unknown";
-  search(others, isDecided ? Math.min(steps, tokenSteps) : steps);
-  return reportOn(anomalies, index.reads.isAmbiguous ? new Set(transactionModels) : open);
+  const isDecided =
+    level !== undefined &&
+    createTransactionReport(anomalies, undecided).models[level] !== "unknown";
+  search(others, isDecided ? Math.min(steps, minimalSteps) : steps);
+  return createTransactionReport(
+    anomalies,
+    index.reads.isAmbiguous ? new Set(transactionModels) : undecided,
+  );
 }
 
-function addInferred(index: RegisterIndex, allowance: Allowance, anomalies: Anomalies): void {
+function addInferredAnomalies(
+  index: RegisterIndex,
+  allowance: RemainingBudget,
+  anomalies: Anomalies,
+): void {
   const { transactions } = index;
-  const versions = versionsSeen(index);
+  const versions = listVersionsRead(index);
   addLostUpdates(index, versions, anomalies);
   const keys = index.keys.map((key) => ({ key, values: [] }));
-  const hunt = { transactions, keys, nameOf: nameIn(transactions), sessions: true, allowance };
-  addCycles(inferredDependencies(index, versions).digraph(), hunt, anomalies);
+  const cycleSearch = {
+    transactions,
+    keys,
+    nameOf: createTransactionNamer(transactions),
+    sessions: true,
+    allowance,
+  };
+  addCycles(inferDependencies(index, versions).digraph(), cycleSearch, anomalies);
 }
 
-/** Looks for orders from the strongest model down, as one for a model is one for all weaker ones. */
-function addOrders(
+/**
+ * Searches for orders from the strongest model down, because an order that satisfies a model
+ * satisfies all weaker ones.
+ */
+function searchOrders(
   index: RegisterIndex,
   models: readonly SearchedModel[],
-  budget: Allowance,
+  budget: RemainingBudget,
   anomalies: Anomalies,
-  open: Set<TransactionModel>,
+  undecided: Set<TransactionModel>,
 ): void {
   for (const model of models) {
     const rank = transactionModels.indexOf(model);
-    if (anomalies.ruledOutFrom() <= rank || !open.has(model)) continue;
-    const answer = findOrder(index, model, { ...budget }, anomalies);
-    if (answer === "unknown" || answer === "none") continue;
-    for (const implied of transactionModels.slice(0, rank + 1)) open.delete(implied);
-    if (model === "serializable") open.delete("strong-session-serializable");
+    if (anomalies.ruledOutFrom() <= rank || !undecided.has(model)) continue;
+    const result = findOrder(index, model, { ...budget }, anomalies);
+    if (result === "unknown" || result === "none") continue;
+    for (const implied of transactionModels.slice(0, rank + 1)) undecided.delete(implied);
+    if (model === "serializable") undecided.delete("strong-session-serializable");
   }
 }

@@ -1,29 +1,29 @@
-import type { Allowance } from "../linearizability/budget.ts";
-import { beginning, type EventPlan } from "./event-plan.ts";
+import type { RemainingBudget } from "../linearizability/budget.ts";
+import { type EventPlan, initialStateEvent } from "./event-plan.ts";
 import { Closure } from "./graph/closure.ts";
-import { componentsOf } from "./graph/components.ts";
+import { findStrongComponents } from "./graph/components.ts";
 import { type Digraph, data, process, realtime, rw, ww } from "./graph/dependency-graph.ts";
 
-const all = data | process | realtime;
+const allEdgeKinds = data | process | realtime;
 
-/** The order of a plan with all that could be concluded. */
-export interface Saturated {
+/** The ordering constraints of a plan, including all that could be inferred. */
+export interface SaturatedOrder {
   readonly graph: Digraph;
-  /** Events and relays, each after all that must come before it; undefined: there is a cycle. */
+  /** A topological order of events and relays, or undefined if there is a cycle. */
   readonly order: Int32Array | undefined;
 }
 
 /**
- * Draws conclusions until there are no more or the allowance ends: of two that wrote a key, the one
- * that comes before a reader of the other's value comes before the other; the one that comes after
- * the other comes after its readers (Biswas and Enea 2019; Papadimitriou 1979). Few histories that
- * are wrong survive this, and every cycle found shows that a history is wrong.
+ * Infers ordering constraints until it reaches a fixed point or the budget runs out. For two
+ * writers A and B of a key: if A precedes a reader of B's value, then A precedes B, and if A
+ * follows B, then A follows all readers of B's value (Biswas and Enea 2019; Papadimitriou 1979).
+ * This detects most invalid histories, and every cycle that it finds proves a violation.
  */
-export function saturate(plan: EventPlan, allowance: Allowance): Saturated {
-  const writers = writersOf(plan);
+export function saturate(plan: EventPlan, budget: RemainingBudget): SaturatedOrder {
+  const writers = groupWritersByKey(plan);
   for (;;) {
     const graph = plan.graph.digraph();
-    const components = componentsOf(graph, all);
+    const components = findStrongComponents(graph, allEdgeKinds);
     if (components.count < graph.size) return { graph, order: undefined };
     const order = new Int32Array(graph.size);
     components.of.forEach((component, node) => {
@@ -31,16 +31,16 @@ export function saturate(plan: EventPlan, allowance: Allowance): Saturated {
     });
     const words = Closure.wordsOf(graph.size);
     const steps = words + graph.kind.length * ((graph.size + 31) >>> 5);
-    if (steps > allowance.steps || words > allowance.words) return { graph, order };
-    allowance.steps -= steps;
+    if (steps > budget.steps || words > budget.words) return { graph, order };
+    budget.steps -= steps;
     const closure = new Closure(graph, components);
-    const isMore = conclude(plan, writers, closure, allowance);
-    if (!isMore) return { graph, order };
+    const hasChanged = inferConstraints(plan, writers, closure, budget);
+    if (!hasChanged) return { graph, order };
   }
 }
 
-/** By key: the events that write it. */
-function writersOf({ events }: EventPlan): ReadonlyMap<number, readonly number[]> {
+/** Maps each key to the events that write it. */
+function groupWritersByKey({ events }: EventPlan): ReadonlyMap<number, readonly number[]> {
   const writers = new Map<number, number[]>();
   events.forEach(({ writes }, event) => {
     for (const key of writes) {
@@ -52,36 +52,37 @@ function writersOf({ events }: EventPlan): ReadonlyMap<number, readonly number[]
   return writers;
 }
 
-/** One round; returns whether it added anything. */
-function conclude(
+/** Runs one round of inference and returns true if it added a constraint. */
+function inferConstraints(
   { events, graph }: EventPlan,
   writers: ReadonlyMap<number, readonly number[]>,
   closure: Closure,
-  allowance: Allowance,
+  budget: RemainingBudget,
 ): boolean {
-  let isMore = false;
+  let hasChanged = false;
   const add = (from: number, to: number, kind: number, key: number, at: number): void => {
     if (closure.has(from, to)) return;
     graph.add(from, to, kind, key, at);
-    isMore = true;
+    hasChanged = true;
   };
   events.forEach(({ reads, transaction, reserves }, event) => {
     for (const { key, from } of reads) {
       const others = writers.get(key) ?? [];
-      allowance.steps -= others.length;
+      budget.steps -= others.length;
       for (const other of others) {
         if (other === from || other === event) continue;
-        if (from === beginning || closure.has(from, other)) add(event, other, rw, key, transaction);
+        if (from === initialStateEvent || closure.has(from, other))
+          add(event, other, rw, key, transaction);
         else if (closure.has(other, event)) add(other, from, ww, key, transaction);
       }
     }
     for (const key of reserves) {
       for (const other of writers.get(key) ?? []) {
         if (other === event + 1) continue;
-        allowance.steps -= 1;
+        budget.steps -= 1;
         if (closure.has(event, other)) add(event + 1, other - 1, ww, key, transaction);
       }
     }
   });
-  return isMore;
+  return hasChanged;
 }

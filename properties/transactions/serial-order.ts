@@ -1,57 +1,60 @@
 import { counted } from "../../sim/parts/counted.ts";
-import type { Allowance } from "../linearizability/budget.ts";
+import type { RemainingBudget } from "../linearizability/budget.ts";
 import type { Anomalies } from "./anomalies.ts";
-import { type EventPlan, serialPlan, snapshotPlan } from "./event-plan.ts";
-import { componentsOf, cyclicComponents } from "./graph/components.ts";
-import { shortestCycle } from "./graph/cycle-search.ts";
+import { buildSerialPlan, buildSnapshotPlan, type EventPlan } from "./event-plan.ts";
+import { createTransactionNamer } from "./explanations.ts";
+import { findStrongComponents, listCyclicComponents } from "./graph/components.ts";
+import { findShortestCycle } from "./graph/cycle-search.ts";
 import {
-  cutOut,
   type Digraph,
   data,
+  extractSubgraph,
   process,
   realtime,
   rw,
   through,
   wr,
 } from "./graph/dependency-graph.ts";
-import { likelyOrder } from "./likely-order.ts";
+import { guessEventOrder } from "./likely-order.ts";
 import { OrderSearch } from "./order-search.ts";
 import type { RegisterIndex } from "./register-index.ts";
 import { saturate } from "./saturation.ts";
 import type { CycleStep } from "./transaction-history.ts";
-import { nameIn } from "./words.ts";
 
-type Ordered = "snapshot-isolation" | "serializable" | "strict-serializable";
-
-/** An order of transactions (of their writes, for snapshots); or that there is none, or who knows. */
-export type OrderAnswer = readonly number[] | "none" | "unknown";
+type OrderedModel = "snapshot-isolation" | "serializable" | "strict-serializable";
 
 /**
- * Looks for the order that a model demands: conclusions first, then a search among what they leave.
- * The question is NP-complete (Papadimitriou 1979), so the answer can be unknown. Where there is
- * none, adds why.
+ * An order of transactions (of their commits, for snapshot isolation), "none" if no order exists,
+ * or "unknown".
+ */
+export type OrderSearchResult = readonly number[] | "none" | "unknown";
+
+/**
+ * Searches for the order that a model requires, first by inference and then by backtracking. The
+ * problem is NP-complete (Papadimitriou 1979), so the result can be unknown. If no order exists,
+ * reports an anomaly with the reason.
  */
 export function findOrder(
   index: RegisterIndex,
-  model: Ordered,
-  allowance: Allowance,
+  model: OrderedModel,
+  budget: RemainingBudget,
   anomalies: Anomalies,
-): OrderAnswer {
+): OrderSearchResult {
   const plan =
     model === "snapshot-isolation"
-      ? snapshotPlan(index)
-      : serialPlan(index, model === "strict-serializable");
-  const saturated = saturate(plan, allowance);
+      ? buildSnapshotPlan(index)
+      : buildSerialPlan(index, model === "strict-serializable");
+  const saturated = saturate(plan, budget);
   if (saturated.order === undefined) {
     addContradiction(saturated.graph, plan, index, model, anomalies);
     return "none";
   }
-  const order = likelyOrder(plan, saturated.graph, index.transactions) ?? saturated.order;
-  const found = new OrderSearch(plan, saturated, order).run(allowance);
+  const order = guessEventOrder(plan, saturated.graph, index.transactions) ?? saturated.order;
+  const found = new OrderSearch(plan, saturated, order).run(budget);
   if (found === "unknown") return found;
   if (found === "none") {
-    const proof = `No order is left when all have been tried of ${counted(index.transactions.length, "transaction")}.`;
-    anomalies.addDirect(nameOf(model), model, [], proof);
+    const proof = `An exhaustive search found no valid order of ${counted(index.transactions.length, "transaction")}.`;
+    anomalies.addDirect(getAnomalyName(model), model, [], proof);
     return found;
   }
   const isEnd = (event: number) => !plan.isSnapshot || event % 2 === 1;
@@ -60,49 +63,49 @@ export function findOrder(
   return transactions.filter((each) => index.sessions.isIncluded[each] === 1);
 }
 
-const nameOf = (model: Ordered) =>
+const getAnomalyName = (model: OrderedModel) =>
   model === "snapshot-isolation" ? "no-snapshot-order" : "no-serial-order";
 
-const all = data | process | realtime;
+const allEdgeKinds = data | process | realtime;
 
 function addContradiction(
   graph: Digraph,
   plan: EventPlan,
   index: RegisterIndex,
-  model: Ordered,
+  model: OrderedModel,
   anomalies: Anomalies,
 ): void {
-  const [nodes] = cyclicComponents(componentsOf(graph, all));
-  const part = cutOut(graph, nodes!, all, new Int32Array(graph.size));
-  const allowance = { steps: 10_000_000, words: Number.POSITIVE_INFINITY };
-  const walk = shortestCycle(part, all, all, allowance)!;
+  const [nodes] = listCyclicComponents(findStrongComponents(graph, allEdgeKinds));
+  const part = extractSubgraph(graph, nodes!, allEdgeKinds, new Int32Array(graph.size));
+  const budget = { steps: 10_000_000, words: Number.POSITIVE_INFINITY };
+  const walk = findShortestCycle(part, allEdgeKinds, allEdgeKinds, budget)!;
   const edges = walk.filter((edge) => part.kind[edge] !== through);
   const transactionAt = (edge: number): number =>
     plan.events[part.origin[part.source[edge]!]!]!.transaction;
-  const cycle = edges.flatMap((edge, place): CycleStep[] => {
+  const cycle = edges.flatMap((edge, position): CycleStep[] => {
     const from = transactionAt(edge);
-    const to = transactionAt(edges[(place + 1) % edges.length]!);
-    return from === to ? [] : [stepOf(part, edge, from, to, index)];
+    const to = transactionAt(edges[(position + 1) % edges.length]!);
+    return from === to ? [] : [explainStep(part, edge, from, to, index)];
   });
-  const told = cycle.map(({ because }) => because).join("; ");
+  const explanation = cycle.map(({ because }) => because).join("; ");
   anomalies.add({
-    name: nameOf(model),
+    name: getAnomalyName(model),
     called: undefined,
     rulesOut: model,
     transactions: cycle.map(({ from }) => from),
     cycle,
-    proof: `${told}: so ${nameIn(index.transactions)(cycle[0]!.from)} comes before itself.`,
+    proof: `${explanation}: so ${createTransactionNamer(index.transactions)(cycle[0]!.from)} precedes itself, which is a cycle.`,
   });
 }
 
-function stepOf(
+function explainStep(
   part: Digraph,
   edge: number,
   from: number,
   to: number,
   { transactions, keys }: RegisterIndex,
 ): CycleStep {
-  const name = nameIn(transactions);
+  const name = createTransactionNamer(transactions);
   const [first, second] = [name(from), name(to)];
   const [kind, number, at] = [part.kind[edge]!, part.key[edge]!, part.at[edge]!];
   const key = number < 0 ? undefined : keys[number]!;
@@ -112,21 +115,21 @@ function stepOf(
       to,
       kind: "process",
       key,
-      because: `${first} comes before ${second} in its process`,
+      because: `${first} precedes ${second} in the same process`,
     };
   }
   if (kind === realtime) {
-    return { from, to, kind: "realtime", key, because: `${first} had ended when ${second} began` };
+    return { from, to, kind: "realtime", key, because: `${first} ended before ${second} began` };
   }
   if (kind === wr)
     return { from, to, kind: "wr", key, because: `${second} read ${key} from ${first}` };
   if (kind === rw) {
-    const because = `${first} read ${key} before ${second} wrote over what it found`;
+    const because = `${first} read ${key} before ${second} overwrote that value`;
     return { from, to, kind: "rw", key, because };
   }
   const because =
     at === from
-      ? `${second} wrote ${key}, as ${first} did, after ${first} began, so it began after ${first} had ended`
-      : `${name(at)} comes after ${first}, which wrote ${key}, but read ${key} from ${second}, so ${second} is the later`;
+      ? `${second} and ${first} both wrote ${key}, and ${second} committed after ${first} began, so it must have begun after ${first} ended`
+      : `${name(at)} follows ${first}, which wrote ${key}, but read ${key} from ${second}, so ${second} follows ${first}`;
   return { from, to, kind: "ww", key, because };
 }

@@ -1,42 +1,46 @@
-import type { Allowance } from "../linearizability/budget.ts";
+import type { RemainingBudget } from "../linearizability/budget.ts";
 import type { Verdict } from "../property.ts";
 import { Closure } from "./graph/closure.ts";
-import { type Components, componentsOf } from "./graph/components.ts";
+import { type Components, findStrongComponents } from "./graph/components.ts";
 import { Dependencies, type Digraph, data, process, ww } from "./graph/dependency-graph.ts";
 
 type Pair = readonly [earlier: number, later: number];
 
 /**
- * Whether writes whose order nobody saw can have had one under snapshot isolation, which, unlike
- * serializability, may forbid both orders of two. `walks`: the graph of walks without neighbouring
- * rw, free of cycles; `groups`: transactions that wrote the same key. First what is forced, then a
- * guess at the rest.
+ * Decides whether writes with an unobserved order can be ordered under snapshot isolation, which,
+ * unlike serializability, may forbid both orders of a pair. It applies the forced orderings first
+ * and then guesses the rest.
+ *
+ * `walks` is the acyclic graph of walks without adjacent rw edges. Each of `groups` lists
+ * transactions that wrote the same key.
  */
-export function snapshotVerdict(
+export function decideSnapshotOrder(
   walks: Digraph,
   groups: readonly (readonly number[])[],
-  allowance: Allowance,
+  budget: RemainingBudget,
 ): Verdict {
   const forced: Pair[] = [];
   for (;;) {
-    const graph = withPairs(walks, forced);
-    const components = componentsOf(graph, data | process);
+    const graph = addPairEdges(walks, forced);
+    const components = findStrongComponents(graph, data | process);
     if (components.count < graph.size) return "broken";
     const words = Closure.wordsOf(graph.size);
     const pairs = groups.reduce((sum, { length }) => sum + length * length, 0);
-    allowance.steps -= words + pairs + graph.kind.length * ((graph.size + 31) >>> 5);
-    if (allowance.steps <= 0 || words > allowance.words) return guess(walks, groups, forced);
+    budget.steps -= words + pairs + graph.kind.length * ((graph.size + 31) >>> 5);
+    if (budget.steps <= 0 || words > budget.words) return guessOrder(walks, groups, forced);
     const closure = new Closure(graph, components);
-    const more = groups.map((group) => forcedIn(group, closure));
-    if (more.includes("contradiction")) return "broken";
-    const fresh = more.flatMap((found) => (found === "contradiction" ? [] : found));
-    if (fresh.length === 0) return guess(walks, groups, forced);
-    forced.push(...fresh);
+    const inferred = groups.map((group) => findForcedPairs(group, closure));
+    if (inferred.includes("contradiction")) return "broken";
+    const newPairs = inferred.flatMap((found) => (found === "contradiction" ? [] : found));
+    if (newPairs.length === 0) return guessOrder(walks, groups, forced);
+    forced.push(...newPairs);
   }
 }
 
-/** The pairs of which one reaches the other, and which do not yet stand in that order. */
-function forcedIn(group: readonly number[], closure: Closure): Pair[] | "contradiction" {
+/**
+ * Returns the pairs in which one transaction reaches the other but is not yet ordered before it.
+ */
+function findForcedPairs(group: readonly number[], closure: Closure): Pair[] | "contradiction" {
   const pairs: Pair[] = [];
   const reaches = (one: number, two: number): boolean =>
     closure.has(2 * one, 2 * two) || closure.has(2 * one, 2 * two + 1);
@@ -52,28 +56,28 @@ function forcedIn(group: readonly number[], closure: Closure): Pair[] | "contrad
   return pairs;
 }
 
-function guess(
+function guessOrder(
   walks: Digraph,
   groups: readonly (readonly number[])[],
   forced: readonly Pair[],
 ): Verdict {
-  const { of } = componentsOf(withPairs(walks, forced), data | process);
+  const { of } = findStrongComponents(addPairEdges(walks, forced), data | process);
   for (const side of [0, 1]) {
     const chains = groups.flatMap((group): Pair[] => {
-      // Components are numbered from the last to the first.
+      // Components are numbered in reverse topological order.
       const order = group.toSorted((one, two) => of[2 * two + side]! - of[2 * one + side]!);
-      return order.slice(1).map((later, place) => [order[place]!, later]);
+      return order.slice(1).map((later, position) => [order[position]!, later]);
     });
-    const graph = withPairs(walks, [...forced, ...chains]);
-    if (isAcyclic(graph, componentsOf(graph, data | process))) return "holds";
+    const graph = addPairEdges(walks, [...forced, ...chains]);
+    if (isAcyclic(graph, findStrongComponents(graph, data | process))) return "holds";
   }
   return "unknown";
 }
 
 const isAcyclic = ({ size }: Digraph, { count }: Components): boolean => count === size;
 
-/** The graph of walks with a ww step more from each first to its second. */
-function withPairs(walks: Digraph, pairs: readonly Pair[]): Digraph {
+/** Returns the graph of walks with an added ww edge for each pair. */
+function addPairEdges(walks: Digraph, pairs: readonly Pair[]): Digraph {
   const graph = new Dependencies(walks.size);
   walks.source.forEach((source, edge) => {
     graph.add(source, walks.target[edge]!, walks.kind[edge]!, -1, -1);

@@ -1,51 +1,66 @@
 /**
- * A history of transactions as plain data: what the checkers of isolation read. It may come from
- * the simulator, from a file that another tool left, or from a test.
+ * A transaction history as plain data, which is the input of the isolation checkers. It can come
+ * from the simulator, another tool's file or a test.
  */
 
 import type { Verdict } from "../property.ts";
 
-/** Names of items and what is written to them: compared with `===`, so that 1 is not "1". */
+/** Keys and values are compared with `===`, so 1 differs from "1". */
 export type Key = number | string;
-export type Written = number | string;
-
-/** A read of a list shows all that was appended to it so far; undefined: nobody knows what it saw. */
-export type ListOperation =
-  | { readonly kind: "append"; readonly key: Key; readonly value: Written }
-  | { readonly kind: "read"; readonly key: Key; readonly value: readonly Written[] | undefined };
+export type WrittenValue = number | string;
 
 /**
- * A read of a register shows what was written last; null: the register had not been written;
- * undefined: nobody knows. `version`, where known: which version of the item a write made or a read
- * saw, rising with every write to that item from 1; 0 is the item before the first write. A version
- * need not be the one before plus one.
+ * A read of a list returns everything appended so far. Its value is undefined if the result is
+ * unknown.
+ */
+export type ListOperation =
+  | { readonly kind: "append"; readonly key: Key; readonly value: WrittenValue }
+  | {
+      readonly kind: "read";
+      readonly key: Key;
+      readonly value: readonly WrittenValue[] | undefined;
+    };
+
+/**
+ * A read of a register returns the last value written, null if there was no write, or undefined if
+ * the result is unknown. `version`, if known, is the version that a write created or a read
+ * observed. Versions start at 1 and increase with every write to the item, possibly with gaps.
+ * Version 0 is the item before its first write.
  */
 export type RegisterOperation =
   | {
       readonly kind: "write";
       readonly key: Key;
-      /** null: it took the item away; only where versions are known. */
-      readonly value: Written | null;
+      /** Null means a delete, which is allowed only if versions are known. */
+      readonly value: WrittenValue | null;
       readonly version?: number | undefined;
     }
   | {
       readonly kind: "read";
       readonly key: Key;
-      readonly value: Written | null | undefined;
+      readonly value: WrittenValue | null | undefined;
       readonly version?: number | undefined;
     };
 
-/** One transaction; `operations` in the order in which it asked for them. */
+/** One transaction, with its operations in the order in which it issued them. */
 export interface Transaction<Operation = ListOperation | RegisterOperation> {
-  /** What proofs call it; where absent "T1" for the first of the history, and so on. */
+  /**
+   * The name used in proofs. Defaults to "T1" for the first transaction of the history, and so on.
+   */
   readonly name?: string;
-  /** Who asked: a session, whose transactions stand in the history in the order it asked. */
+  /**
+   * The client session. Its transactions appear in the history in the order in which it issued
+   * them.
+   */
   readonly process: Key;
-  /** When it was asked for and when it was answered, in any unit, also the number of a line. */
+  /** The start time, in any unit, including a line number. */
   readonly invoked: number;
-  /** `Infinity` where it never was, or where the history has no times. */
+  /** The end time, or `Infinity` if there was no response or the history has no times. */
   readonly completed: number;
-  /** `fail`: it certainly had no effect. `info`: nobody knows; its reads are not looked at. */
+  /**
+   * `fail` means that it certainly had no effect. `info` means that the outcome is unknown, and its
+   * reads are ignored.
+   */
   readonly status: "ok" | "fail" | "info";
   readonly operations: readonly Operation[];
 }
@@ -57,14 +72,14 @@ export interface TransactionHistory<Operation = ListOperation | RegisterOperatio
 export type ListHistory = TransactionHistory<ListOperation>;
 
 export interface RegisterHistory extends TransactionHistory<RegisterOperation> {
-  /** What items held before the first write, where that is a value; no transaction writes it. */
-  readonly before?: ReadonlyMap<Key, Written> | undefined;
+  /** The initial values of items that have one. No transaction writes these values. */
+  readonly before?: ReadonlyMap<Key, WrittenValue> | undefined;
 }
 
 /**
- * From weak to strong: each implies those before it. What they say of sessions is up to the check:
- * in those of Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020) only the last two bind a
- * process to the order of its own transactions; in those of Biswas and Enea (OOPSLA 2019) all do.
+ * The models from weakest to strongest. Each implies those before it. Session order depends on the
+ * checker: in Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020) only the last two models
+ * require it, while in Biswas and Enea (OOPSLA 2019) all do.
  */
 export const transactionModels = [
   "read-uncommitted",
@@ -103,40 +118,43 @@ export type AnomalyName =
   | "fractured-read"
   | "causality-violation";
 
-/** How one transaction of a cycle comes before the next. */
+/** The reason why one transaction in a cycle precedes the next. */
 export type DependencyKind = "ww" | "wr" | "rw" | "process" | "realtime";
 
 /**
- * One step of a cycle; transactions by their index in the history, and the number after the last
- * for the initial state.
+ * One step of a cycle. Transactions are indexes into the history, and the index after the last one
+ * is the initial state.
  */
 export interface CycleStep {
   readonly from: number;
   readonly to: number;
   readonly kind: DependencyKind;
-  /** Undefined for the order of a process and of real time. */
+  /** Undefined for process and real-time dependencies. */
   readonly key: Key | undefined;
-  /** "T2 read x = 1, which T1 wrote" */
+  /** An explanation such as "T2 read x = 1, which T1 wrote". */
   readonly because: string;
 }
 
 export interface Anomaly {
   readonly name: AnomalyName;
-  /** A name of its own that a cycle of this form has: "write skew", "long fork". */
+  /** The common name of this kind of cycle, such as "write skew" or "long fork". */
   readonly called: string | undefined;
-  /** The weakest model that forbids it, and with it all stronger ones; undefined: none. */
+  /**
+   * The weakest model that forbids the anomaly, or undefined if none does. All stronger models
+   * forbid it too.
+   */
   readonly rulesOut: TransactionModel | undefined;
-  /** Those concerned, by index in the history; for a cycle in its order. */
+  /** The indexes of the transactions involved, in cycle order for a cycle. */
   readonly transactions: readonly number[];
-  /** Empty for an anomaly that is not a cycle. The last step leads to where the first began. */
+  /** Empty if the anomaly is not a cycle. The last step leads back to the first transaction. */
   readonly cycle: readonly CycleStep[];
-  /** Why it is one, in sentences. */
+  /** An explanation of the anomaly. */
   readonly proof: string;
 }
 
 export interface TransactionReport {
   readonly anomalies: readonly Anomaly[];
   readonly models: Readonly<Record<TransactionModel, Verdict>>;
-  /** The strongest model that holds; undefined when none is known to. */
+  /** The strongest model that holds, or undefined if none is known to hold. */
   readonly strongest: TransactionModel | undefined;
 }

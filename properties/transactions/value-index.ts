@@ -1,23 +1,29 @@
-import type { Key, RegisterOperation, Transaction, Written } from "./transaction-history.ts";
+import type { Key, RegisterOperation, Transaction, WrittenValue } from "./transaction-history.ts";
 
-/** In place of a write: the value was written more than once. */
+/** Stands for the writing operation when a value was written more than once. */
 export const severalWrites = -2;
 
-/** Which operation wrote which value. Operations are numbered through the whole history. */
+/**
+ * Maps each value to the operation that wrote it. Operations are numbered across the whole history.
+ */
 export interface ValueIndex {
   readonly keys: readonly Key[];
-  /** By transaction, and one more: the number of its first operation. */
+  /**
+   * The number of each transaction's first operation, followed by the total number of operations.
+   */
   readonly start: Int32Array;
-  /** By operation: the number of its key, and its transaction. */
+  /** The key number and the transaction of each operation. */
   readonly keyOf: Int32Array;
   readonly transactionOf: Int32Array;
-  /** By operation: 1 for a write that its own transaction writes over. */
+  /** 1 for each write that its own transaction later overwrites. */
   readonly isIntermediate: Uint8Array;
-  /** By key: the operation that wrote a value, or `severalWrites`. */
-  readonly writes: readonly Map<Written | null, number>[];
+  /** For each key, maps a value to the operation that wrote it, or to `severalWrites`. */
+  readonly writes: readonly Map<WrittenValue | null, number>[];
 }
 
-export function valueIndexOf(transactions: readonly Transaction<RegisterOperation>[]): ValueIndex {
+export function buildValueIndex(
+  transactions: readonly Transaction<RegisterOperation>[],
+): ValueIndex {
   const start = new Int32Array(transactions.length + 1);
   transactions.forEach(({ operations }, transaction) => {
     start[transaction + 1] = start[transaction]! + operations.length;
@@ -26,12 +32,12 @@ export function valueIndexOf(transactions: readonly Transaction<RegisterOperatio
   const transactionOf = new Int32Array(keyOf.length);
   const isIntermediate = new Uint8Array(keyOf.length);
   const numbers = new Map<Key, number>();
-  const writes: Map<Written | null, number>[] = [];
+  const writes: Map<WrittenValue | null, number>[] = [];
   const lastWrite: number[] = [];
   transactions.forEach(({ operations }, transaction) => {
     const first = start[transaction]!;
-    for (let place = 0; place < operations.length; place += 1) {
-      const { key, kind, value } = operations[place]!;
+    for (let position = 0; position < operations.length; position += 1) {
+      const { key, kind, value } = operations[position]!;
       let number = numbers.get(key);
       if (number === undefined) {
         number = numbers.size;
@@ -39,25 +45,25 @@ export function valueIndexOf(transactions: readonly Transaction<RegisterOperatio
         writes.push(new Map());
         lastWrite.push(-1);
       }
-      const operation = first + place;
+      const operation = first + position;
       keyOf[operation] = number;
       transactionOf[operation] = transaction;
       if (kind === "read") continue;
       if (lastWrite[number]! >= first) isIntermediate[lastWrite[number]!] = 1;
       lastWrite[number] = operation;
-      noteWrite(writes[number]!, value, operation);
+      recordWrite(writes[number]!, value, operation);
     }
   });
   return { keys: [...numbers.keys()], start, keyOf, transactionOf, isIntermediate, writes };
 }
 
-function noteWrite(
-  writes: Map<Written | null, number>,
-  value: Written | null,
+function recordWrite(
+  writes: Map<WrittenValue | null, number>,
+  value: WrittenValue | null,
   operation: number,
 ): void {
   const { size } = writes;
   writes.set(value, operation);
-  // Two with one value: nobody can tell which of them a reader saw.
+  // Two writes have the same value, so a read of it is ambiguous.
   if (writes.size === size) writes.set(value, severalWrites);
 }

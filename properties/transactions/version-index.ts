@@ -3,25 +3,25 @@ import type {
   RegisterHistory,
   RegisterOperation,
   Transaction,
-  Written,
+  WrittenValue,
 } from "./transaction-history.ts";
 
-/** Operations on one key whose version is known, in the order of the history; rows in step. */
+/** The operations on one key that have a known version, as parallel arrays in history order. */
 export interface VersionColumns {
   readonly transaction: number[];
-  /** Which operation of the transaction it is. */
+  /** The index of the operation within its transaction. */
   readonly place: number[];
   readonly version: number[];
 }
 
-/** All that a history of registers says about one key. */
+/** The reads and writes of one key in a register history. */
 export interface VersionKey {
   readonly key: Key;
   readonly writes: VersionColumns;
-  /** Of committed transactions. */
+  /** Includes only committed transactions. */
   readonly reads: VersionColumns;
-  /** By value: who wrote it without knowing as which version; `severalWriters` if not one. */
-  readonly unplaced: Map<Written | null, number>;
+  /** Maps each value written without a version to its writer, or to `severalWriters`. */
+  readonly unplaced: Map<WrittenValue | null, number>;
 }
 
 export const severalWriters = -2;
@@ -31,42 +31,51 @@ export interface VersionIndex {
   readonly keys: readonly VersionKey[];
 }
 
-/** One pass over a history, keys numbered as they are met. */
-export function versionIndexOf({ transactions }: RegisterHistory): VersionIndex {
+/** Indexes a history in one pass. Keys are numbered in order of first appearance. */
+export function buildVersionIndex({ transactions }: RegisterHistory): VersionIndex {
   const keys = new Map<Key, VersionKey>();
   transactions.forEach(({ operations, status }, transaction) => {
-    for (let place = 0; place < operations.length; place += 1) {
-      const operation = operations[place]!;
+    for (let operationIndex = 0; operationIndex < operations.length; operationIndex += 1) {
+      const operation = operations[operationIndex]!;
       let entry = keys.get(operation.key);
       if (entry === undefined) {
-        entry = emptyKey(operation.key);
+        entry = createVersionKey(operation.key);
         keys.set(operation.key, entry);
       }
       const { kind, version, value } = operation;
       if (version !== undefined && kind === "write")
-        note(entry.writes, transaction, place, version);
-      else if (kind === "write") noteUnplaced(entry, transaction, value);
+        appendRow(entry.writes, transaction, operationIndex, version);
+      else if (kind === "write") recordUnversionedWrite(entry, transaction, value);
       else if (version !== undefined && status === "ok") {
-        note(entry.reads, transaction, place, version);
+        appendRow(entry.reads, transaction, operationIndex, version);
       }
     }
   });
   return { transactions, keys: [...keys.values()] };
 }
 
-const emptyKey = (key: Key): VersionKey => ({
+const createVersionKey = (key: Key): VersionKey => ({
   key,
   writes: { transaction: [], place: [], version: [] },
   reads: { transaction: [], place: [], version: [] },
   unplaced: new Map(),
 });
 
-function note(columns: VersionColumns, transaction: number, place: number, version: number): void {
+function appendRow(
+  columns: VersionColumns,
+  transaction: number,
+  operationIndex: number,
+  version: number,
+): void {
   columns.transaction.push(transaction);
-  columns.place.push(place);
+  columns.place.push(operationIndex);
   columns.version.push(version);
 }
 
-function noteUnplaced({ unplaced }: VersionKey, transaction: number, value: Written | null): void {
+function recordUnversionedWrite(
+  { unplaced }: VersionKey,
+  transaction: number,
+  value: WrittenValue | null,
+): void {
   unplaced.set(value, unplaced.has(value) ? severalWriters : transaction);
 }

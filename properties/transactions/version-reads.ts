@@ -1,17 +1,22 @@
+/** Checks of individual reads and writes in a history whose operations carry version numbers. */
+
 import type { Anomalies } from "./anomalies.ts";
-import type { VersionRead } from "./observed.ts";
+import { createTransactionNamer, describeTransactionOperation } from "./explanations.ts";
+import type { VersionRead } from "./observed-versions.ts";
 import type { RegisterOperation } from "./transaction-history.ts";
 import type { VersionIndex, VersionKey } from "./version-index.ts";
-import { nameIn, told } from "./words.ts";
 
-/** Two transactions that say they made the same version. `makers`: the last to say so, by place. */
-export function judgeWriters(
+/**
+ * Reports two transactions that both claim to have written the same version. `lastWriters` holds
+ * the last claimant of each version, by position.
+ */
+export function checkDuplicateVersionWriters(
   { transactions }: VersionIndex,
   { key, writes }: VersionKey,
-  makers: readonly number[],
+  lastWriters: readonly number[],
   anomalies: Anomalies,
 ): void {
-  if (writes.version.length <= makers.length && isRising(writes.version)) return;
+  if (writes.version.length <= lastWriters.length && isStrictlyIncreasing(writes.version)) return;
   const first = new Map<number, number>();
   writes.version.forEach((version, row) => {
     const writer = writes.transaction[row]!;
@@ -21,49 +26,55 @@ export function judgeWriters(
       first.set(version, writer);
       return;
     }
-    const nameOf = nameIn(transactions);
-    const proof = `${nameOf(other)} and ${nameOf(writer)} both made version ${version} of ${key}.`;
+    const nameOf = createTransactionNamer(transactions);
+    const proof = `${nameOf(other)} and ${nameOf(writer)} both wrote version ${version} of ${key}.`;
     anomalies.addDirect("duplicate-writes", "read-uncommitted", [other, writer], proof);
   });
 }
 
-const isRising = (versions: readonly number[]): boolean =>
+const isStrictlyIncreasing = (versions: readonly number[]): boolean =>
   versions.every((version, row) => row === 0 || versions[row - 1]! < version);
 
-/** Adds what a single read gives away. `maker`: who made the version it saw, -1 for nobody known. */
-export function judgeVersionRead(
+/**
+ * Reports the anomalies that a single read reveals. `writer` is the transaction that wrote the
+ * version read, or -1 if it is unknown.
+ */
+export function checkVersionRead(
   read: VersionRead<RegisterOperation>,
-  maker: number,
+  writer: number,
   anomalies: Anomalies,
 ): void {
   const { transactions, reader, place } = read;
   const { operations } = transactions[reader]!;
-  if (operations.length > 1) judgeInternal(read, anomalies);
-  if (maker < 0 || maker === reader) return;
-  const shown = operations[place]!;
-  const nameOf = nameIn(transactions);
-  const seen = `${nameOf(reader)} ${told(shown)}`;
-  const writes = transactions[maker]!.operations.filter(
-    (each) => each.kind === "write" && each.key === shown.key,
+  if (operations.length > 1) checkInternalConsistency(read, anomalies);
+  if (writer < 0 || writer === reader) return;
+  const readOperation = operations[place]!;
+  const nameOf = createTransactionNamer(transactions);
+  const readText = `${nameOf(reader)} ${describeTransactionOperation(readOperation)}`;
+  const writes = transactions[writer]!.operations.filter(
+    (each) => each.kind === "write" && each.key === readOperation.key,
   );
-  const write = writes.find(({ version }) => version === shown.version);
-  if (transactions[maker]!.status === "fail") {
-    const proof = `${seen}, and ${nameOf(maker)}, which wrote that, failed.`;
-    anomalies.addDirect("G1a", "read-committed", [reader, maker], proof);
+  const write = writes.find(({ version }) => version === readOperation.version);
+  if (transactions[writer]!.status === "fail") {
+    const proof = `${readText}, but ${nameOf(writer)}, which wrote that version, failed.`;
+    anomalies.addDirect("G1a", "read-committed", [reader, writer], proof);
   }
   if (write === undefined) return;
-  if (shown.value !== undefined && write.value !== shown.value) {
-    const proof = `${seen} in version ${shown.version}, and ${nameOf(maker)}, which made that version, ${told(write)}.`;
-    anomalies.addDirect("wrong-value", "read-uncommitted", [reader, maker], proof);
+  if (readOperation.value !== undefined && write.value !== readOperation.value) {
+    const proof = `${readText} at version ${readOperation.version}, but ${nameOf(writer)}, which created that version, ${describeTransactionOperation(write)}.`;
+    anomalies.addDirect("wrong-value", "read-uncommitted", [reader, writer], proof);
   }
   const last = writes.at(-1)!;
   if (last === write) return;
-  const proof = `${seen}, and ${nameOf(maker)}, which wrote that, went on: it ${told(last)}.`;
-  anomalies.addDirect("G1b", "read-committed", [reader, maker], proof);
+  const proof = `${readText}, an intermediate version: its writer ${nameOf(writer)} later ${describeTransactionOperation(last)}.`;
+  anomalies.addDirect("G1b", "read-committed", [reader, writer], proof);
 }
 
-/** A transaction sees what it wrote before, and otherwise what it saw before. */
-function judgeInternal(
+/**
+ * Checks internal consistency: a read must return the version that the same transaction last wrote
+ * or read.
+ */
+function checkInternalConsistency(
   { transactions, reader, place }: VersionRead<RegisterOperation>,
   anomalies: Anomalies,
 ): void {
@@ -71,6 +82,6 @@ function judgeInternal(
   const { key, version } = operations[place]!;
   const before = operations.slice(0, place).findLast((each) => each.key === key);
   if (before?.version === undefined || before.version === version) return;
-  const proof = `${nameIn(transactions)(reader)} ${told(before)}, and then ${told(operations[place]!)}.`;
+  const proof = `${createTransactionNamer(transactions)(reader)} ${describeTransactionOperation(before)}, and then ${describeTransactionOperation(operations[place]!)}.`;
   anomalies.addDirect("internal", "read-atomic", [reader], proof);
 }

@@ -1,55 +1,56 @@
 import type { Anomalies } from "./anomalies.ts";
-import { causalViolationOf } from "./causal-past.ts";
-import { type Footprints, footprintsOf } from "./footprints.ts";
-import { fracturedReadsOf } from "./fractured-reads.ts";
+import { findCausalViolation } from "./causal-past.ts";
+import { explainDependency } from "./explanations.ts";
+import { collectFootprints, type Footprints } from "./footprints.ts";
+import { findFracturedReads } from "./fractured-reads.ts";
 import type { CycleSearch } from "./graph/cycles.ts";
 import type { Digraph } from "./graph/dependency-graph.ts";
-import type { Missed } from "./missed.ts";
-import type { Observed } from "./observed.ts";
+import type { MissedVersion } from "./missed-version.ts";
+import type { ObservedVersions } from "./observed-versions.ts";
 import type { CycleStep } from "./transaction-history.ts";
-import { becauseOf } from "./words.ts";
 
 /**
- * Adds reads of versions too old for what the reader had seen: of a transaction that it read from
- * otherwise (read atomic: Bailis et al., SIGMOD 2014), or of one before that in turn (causal:
- * Biswas and Enea, OOPSLA 2019, with the order of versions known). Such a reader and what it should
- * have seen are on a cycle, so the cyclic parts of the graph are all there is to look at.
+ * Reports reads that missed a write that should have been visible. The missed writer is either a
+ * transaction that the reader also read from (read atomic: Bailis et al., SIGMOD 2014) or a causal
+ * predecessor of one (causal consistency: Biswas and Enea, OOPSLA 2019, with a known version
+ * order). The reader and the missed writer always lie on a cycle, so only the cyclic components of
+ * the graph are searched.
  */
-export function addInvisible(
-  observed: Observed,
+export function addVisibilityAnomalies(
+  observed: ObservedVersions,
   parts: readonly Digraph[],
   search: CycleSearch,
   anomalies: Anomalies,
 ): void {
   if (parts.length === 0) return;
   const members = new Set(parts.flatMap(({ origin }) => [...origin]));
-  const footprints = footprintsOf(observed, members);
-  for (const part of parts) addMissedIn(part, footprints, search, anomalies);
+  const footprints = collectFootprints(observed, members);
+  for (const part of parts) addMissedWritesInComponent(part, footprints, search, anomalies);
 }
 
-function addMissedIn(
+function addMissedWritesInComponent(
   part: Digraph,
   footprints: Footprints,
   search: CycleSearch,
   anomalies: Anomalies,
 ): void {
-  const fractured = fracturedReadsOf(part, footprints, search);
+  const fractured = findFracturedReads(part, footprints, search);
   for (const missed of fractured) {
     if (anomalies.isFull("fractured-read")) break;
-    addMissed("fractured-read", missed, search, anomalies);
+    addMissedWrite("fractured-read", missed, search, anomalies);
   }
   if (fractured.length > 0 || anomalies.isFull("causality-violation")) return;
-  const missed = causalViolationOf(part, footprints, search);
-  if (missed !== undefined) addMissed("causality-violation", missed, search, anomalies);
+  const missed = findCausalViolation(part, footprints, search);
+  if (missed !== undefined) addMissedWrite("causality-violation", missed, search, anomalies);
 }
 
-function addMissed(
+function addMissedWrite(
   name: "fractured-read" | "causality-violation",
-  { reader, writer, key, position, path }: Missed,
+  { reader, writer, key, position, path }: MissedVersion,
   search: CycleSearch,
   anomalies: Anomalies,
 ): void {
-  const because = becauseOf(search, "rw", reader, writer, key, position);
+  const because = explainDependency(search, "rw", reader, writer, key, position);
   const back: CycleStep = {
     from: reader,
     to: writer,

@@ -1,22 +1,22 @@
-/** Who was admitted, and who was refused? */
+/** Chart of admitted and throttled requests over time, by tenant. */
 
 import { scaleLinear } from "d3-scale";
 import { countText, instantText } from "../../properties/number-text.ts";
 import type { FaultBand, TurningPoint } from "../../properties/result.ts";
 import type { Span } from "../bins.ts";
-import { timeAxis } from "../drawing/axis.ts";
-import { faultBands, roomForNames } from "../drawing/fault-bands.ts";
-import { overlaps, picture, plotLeft, plotRight } from "../drawing/frame.ts";
-import { rateBar } from "../drawing/rate-bar.ts";
-import { turnLines } from "../drawing/turn-lines.ts";
+import { drawTimeAxis } from "../drawing/axis.ts";
+import { computeFaultLabelHeight, drawFaultBands } from "../drawing/fault-bands.ts";
+import { overlaps, plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
+import { drawRateBar } from "../drawing/rate-bar.ts";
+import { drawTurningPoints } from "../drawing/turning-point-lines.ts";
 import { join, type Markup, markup } from "../escape.ts";
 import type { RateBin, TenantRates } from "../rates-over-time.ts";
 
-interface Admission {
+interface AdmissionChart {
   readonly id: string;
   readonly span: Span;
   readonly faults: readonly FaultBand[];
-  /** A row for each, all on one scale. */
+  /** One row per tenant, all on the same scale. */
   readonly rows: readonly TenantRates[];
   /** Drawn as lines across all rows. */
   readonly turns?: readonly TurningPoint[];
@@ -26,41 +26,49 @@ const headroom = 18;
 const rowHeight = 96;
 const gap = 22;
 
-export function admissionOverTime({ id, span, faults, rows, turns = [] }: Admission): Markup {
+export function drawAdmissionOverTime({
+  id,
+  span,
+  faults,
+  rows,
+  turns = [],
+}: AdmissionChart): Markup {
   const inside = rows.map((row) => row.bins.filter((bin) => overlaps(bin, span)));
-  const most = inside.flat().reduce((high, bin) => Math.max(high, bin.admitted + bin.throttled), 1);
-  const top = headroom + roomForNames(faults, span);
-  const topOf = (row: number): number => top + row * (rowHeight + gap);
-  const bottom = topOf(Math.max(rows.length, 1) - 1) + rowHeight;
-  return picture({
+  const maxRate = inside
+    .flat()
+    .reduce((high, bin) => Math.max(high, bin.admitted + bin.throttled), 1);
+  const top = headroom + computeFaultLabelHeight(faults, span);
+  const getRowTop = (row: number): number => top + row * (rowHeight + gap);
+  const bottom = getRowTop(Math.max(rows.length, 1) - 1) + rowHeight;
+  return renderChartSvg({
     id,
     span,
-    title: "Who was admitted, and who was refused?",
-    about: `Attempts per second over virtual time from ${instantText(span.from)} to ${instantText(span.until)}, one row for each tenant: admitted, and on top of that refused.`,
+    title: "Admitted and throttled requests",
+    about: `Attempts per second over simulated time from ${instantText(span.from)} to ${instantText(span.until)}, one row per tenant. Throttled attempts are stacked on admitted attempts.`,
     height: bottom + 26,
     body: [
-      faultBands(faults, span, { top, bottom, named: true }),
-      ...rows.map((row, index) => rowOf(row, inside[index]!, topOf(index), most, span)),
-      timeAxis(span, top, bottom),
-      turnLines(turns, span, top, bottom),
+      drawFaultBands(faults, span, { top, bottom, named: true }),
+      ...rows.map((row, index) => drawRow(row, inside[index]!, getRowTop(index), maxRate, span)),
+      drawTimeAxis(span, top, bottom),
+      drawTurningPoints(turns, span, top, bottom),
     ],
   });
 }
 
-function rowOf(
+function drawRow(
   { tenant }: TenantRates,
   bins: readonly RateBin[],
   rowTop: number,
-  most: number,
+  maxRate: number,
   span: Span,
 ): Markup {
   const rowBottom = rowTop + rowHeight;
-  const y = scaleLinear([0, most], [rowBottom, rowTop]).nice(3);
+  const y = scaleLinear([0, maxRate], [rowBottom, rowTop]).nice(3);
   const bars = (below: (bin: RateBin) => number, rate: (bin: RateBin) => number): Markup =>
     join(
       bins
         .filter((bin) => rate(bin) > 0)
-        .map((bin) => rateBar(bin, below(bin), rate(bin), span, y)),
+        .map((bin) => drawRateBar(bin, below(bin), rate(bin), span, y)),
     );
   const admitted = bars(
     () => 0,
@@ -70,11 +78,11 @@ function rowOf(
     (bin) => bin.admitted,
     (bin) => bin.throttled,
   );
-  return markup`${rateAxis(tenant ?? "requests", rowTop, y.ticks(3), y)}<path class="ok fill" d="${admitted}"/><path class="failed fill" d="${throttled}"/><path class="diagonal" d="${throttled}"/>
+  return markup`${drawRateAxis(tenant ?? "requests", rowTop, y.ticks(3), y)}<path class="ok fill" d="${admitted}"/><path class="failed fill" d="${throttled}"/><path class="diagonal" d="${throttled}"/>
 `;
 }
 
-function rateAxis(
+function drawRateAxis(
   name: string,
   rowTop: number,
   ticks: readonly number[],

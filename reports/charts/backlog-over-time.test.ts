@@ -1,6 +1,6 @@
 import test from "ava";
 import { matchesGolden } from "../golden-picture.test-helper.ts";
-import { backlogOverTime, lengthsOf } from "./backlog-over-time.ts";
+import { computeMaxQueueLengths, drawBacklogOverTime } from "./backlog-over-time.ts";
 
 const second = 1_000_000;
 const span = { from: 0, until: 4 * second };
@@ -15,28 +15,28 @@ const queue = {
   ] as const,
 };
 
-test("each window has the longest that the queue was in it", (t) => {
+test("each bin shows the maximum queue length within it", (t) => {
   t.deepEqual(
-    lengthsOf(queue, span, second).map(({ entries }) => entries),
+    computeMaxQueueLengths(queue, span, second).map(({ entries }) => entries),
     [40, 20, 20, 90],
   );
 });
 
-test("a window before the first entry is empty", (t) => {
+test("a bin before the first entry is empty", (t) => {
   const later = { ...queue, steps: [[2.5 * second, 7]] as const };
   t.deepEqual(
-    lengthsOf(later, span, second).map(({ entries }) => entries),
+    computeMaxQueueLengths(later, span, second).map(({ entries }) => entries),
     [0, 0, 7, 7],
   );
 });
 
-test("the length at which writes are refused is drawn where it is near, and not far above", (t) => {
+test("the throttling limit is drawn only when the backlog is near it", (t) => {
   const chart = { id: "backlog", span, faults: [], width: second };
-  const picture = backlogOverTime({ ...chart, queues: [queue] });
+  const picture = drawBacklogOverTime({ ...chart, queues: [queue] });
   matchesGolden(t, "backlog", picture);
   const { markup: near } = picture;
   t.true(near.includes(">full</text>"));
-  const { markup: far } = backlogOverTime({ ...chart, queues: [{ ...queue, full: 1_000 }] });
+  const { markup: far } = drawBacklogOverTime({ ...chart, queues: [{ ...queue, full: 1_000 }] });
   t.false(far.includes(">full</text>"));
   t.false(/NaN|Infinity/.test(near + far));
 });

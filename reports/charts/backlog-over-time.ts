@@ -1,24 +1,24 @@
-/** How much waited between tables and their indexes? */
+/** Chart of the backlog of updates between tables and their GSIs over time. */
 
 import { scaleLinear } from "d3-scale";
 import { instantText } from "../../properties/number-text.ts";
 import type { FaultBand, IndexTimeline } from "../../properties/result.ts";
 import type { Span } from "../bins.ts";
-import { timeAxis } from "../drawing/axis.ts";
-import { faultBands, roomForNames } from "../drawing/fault-bands.ts";
-import { picture, plotLeft, timeScale } from "../drawing/frame.ts";
-import { fullLine, levelAxis } from "../drawing/levels.ts";
+import { drawTimeAxis } from "../drawing/axis.ts";
+import { computeFaultLabelHeight, drawFaultBands } from "../drawing/fault-bands.ts";
+import { createTimeScale, plotLeft, renderChartSvg } from "../drawing/frame.ts";
+import { drawFullLine, drawLevelAxis } from "../drawing/levels.ts";
 import { join, type Markup, markup } from "../escape.ts";
 
-export type Queue = IndexTimeline["queues"][number];
+export type IndexQueueTimeline = IndexTimeline["queues"][number];
 
-export interface Backlog {
+export interface BacklogChart {
   readonly id: string;
   readonly span: Span;
   readonly faults: readonly FaultBand[];
-  /** One above the other, each on a scale of its own. */
-  readonly queues: readonly Queue[];
-  /** µs: the longest in each window is drawn. */
+  /** Stacked vertically, each with its own scale. */
+  readonly queues: readonly IndexQueueTimeline[];
+  /** The bin width in µs. Each bin shows the maximum queue length. */
   readonly width: number;
 }
 
@@ -26,28 +26,30 @@ const headroom = 32;
 const rowHeight = 96;
 const gap = 34;
 
-export function backlogOverTime({ id, span, faults, queues, width }: Backlog): Markup {
-  const top = headroom + roomForNames(faults, span);
-  const topOf = (row: number): number => top + row * (rowHeight + gap);
-  const bottom = topOf(Math.max(queues.length, 1) - 1) + rowHeight;
-  return picture({
+export function drawBacklogOverTime({ id, span, faults, queues, width }: BacklogChart): Markup {
+  const top = headroom + computeFaultLabelHeight(faults, span);
+  const getRowTop = (row: number): number => top + row * (rowHeight + gap);
+  const bottom = getRowTop(Math.max(queues.length, 1) - 1) + rowHeight;
+  return renderChartSvg({
     id,
     span,
-    title: "How much waited between tables and their indexes?",
-    about: `Entries waiting over virtual time from ${instantText(span.from)} to ${instantText(span.until)}, one row for each partition and index, with the length at which writes are refused.`,
+    title: "GSI update backlog",
+    about: `Queued index updates over simulated time from ${instantText(span.from)} to ${instantText(span.until)}, one row per partition and index, with the queue length at which writes are throttled.`,
     height: bottom + 26,
     body: [
-      // The first queue's name stands between.
-      faultBands(faults, span, { top: top - 14, bottom, named: true }),
-      ...queues.map((queue, row) => rowOf(queue, lengthsOf(queue, span, width), topOf(row), span)),
-      timeAxis(span, top, bottom),
+      // Leave space for the first queue's label.
+      drawFaultBands(faults, span, { top: top - 14, bottom, named: true }),
+      ...queues.map((queue, row) =>
+        drawRow(queue, computeMaxQueueLengths(queue, span, width), getRowTop(row), span),
+      ),
+      drawTimeAxis(span, top, bottom),
     ],
   });
 }
 
-/** The longest that the queue was in each window of the span. */
-export function lengthsOf(
-  { steps }: Queue,
+/** Returns the maximum queue length in each bin of the span. */
+export function computeMaxQueueLengths(
+  { steps }: IndexQueueTimeline,
   { from, until }: Span,
   width: number,
 ): readonly (Span & { readonly entries: number })[] {
@@ -66,18 +68,18 @@ export function lengthsOf(
   return lengths;
 }
 
-function rowOf(
-  { name, full }: Queue,
+function drawRow(
+  { name, full }: IndexQueueTimeline,
   lengths: readonly (Span & { readonly entries: number })[],
   rowTop: number,
   span: Span,
 ): Markup {
   const rowBottom = rowTop + rowHeight;
-  const longest = lengths.reduce((most, { entries }) => Math.max(most, entries), 1);
-  // A bound far above what waits would leave nothing to see.
-  const showsFull = full <= 2 * longest;
-  const y = scaleLinear([0, showsFull ? Math.max(longest, full) : longest], [rowBottom, rowTop]);
-  const x = timeScale(span);
+  const longest = lengths.reduce((max, { entries }) => Math.max(max, entries), 1);
+  // Hide the limit if it is far above the backlog, because it would flatten the bars.
+  const showsLimit = full <= 2 * longest;
+  const y = scaleLinear([0, showsLimit ? Math.max(longest, full) : longest], [rowBottom, rowTop]);
+  const x = createTimeScale(span);
   const bars = join(
     lengths
       .filter(({ entries }) => entries > 0)
@@ -86,6 +88,6 @@ function rowOf(
           markup`M${x(from)} ${rowBottom}V${y(entries)}H${x(until)}V${rowBottom}z`,
       ),
   );
-  return markup`${levelAxis(y, 3)}<path class="ok fill" d="${bars}"/>${showsFull && fullLine(y, full)}<text class="line-name" x="${plotLeft + 4}" y="${rowTop - 5}">${name}</text>
+  return markup`${drawLevelAxis(y, 3)}<path class="ok fill" d="${bars}"/>${showsLimit && drawFullLine(y, full)}<text class="line-name" x="${plotLeft + 4}" y="${rowTop - 5}">${name}</text>
 `;
 }

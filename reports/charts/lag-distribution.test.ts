@@ -1,9 +1,9 @@
 import test from "ava";
 import { matchesGolden } from "../golden-picture.test-helper.ts";
-import { lagDistribution } from "./lag-distribution.ts";
+import { drawLagDistribution } from "./lag-distribution.ts";
 
-test("both lags rise from left to right on one axis, the longer one further right", (t) => {
-  const picture = lagDistribution({
+test("both curves rise from left to right on one axis, with the longer lag further right", (t) => {
+  const picture = drawLagDistribution({
     id: "lags",
     index: [8_000, 10_000, 150_000],
     replica: [1_000, 1_500, 2_000],
@@ -25,7 +25,7 @@ test("both lags rise from left to right on one axis, the longer one further righ
   t.true(index![0]![0] > replica![2]![0]);
 });
 
-test("nothing to draw is an empty picture, not a broken one", (t) => {
-  const { markup } = lagDistribution({ id: "lags", index: [], replica: [] });
+test("no data produces a valid empty chart", (t) => {
+  const { markup } = drawLagDistribution({ id: "lags", index: [], replica: [] });
   t.false(/NaN|Infinity/.test(markup));
 });

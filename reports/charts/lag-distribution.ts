@@ -1,14 +1,14 @@
-/** How far behind is an index, and how far a replica? */
+/** Chart of the cumulative distributions of GSI lag and replica lag. */
 
 import { scaleLinear, scaleLog } from "d3-scale";
 import { lengthText, shareText } from "../../properties/number-text.ts";
-import { decadesAround } from "../drawing/axis.ts";
-import { picture, plotLeft, plotRight } from "../drawing/frame.ts";
+import { findEnclosingDecades } from "../drawing/axis.ts";
+import { plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
 import { join, type Markup, markup } from "../escape.ts";
 
-export interface Lags {
+export interface LagChart {
   readonly id: string;
-  /** µs, ascending; both on one axis. */
+  /** Lags in µs, in ascending order. Both series share one axis. */
   readonly index: readonly number[];
   readonly replica: readonly number[];
 }
@@ -16,8 +16,8 @@ export interface Lags {
 const top = 18;
 const bottom = 218;
 
-export function lagDistribution({ id, index, replica }: Lags): Markup {
-  const [low, high] = decadesAround([...index, ...replica]);
+export function drawLagDistribution({ id, index, replica }: LagChart): Markup {
+  const [low, high] = findEnclosingDecades([...index, ...replica]);
   const x = scaleLog([low, high], [plotLeft, plotRight]).clamp(true);
   const y = scaleLinear([0, 1], [bottom, top]);
   const columns: Markup[] = [];
@@ -33,15 +33,15 @@ export function lagDistribution({ id, index, replica }: Lags): Markup {
   const curve = (lags: readonly number[]): Markup =>
     join(
       lags.map(
-        (lag, place) =>
-          markup`${place === 0 ? "M" : "L"}${x(Math.max(lag, low))} ${y((place + 1) / lags.length)}`,
+        (lag, rank) =>
+          markup`${rank === 0 ? "M" : "L"}${x(Math.max(lag, low))} ${y((rank + 1) / lags.length)}`,
       ),
     );
-  return picture({
+  return renderChartSvg({
     id,
-    title: "How far behind is an index, and how far a replica?",
+    title: "GSI lag and replica lag",
     about:
-      "Share of writes, upwards, that had arrived after so long, on a logarithmic scale: in the index, and at the last replica of the group.",
+      "Cumulative share of writes that had reached the GSI, and the slowest replica of the group, after a given time. The time axis is logarithmic.",
     height: bottom + 26,
     body: [
       markup`<g class="axis">${columns}${rows}</g>`,

@@ -1,33 +1,33 @@
 import test from "ava";
-import { caseView, type View } from "../case-view.ts";
-import { attemptDots, dotsOf } from "../dots.ts";
+import { createCaseView, type TimeView } from "../case-view.ts";
 import { matchesGolden } from "../golden-picture.test-helper.ts";
 import { sampleOutage } from "../sample-recording.ts";
-import { latencyOverTime } from "./latency-over-time.ts";
+import { selectAttemptDots, selectDots } from "../scatter-sampling.ts";
+import { drawLatencyOverTime } from "./latency-over-time.ts";
 
-const view = caseView(sampleOutage(12).cases[0]!, 1);
+const view = createCaseView(sampleOutage(12).cases[0]!, 1);
 const { faults } = view.recording.result;
 
-const panelsOf = ({ byClass, span }: View) =>
+const panelsOf = ({ byClass, span }: TimeView) =>
   byClass.map(({ name, calls, waits }) => ({
     name,
     bins: waits,
-    dots: dotsOf(calls, span, 120),
-    attempts: attemptDots(calls, span, 120),
+    dots: selectDots(calls, span, 120),
+    attempts: selectAttemptDots(calls, span, 120),
   }));
 
-test("latency through an outage looks as it did", (t) => {
+test("latency during an outage matches the golden file", (t) => {
   const [whole] = view.views;
   const chart = { id: "latency", span: whole!.span, faults, panels: panelsOf(whole!) };
-  matchesGolden(t, "latency-outage", latencyOverTime(chart));
+  matchesGolden(t, "latency-outage", drawLatencyOverTime(chart));
 });
 
-test("outcomes differ in shape: dots, triangles, crosses", (t) => {
+test("outcomes are drawn as dots, triangles and crosses", (t) => {
   const [whole] = view.views;
   const { span, byClass } = whole!;
-  const panels = byClass.map((one) => ({ ...one, dots: dotsOf(one.operations, span, 120) }));
+  const panels = byClass.map((one) => ({ ...one, dots: selectDots(one.operations, span, 120) }));
   const chart = { id: "latency", span, faults, panels };
-  const { markup } = latencyOverTime(chart);
+  const { markup } = drawLatencyOverTime(chart);
   const path = (name: string): string =>
     [...markup.matchAll(new RegExp(`class="dot ${name}" d="([^"]*)"`, "g"))]
       .map(([, d]) => d)
@@ -37,7 +37,7 @@ test("outcomes differ in shape: dots, triangles, crosses", (t) => {
   t.regex(path("failed"), /^(M[\d.]+ [\d.]+l5 5m0-5l-5 5)+$/);
 });
 
-test("a line breaks where no attempt was answered", (t) => {
+test("a line has a gap where no attempt got a response", (t) => {
   const [whole] = view.views;
   const bins = [true, false, true].map((answered, index) => ({
     from: index * 1_000_000,
@@ -48,12 +48,17 @@ test("a line breaks where no attempt was answered", (t) => {
     failed: answered ? 0 : 1,
     latency: answered ? { count: 1, p50: 2_000, p95: 2_000, p99: 2_000, max: 2_000 } : undefined,
   }));
-  const panel = { name: "writes" as const, dots: dotsOf([], whole!.span, 1), bins };
-  const { markup } = latencyOverTime({ id: "x", span: whole!.span, faults: [], panels: [panel] });
+  const panel = { name: "writes" as const, dots: selectDots([], whole!.span, 1), bins };
+  const { markup } = drawLatencyOverTime({
+    id: "x",
+    span: whole!.span,
+    faults: [],
+    panels: [panel],
+  });
   t.is(/class="line p50" d="([^"]*)"/.exec(markup)?.[1]?.match(/M/g)?.length, 2);
 });
 
-test("attempts that were never answered have a lane of their own", (t) => {
+test("attempts without a response have their own lane", (t) => {
   const [whole] = view.views;
   const dots = {
     ok: [],
@@ -63,6 +68,11 @@ test("attempts that were never answered have a lane of their own", (t) => {
     hidden: { ok: 0, others: 0 },
   };
   const panel = { name: "writes" as const, dots, bins: [] };
-  const { markup } = latencyOverTime({ id: "x", span: whole!.span, faults: [], panels: [panel] });
+  const { markup } = drawLatencyOverTime({
+    id: "x",
+    span: whole!.span,
+    faults: [],
+    panels: [panel],
+  });
   t.true(markup.includes(">no answer<"));
 });

@@ -1,63 +1,71 @@
-/** How long did callers wait, and which requests felt the fault? */
+/** Scatter plot of request latency over time, with the faults that affected it. */
 
 import { line } from "d3-shape";
 import { instantText } from "../../properties/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
 import type { Bin, Span } from "../bins.ts";
-import type { Dot, Dots } from "../dots.ts";
-import { type DecadeScale, decadeScale, decadesAround, timeAxis } from "../drawing/axis.ts";
-import { faultBands, roomForNames } from "../drawing/fault-bands.ts";
-import { picture, plotLeft, plotRight, timeScale } from "../drawing/frame.ts";
+import {
+  createDecadeScale,
+  type DecadeScale,
+  drawTimeAxis,
+  findEnclosingDecades,
+} from "../drawing/axis.ts";
+import { computeFaultLabelHeight, drawFaultBands } from "../drawing/fault-bands.ts";
+import { createTimeScale, plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
 import { join, type Markup, markup, trusted } from "../escape.ts";
+import type { Dot, Dots } from "../scatter-sampling.ts";
 import type { RequestClass } from "../summary.ts";
 
 interface LatencyPanel {
   readonly name: RequestClass;
-  /** What callers waited, retries included. */
+  /** Request latencies, including retries. */
   readonly dots: Dots;
-  /** Behind them, attempts of requests that took several. */
+  /** The individual attempts of retried requests, drawn in the background. */
   readonly attempts?: readonly Dot[];
   readonly bins: readonly Bin[];
 }
 
-export interface Latency {
+export interface LatencyChart {
   readonly id: string;
   readonly span: Span;
   readonly faults: readonly FaultBand[];
-  /** One above the other, on the same scale. */
+  /** Stacked vertically, all on the same scale. */
   readonly panels: readonly LatencyPanel[];
 }
 
 const panelHeight = 150;
 const gap = 18;
-/** Above each plot, a lane for requests that were never answered and so have no latency. */
-const silentLane = 20;
+/**
+ * The height of the lane above each plot for requests that never got a response and so have no
+ * latency.
+ */
+const unansweredLaneHeight = 20;
 const headroom = 18;
 
-export function latencyOverTime({ id, span, faults, panels }: Latency): Markup {
-  const [low, high] = decadesAround(latenciesIn(panels));
-  const first = headroom + roomForNames(faults, span);
+export function drawLatencyOverTime({ id, span, faults, panels }: LatencyChart): Markup {
+  const [low, high] = findEnclosingDecades(listLatencies(panels));
+  const first = headroom + computeFaultLabelHeight(faults, span);
   const bottom = first + panels.length * (panelHeight + gap) - gap;
-  return picture({
+  return renderChartSvg({
     id,
     span,
-    title: "How long did callers wait, and which requests felt the fault?",
-    about: `What callers waited, retries included, on a logarithmic scale over virtual time from ${instantText(span.from)} to ${instantText(span.until)}; a panel for each kind of request, with its median and 99th percentile.`,
+    title: "Request latency over time",
+    about: `Request latency including retries, on a logarithmic scale, over simulated time from ${instantText(span.from)} to ${instantText(span.until)}. Each kind of request has a panel with its median and 99th percentile.`,
     height: bottom + 26,
     body: [
-      timeAxis(span, first, bottom),
+      drawTimeAxis(span, first, bottom),
       panels.map((panel, index) => {
         const top = first + index * (panelHeight + gap);
-        const place = { top, bottom: top + panelHeight, named: index === 0 };
-        const scale = decadeScale(low, high, top + silentLane, place.bottom);
-        return markup`<g>${faultBands(faults, span, place)}${scale.axis}${plot(panel, span, scale, top)}</g>
+        const bounds = { top, bottom: top + panelHeight, named: index === 0 };
+        const scale = createDecadeScale(low, high, top + unansweredLaneHeight, bounds.bottom);
+        return markup`<g>${drawFaultBands(faults, span, bounds)}${scale.axis}${drawPanel(panel, span, scale, top)}</g>
 `;
       }),
     ],
   });
 }
 
-function* latenciesIn(panels: readonly LatencyPanel[]): Iterable<number> {
+function* listLatencies(panels: readonly LatencyPanel[]): Iterable<number> {
   for (const { dots, bins, attempts = [] } of panels) {
     for (const group of [attempts, dots.ok, dots.unknown, dots.failed]) {
       for (const { latency } of group) yield latency;
@@ -66,33 +74,36 @@ function* latenciesIn(panels: readonly LatencyPanel[]): Iterable<number> {
   }
 }
 
-function plot(
+function drawPanel(
   { name, dots, bins, attempts = [] }: LatencyPanel,
   span: Span,
   scale: DecadeScale,
   top: number,
 ): Markup {
-  const x = timeScale(span);
+  const x = createTimeScale(span);
   const marks = (group: readonly Dot[], { dx, dy, path }: Glyph): Markup =>
     join(group.map(({ at, latency }) => markup`M${x(at) + dx} ${scale.y(latency) + dy}${path}`));
   const { dx, dy, path } = glyphs.unknown;
-  const silent = dots.silent.map((at) => markup`M${x(at) + dx} ${top + 8 + dy}${path}`);
+  const unanswered = dots.silent.map((at) => markup`M${x(at) + dx} ${top + 8 + dy}${path}`);
   const [first = "", second = ""] = name.split(" ");
   return markup`${attempts.length > 0 && markup`<path class="dot attempt" d="${marks(attempts, glyphs.ok)}"/>`}<path class="dot ok" d="${marks(dots.ok, glyphs.ok)}"/>
-<path class="dot unknown" d="${marks(dots.unknown, glyphs.unknown)}${silent}"/>
+<path class="dot unknown" d="${marks(dots.unknown, glyphs.unknown)}${unanswered}"/>
 <path class="dot failed" d="${marks(dots.failed, glyphs.failed)}"/>
-${quantileLines(bins, span, scale)}
-<text class="panel-name" x="0" y="${top + 12}">${first}</text><text class="panel-name" x="0" y="${top + 26}">${second}</text>${silent.length > 0 && markup`<text class="tick" x="${plotLeft - 8}" y="${top + 12}" text-anchor="end">no answer</text>`}`;
+${drawQuantileLines(bins, span, scale)}
+<text class="panel-name" x="0" y="${top + 12}">${first}</text><text class="panel-name" x="0" y="${top + 26}">${second}</text>${unanswered.length > 0 && markup`<text class="tick" x="${plotLeft - 8}" y="${top + 12}" text-anchor="end">no answer</text>`}`;
 }
 
 interface Glyph {
-  /** Where the pen starts, from the point marked. */
+  /** The offset of the path's start from the marked point. */
   readonly dx: number;
   readonly dy: number;
   readonly path: Markup;
 }
 
-/** A dot, a triangle, a cross: outcomes by shape, in few letters, for there are thousands. */
+/**
+ * Outcomes are drawn as a dot, a triangle or a cross. The paths are short because a chart has
+ * thousands of them.
+ */
 const glyphs = {
   ok: { dx: 0, dy: 0, path: trusted("h0") },
   unknown: { dx: -3, dy: 2.5, path: trusted("h6l-3-5z") },
@@ -101,19 +112,19 @@ const glyphs = {
 
 type Point = readonly [instant: number, latency: number | undefined];
 
-function quantileLines(bins: readonly Bin[], span: Span, { y }: DecadeScale): Markup {
-  const x = timeScale(span);
+function drawQuantileLines(bins: readonly Bin[], span: Span, { y }: DecadeScale): Markup {
+  const x = createTimeScale(span);
   const path = line<Point>()
     .defined(([, latency]) => latency !== undefined)
     .x(([instant]) => x(instant))
     .y(([, latency]) => y(latency ?? 1))
     .digits(1);
-  const pointsOf = (name: "p50" | "p99"): readonly Point[] =>
+  const quantilePoints = (name: "p50" | "p99"): readonly Point[] =>
     bins
       .filter((bin) => bin.until <= span.until + 1)
       .map((bin) => [(bin.from + bin.until) / 2, bin.latency?.[name]]);
   const lines = (["p99", "p50"] as const).map(
-    (name) => markup`<path class="line ${name}" d="${trusted(path(pointsOf(name)) ?? "")}"/>`,
+    (name) => markup`<path class="line ${name}" d="${trusted(path(quantilePoints(name)) ?? "")}"/>`,
   );
   const last = bins.findLast(
     ({ until, latency }) => until <= span.until + 1 && latency !== undefined,

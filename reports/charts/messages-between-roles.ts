@@ -1,17 +1,22 @@
-/** Who told whom what, in which order? */
+/** Sequence diagram of the messages between roles. */
 
 import { countOf, instantText, lengthText, linkText } from "../../properties/number-text.ts";
 import type { DrawnMessage, StatusInterval } from "../../properties/result.ts";
-import { type Arrow, arrowShape } from "../drawing/arrow.ts";
-import { picture, plotLeft, plotRight } from "../drawing/frame.ts";
-import { type LabelSpace, labelSpace } from "../drawing/label-space.ts";
-import { type LifeLine, lifeLine, markOnLine } from "../drawing/life-line.ts";
-import { shortNames } from "../drawing/short-names.ts";
+import { type Arrow, drawArrow } from "../drawing/arrow.ts";
+import { plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
+import { createLabelSpace, type LabelSpace } from "../drawing/label-space.ts";
+import { drawLifeLine, drawMarkOnLine, type LifeLine } from "../drawing/life-line.ts";
+import { shortenNames } from "../drawing/short-names.ts";
 import { type Markup, markup } from "../escape.ts";
 import { eventId } from "../links.ts";
-import { heightOf, type MessageWindow, type Row, rowsOf } from "../message-window.ts";
+import {
+  type DiagramRow,
+  interpolateRowY,
+  layOutRows,
+  type MessageWindow,
+} from "../message-window.ts";
 
-export interface Messages {
+export interface SequenceDiagram {
   readonly id: string;
   readonly caseNumber: number;
   readonly window: MessageWindow;
@@ -21,35 +26,39 @@ export interface Messages {
 
 const top = 44;
 
-export function messagesBetweenRoles(chart: Messages): Markup {
+export function drawSequenceDiagram(chart: SequenceDiagram): Markup {
   const { id, window } = chart;
-  const rows = rowsOf(window);
+  const rows = layOutRows(window);
   const [first, last] = [rows[0]?.at ?? 0, rows.at(-1)?.at ?? 0];
   const bottom = top + (rows.at(-1)?.y ?? 0) + 16;
-  const lines = linesOf(window.roles, rows, bottom);
-  const names = shortNames(window.roles, columnWidth(window.roles.length) * 0.9);
-  const space = labelSpace();
-  const arrows = window.messages.map((message) => arrow(message, lines, chart.caseNumber, space));
-  return picture({
+  const lines = layOutLifeLines(window.roles, rows, bottom);
+  const names = shortenNames(window.roles, columnWidth(window.roles.length) * 0.9);
+  const space = createLabelSpace();
+  const arrows = window.messages.map((message) =>
+    drawMessage(message, lines, chart.caseNumber, space),
+  );
+  return renderChartSvg({
     id,
-    title: "Who told whom what, in which order?",
-    about: `${countOf(window.messages.length, "message")} between ${countOf(window.roles.length, "role")} from ${instantText(first, 6)} to ${instantText(last, 6)}, time running down by order of events.`,
+    title: "Sequence diagram of messages",
+    about: `${countOf(window.messages.length, "message")} between ${countOf(window.roles.length, "role")} from ${instantText(first, 6)} to ${instantText(last, 6)}. Time runs downward in event order.`,
     height: bottom + 30,
     body: [
-      timeColumn(rows),
-      [...lines].map(([role, line]) => namedLine(role, names.get(role) ?? role, line, chart)),
+      drawTimeColumn(rows),
+      [...lines].map(([role, line]) =>
+        drawNamedLifeLine(role, names.get(role) ?? role, line, chart),
+      ),
       arrows,
-      marksOf(window, lines, space),
+      drawMarks(window, lines, space),
     ],
   });
 }
 
-function linesOf(
+function layOutLifeLines(
   roles: readonly string[],
-  rows: readonly Row[],
+  rows: readonly DiagramRow[],
   bottom: number,
 ): ReadonlyMap<string, LifeLine> {
-  const y = (instant: number): number => top + heightOf(instant, rows);
+  const y = (instant: number): number => top + interpolateRowY(instant, rows);
   const step = columnWidth(roles.length);
   return new Map(
     roles.map((role, index) => [
@@ -69,16 +78,16 @@ function linesOf(
 const columnWidth = (roles: number): number =>
   Math.min((plotRight - plotLeft - 70) / Math.max(roles - 1, 1), 260);
 
-/** Milliseconds since the first row beside the rows, as many as there is room for. */
-function timeColumn(rows: readonly Row[]): Markup {
+/** Labels rows with the milliseconds since the first row, skipping labels that would overlap. */
+function drawTimeColumn(rows: readonly DiagramRow[]): Markup {
   const first = rows[0]?.at ?? 0;
-  let free = Number.NEGATIVE_INFINITY;
+  let lastLabelY = Number.NEGATIVE_INFINITY;
   const labels = rows.flatMap(({ at, y, skipped }) => {
     const pause =
       skipped > 0 &&
       markup`<g class="lull"><path d="M${plotLeft - 14} ${top + y - 28}l-8 4l8 4l-8 4"/><text x="${plotLeft - 28}" y="${top + y - 19}" text-anchor="end">${lengthText(skipped)} later</text></g>`;
-    if (y - free < 14) return pause === false ? [] : [pause];
-    free = y;
+    if (y - lastLabelY < 14) return pause === false ? [] : [pause];
+    lastLabelY = y;
     return [
       pause,
       markup`<text class="tick" x="${plotLeft - 10}" y="${top + y + 4}" text-anchor="end">${((at - first) / 1_000).toFixed(3)}</text><path class="grid" d="M${plotLeft - 4} ${top + y}H${plotRight}"/>`,
@@ -88,18 +97,18 @@ function timeColumn(rows: readonly Row[]): Markup {
 `;
 }
 
-function namedLine(
+function drawNamedLifeLine(
   role: string,
   name: string,
   line: LifeLine,
-  { statuses, ballots }: Messages,
+  { statuses, ballots }: SequenceDiagram,
 ): Markup {
-  const mine = statuses.filter((status) => status.role === role);
-  return markup`${lifeLine(line, mine, ballots)}<text class="role-name" x="${line.x}" y="18" text-anchor="middle">${name}${name !== role && markup`<title>${role}</title>`}</text><text class="role-name" x="${line.x}" y="${line.bottom + 18}" text-anchor="middle">${name}</text>
+  const roleStatuses = statuses.filter((status) => status.role === role);
+  return markup`${drawLifeLine(line, roleStatuses, ballots)}<text class="role-name" x="${line.x}" y="18" text-anchor="middle">${name}${name !== role && markup`<title>${role}</title>`}</text><text class="role-name" x="${line.x}" y="${line.bottom + 18}" text-anchor="middle">${name}</text>
 `;
 }
 
-function arrow(
+function drawMessage(
   message: DrawnMessage,
   lines: ReadonlyMap<string, LifeLine>,
   caseNumber: number,
@@ -119,11 +128,11 @@ function arrow(
   };
   const id = event !== undefined && markup` id="${eventId(caseNumber, event)}"`;
   const title = `${from} → ${to}: ${text || kind}; sent ${instantText(sentAt, 6)}, ${fate} ${instantText(arrivedAt, 6)} (${lengthText(arrivedAt - sentAt)})${event === undefined ? "" : `, event ${event}`}`;
-  return markup`<g class="message ${group} ${fate}${message.isChosen && " chosen"}"${id} data-t="${sentAt}"><title>${title}</title>${arrowShape(shape, space)}</g>
+  return markup`<g class="message ${group} ${fate}${message.isChosen && " chosen"}"${id} data-t="${sentAt}"><title>${title}</title>${drawArrow(shape, space)}</g>
 `;
 }
 
-function marksOf(
+function drawMarks(
   { marks, roles, messages }: MessageWindow,
   lines: ReadonlyMap<string, LifeLine>,
   space: LabelSpace,
@@ -137,6 +146,6 @@ function marksOf(
     );
     const target = leaving === undefined ? undefined : lines.get(leaving.to);
     const side = target !== undefined && target.x < line.x ? "right" : "left";
-    return markOnLine(mark, line, { room, side }, space);
+    return drawMarkOnLine(mark, line, { room, side }, space);
   });
 }

@@ -1,18 +1,18 @@
-/** What did each client ask around that moment, and what came back? */
+/** Chart of each client's requests and responses around a point in time. */
 
 import { instantText } from "../../properties/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
-import { type Operation, paysForWrites } from "../../sim/client/history.ts";
+import { consumesWriteUnits, type Operation } from "../../sim/client/history.ts";
 import type { Span } from "../bins.ts";
-import { timeAxis } from "../drawing/axis.ts";
-import { laneName, laneNames } from "../drawing/block.ts";
-import { faultBands, roomForNames } from "../drawing/fault-bands.ts";
-import { chartWidth, picture, plotRight, timeScale } from "../drawing/frame.ts";
-import { endOf, type Lane } from "../drawing/lanes.ts";
+import { drawTimeAxis } from "../drawing/axis.ts";
+import { drawLaneName, shortenLaneNames } from "../drawing/block.ts";
+import { computeFaultLabelHeight, drawFaultBands } from "../drawing/fault-bands.ts";
+import { chartWidth, createTimeScale, plotRight, renderChartSvg } from "../drawing/frame.ts";
+import { getBoxEnd, type Lane } from "../drawing/lanes.ts";
 import { fitText } from "../drawing/text-fit.ts";
 import { join, type Markup, markup } from "../escape.ts";
 import { operationId } from "../links.ts";
-import { askedText, operationText } from "../operation-text.ts";
+import { formatOperation, formatRequest } from "../operation-text.ts";
 
 export interface ClientOperations {
   readonly id: string;
@@ -20,46 +20,49 @@ export interface ClientOperations {
   readonly span: Span;
   readonly faults: readonly FaultBand[];
   readonly lanes: readonly Lane[];
-  /** The operations that show a violation, by request: drawn with a ring and this name. */
+  /**
+   * The operations that prove a violation, keyed by request number. Each is circled and labeled
+   * with this name.
+   */
   readonly ringed: ReadonlyMap<number, string>;
-  /** When operations may have taken effect, µs, by request, in a legal order. */
+  /** Possible linearization points in µs, keyed by request number, in linearization order. */
   readonly points: ReadonlyMap<number, number>;
 }
 
 const headroom = 22;
 
-/** Where the upper edge of a box is, so that points can be put on it. */
+/** The top edge of each request's box, where its linearization point is drawn. */
 type Edges = Map<number, number>;
 
-export function operationsByClient(chart: ClientOperations): Markup {
+export function drawOperationsByClient(chart: ClientOperations): Markup {
   const { id, span, faults, lanes } = chart;
-  const rowHeight = rowHeightFor(lanes);
-  const top = headroom + roomForNames(faults, span);
+  const rowHeight = chooseRowHeight(lanes);
+  const top = headroom + computeFaultLabelHeight(faults, span);
   const edges: Edges = new Map();
   let bottom = top;
-  const names = laneNames(lanes.map(({ process }) => process));
+  const names = shortenLaneNames(lanes.map(({ process }) => process));
   const drawn = lanes.map((lane) => {
-    const drawnLane = laneOf(chart, lane, { top: bottom, rowHeight, names }, edges);
+    const drawnLane = drawLane(chart, lane, { top: bottom, rowHeight, names }, edges);
     bottom += lane.rows.length * rowHeight + 8;
     return drawnLane;
   });
-  return picture({
+  return renderChartSvg({
     id,
     span,
-    title: "What did each client ask around that moment, and what came back?",
-    about: `A lane for each client, a box from call to answer for each operation, from ${instantText(span.from)} to ${instantText(span.until)} of virtual time.`,
+    title: "Requests and responses by client",
+    about: `One lane per client and one box per operation, from request to response, between ${instantText(span.from)} and ${instantText(span.until)} of simulated time.`,
     height: bottom + 26,
     body: [
-      faultBands(faults, span, { top, bottom, named: true }),
-      timeAxis(span, top, bottom),
+      drawFaultBands(faults, span, { top, bottom, named: true }),
+      drawTimeAxis(span, top, bottom),
       rowHeight < 20 ? markup`<g class="dense">${drawn}</g>` : drawn,
-      legalOrder(chart, edges),
+      drawLinearization(chart, edges),
     ],
   });
 }
 
-/** Roomy, with words, for a few operations; bare strokes when there are many. */
-function rowHeightFor(lanes: readonly Lane[]): number {
+/** Uses tall labeled rows for a few operations and thin unlabeled rows for many. */
+function chooseRowHeight(lanes: readonly Lane[]): number {
   const rows = lanes.flatMap((lane) => lane.rows);
   const operations = rows.reduce((sum, row) => sum + row.length, 0);
   if (rows.length <= 14 && operations <= 60) return 34;
@@ -67,17 +70,17 @@ function rowHeightFor(lanes: readonly Lane[]): number {
   return rows.length <= 26 ? 14 : 7;
 }
 
-interface LanePlace {
+interface LaneLayout {
   readonly top: number;
   readonly rowHeight: number;
-  /** Of all lanes, as they fit beside them. */
+  /** The shortened names of all lanes. */
   readonly names: ReadonlyMap<string, string>;
 }
 
-function laneOf(
+function drawLane(
   chart: ClientOperations,
   { process, rows }: Lane,
-  { top: laneTop, rowHeight, names }: LanePlace,
+  { top: laneTop, rowHeight, names }: LaneLayout,
   edges: Edges,
 ): Markup {
   const height = rows.length * rowHeight;
@@ -86,71 +89,80 @@ function laneOf(
     const boxHeight = rowHeight > 30 ? 20 : rowHeight - 2;
     for (const { request } of row) edges.set(request, middle - boxHeight / 2 - 2);
     return row.map((operation, position) =>
-      box(chart, operation, row[position + 1], { middle, height: boxHeight }),
+      drawBox(chart, operation, row[position + 1], { middle, height: boxHeight }),
     );
   });
-  return markup`<g>${laneName(process, laneTop + 4 + Math.min(height, 22) / 2, names)}<path class="lane" d="M0 ${laneTop + height + 8}H${plotRight}"/>${boxes}</g>
+  return markup`<g>${drawLaneName(process, laneTop + 4 + Math.min(height, 22) / 2, names)}<path class="lane" d="M0 ${laneTop + height + 8}H${plotRight}"/>${boxes}</g>
 `;
 }
 
 const styles = { ok: "ok", fail: "failed", info: "unknown" } as const;
 
-interface BoxPlace {
+interface BoxLayout {
   readonly middle: number;
   readonly height: number;
 }
 
-function box(
+function drawBox(
   { span, ringed, caseNumber }: ClientOperations,
   operation: Operation,
   next: Operation | undefined,
-  { middle, height }: BoxPlace,
+  { middle, height }: BoxLayout,
 ): Markup {
-  const x = timeScale(span);
+  const x = createTimeScale(span);
   const left = x(operation.invoked);
-  const width = Math.max(x(endOf(operation, span)) - left, 2.4);
+  const width = Math.max(x(getBoxEnd(operation, span)) - left, 2.4);
   const edge = middle - height / 2;
   const { request, outcome } = operation;
   const name = ringed.get(request);
   const rect = (style: string): Markup =>
     markup`<rect class="${style}" x="${left}" y="${edge}" width="${width}" height="${height}"/>`;
-  return markup`<g class="op ${styles[outcome]} ${paysForWrites(operation) ? "write" : "read"}" id="${operationId(caseNumber, request)}" data-t="${operation.invoked}"><title>${operationText(operation)}</title>${rect("box")}${outcome === "fail" && rect("diagonal")}${outcome === "info" && openEnd(left + width, edge, height)}${height > 15 && words(operation, left, left + width, next === undefined ? plotRight : x(next.invoked), middle)}${name !== undefined && ring(name, left, width, middle, height)}</g>
+  return markup`<g class="op ${styles[outcome]} ${consumesWriteUnits(operation) ? "write" : "read"}" id="${operationId(caseNumber, request)}" data-t="${operation.invoked}"><title>${formatOperation(operation)}</title>${rect("box")}${outcome === "fail" && rect("diagonal")}${outcome === "info" && drawOpenEnd(left + width, edge, height)}${height > 15 && drawLabel(operation, left, left + width, next === undefined ? plotRight : x(next.invoked), middle)}${name !== undefined && drawRing(name, left, width, middle, height)}</g>
 `;
 }
 
-/** Inside the box, or beside it where nothing follows; shortened rather than left out. */
-function words(
+/**
+ * Draws the label beside the box if it does not fit inside and there is free space. Otherwise it is
+ * truncated to fit inside.
+ */
+function drawLabel(
   operation: Operation,
   left: number,
   right: number,
   next: number,
   middle: number,
 ): Markup {
-  const text = askedText(operation);
-  const needed = text.length * letter;
+  const text = formatRequest(operation);
+  const needed = text.length * characterWidth;
   const inside = needed <= right - left - 10 || next - right < needed + 12;
-  const fitted = inside ? fitText(text, right - left - 10, letter) : text;
+  const fitted = inside ? fitText(text, right - left - 10, characterWidth) : text;
   return markup`<text x="${inside ? left + 5 : right + 8}" y="${middle + 4}">${fitted}</text>`;
 }
 
-const letter = 6.4;
+const characterWidth = 6.4;
 
-/** Nobody knows when, or whether, it took effect: the box has no right side. */
-function openEnd(right: number, edge: number, height: number): Markup {
+/** Draws a fading right edge for an operation that may take effect at any later time, or never. */
+function drawOpenEnd(right: number, edge: number, height: number): Markup {
   const room = Math.min(22, chartWidth - right);
   return markup`<rect class="tail" x="${right}" y="${edge}" width="${room}" height="${height}"/>`;
 }
 
-function ring(name: string, left: number, width: number, middle: number, height: number): Markup {
+function drawRing(
+  name: string,
+  left: number,
+  width: number,
+  middle: number,
+  height: number,
+): Markup {
   return markup`<rect class="ring" x="${left - 3}" y="${middle - height / 2 - 3}" width="${width + 6}" height="${height + 6}" rx="4"/><g class="ring-name"><circle cx="${left - 14}" cy="${middle}" r="9"/><text x="${left - 14}" y="${middle + 4}" text-anchor="middle">${name}</text></g>`;
 }
 
-/** With more points than this, numbers would hide the boxes. */
-const mostNumbers = 40;
+/** With more points than this, their numbers would hide the boxes. */
+const maxNumberedPoints = 40;
 
-/** Numbered points, joined: one order in which all of it could have happened, as far as it goes. */
-function legalOrder({ span, points }: ClientOperations, edges: Edges): Markup {
-  const x = timeScale(span);
+/** Draws the linearization points, numbered and connected, for as long as a valid order exists. */
+function drawLinearization({ span, points }: ClientOperations, edges: Edges): Markup {
+  const x = createTimeScale(span);
   const drawn = [...points].flatMap(([request, instant]) => {
     const middle = edges.get(request);
     if (middle === undefined || instant < span.from || instant > span.until) return [];
@@ -160,7 +172,7 @@ function legalOrder({ span, points }: ClientOperations, edges: Edges): Markup {
   const path = join(
     drawn.map(({ left, middle }, index) => markup`${index === 0 ? "M" : "L"}${left} ${middle}`),
   );
-  const numbered = drawn.length <= mostNumbers;
+  const numbered = drawn.length <= maxNumberedPoints;
   const dots = drawn.map(
     ({ left, middle }, index) =>
       markup`<circle cx="${left}" cy="${middle}" r="${numbered ? 6.5 : 2}"/>${numbered && markup`<text x="${left}" y="${middle + 3.5}" text-anchor="middle">${index + 1}</text>`}`,

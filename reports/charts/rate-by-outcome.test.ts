@@ -1,23 +1,23 @@
 import test from "ava";
-import { caseView } from "../case-view.ts";
+import { createCaseView } from "../case-view.ts";
 import { matchesGolden } from "../golden-picture.test-helper.ts";
 import { sampleOutage } from "../sample-recording.ts";
-import { rateByOutcome } from "./rate-by-outcome.ts";
+import { drawRateByOutcome } from "./rate-by-outcome.ts";
 
-const view = caseView(sampleOutage(60).cases[0]!, 1);
+const view = createCaseView(sampleOutage(60).cases[0]!, 1);
 const { faults } = view.recording.result;
 
-test("the rate through an outage looks as it did", (t) => {
+test("the rate during an outage matches the golden file", (t) => {
   const [whole] = view.views;
   const chart = { id: "rate", span: whole!.span, faults, bins: whole!.all };
-  matchesGolden(t, "rate-outage", rateByOutcome(chart));
+  matchesGolden(t, "rate-outage", drawRateByOutcome(chart));
 });
 
 const second = { from: 0, until: 1_000_000, latency: undefined };
 
-test("outcomes stand on one another: ok, unknown, failed", (t) => {
+test("outcomes are stacked in the order ok, unknown, failed", (t) => {
   const bins = [{ ...second, attempted: 4, ok: 1, unknown: 1, failed: 2 }];
-  const { markup } = rateByOutcome({
+  const { markup } = drawRateByOutcome({
     id: "rate",
     span: { from: 0, until: 1_000_000 },
     faults: [],
@@ -34,7 +34,7 @@ test("outcomes stand on one another: ok, unknown, failed", (t) => {
 
 test("an empty interval has an axis and no bars", (t) => {
   const bins = [{ ...second, attempted: 0, ok: 0, unknown: 0, failed: 0 }];
-  const { markup } = rateByOutcome({
+  const { markup } = drawRateByOutcome({
     id: "rate",
     span: { from: 0, until: 1_000_000 },
     faults: [],

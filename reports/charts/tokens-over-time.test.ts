@@ -1,7 +1,7 @@
 import test from "ava";
 import type { BucketLevels } from "../../properties/result.ts";
 import { matchesGolden } from "../golden-picture.test-helper.ts";
-import { leastIn, tokensOverTime } from "./tokens-over-time.ts";
+import { computeMinTokenLevels, drawTokensOverTime } from "./tokens-over-time.ts";
 
 const second = 1_000_000;
 const span = { from: 0, until: 8 * second };
@@ -25,16 +25,16 @@ const split = bucket("orders", [
   [6, 1_000],
 ]);
 
-test("each window has the least that was there, and none before the first look or after the last", (t) => {
+test("each bin has its minimum level, and no level before the first sample or after the last", (t) => {
   t.deepEqual(
-    leastIn(split, span, second).map(({ units }) => units),
+    computeMinTokenLevels(split, span, second).map(({ units }) => units),
     [900, 0, 0, 0, 0, 600, 1_000, undefined],
   );
   const late = bucket("orders.1", [[4.5, 70]]);
-  t.is(leastIn(late, span, second)[3]?.units, undefined);
+  t.is(computeMinTokenLevels(late, span, second)[3]?.units, undefined);
 });
 
-test("a bucket, what it holds, who empties it and when it was split are in one picture", (t) => {
+test("the chart shows a bucket with its size, its hot key and the time of its split", (t) => {
   const buckets = [
     bucket("orders", [[0, 200]], { of: "table", full: 300_000, perSecond: 4_000 }),
     { ...split, busiest: { key: "<hot>", share: 0.9 } },
@@ -44,7 +44,7 @@ test("a bucket, what it holds, who empties it and when it was split are in one p
     { at: 4 * second, text: "split" },
     { at: 4.1 * second, text: "quiet" },
   ];
-  const chart = tokensOverTime({
+  const chart = drawTokensOverTime({
     id: "tokens",
     span,
     faults: [],

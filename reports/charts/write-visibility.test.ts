@@ -1,12 +1,12 @@
 import test from "ava";
 import { matchesGolden } from "../golden-picture.test-helper.ts";
-import { pointsOf } from "../visibility.ts";
-import { writeVisibility } from "./write-visibility.ts";
+import { computeVisibilityPoints } from "../visibility.ts";
+import { drawWriteVisibility } from "./write-visibility.ts";
 
 const lineOf = (
   reads: "strong" | "eventual" | "index" | "region",
   ...visibility: readonly (readonly [number, number, number])[]
-) => ({ reads, points: pointsOf({ reads, items: 1, visibility, behind: [1] }) });
+) => ({ reads, points: computeVisibilityPoints({ reads, items: 1, visibility, behind: [1] }) });
 
 const lines = [
   lineOf("strong", [0, 90, 90], [1_000, 90, 90], [1_000_000, 90, 90]),
@@ -15,10 +15,10 @@ const lines = [
   lineOf("region", [75_000, 40, 2], [562_000, 40, 36], [1_780_000, 40, 40]),
 ];
 
-test("a line for each type of read, from left to right in the order in which they show a write", (t) => {
-  matchesGolden(t, "write-visibility", writeVisibility({ id: "visibility", curves: lines }));
+test("each type of read has a line, ordered by how soon it returns a write", (t) => {
+  matchesGolden(t, "write-visibility", drawWriteVisibility({ id: "visibility", curves: lines }));
 });
 
-test("nothing to draw is an empty picture, not a broken one", (t) => {
-  t.false(/NaN|Infinity/.test(writeVisibility({ id: "visibility", curves: [] }).markup));
+test("no data produces a valid empty chart", (t) => {
+  t.false(/NaN|Infinity/.test(drawWriteVisibility({ id: "visibility", curves: [] }).markup));
 });

@@ -1,13 +1,13 @@
-/** After a write, how soon do reads show it? */
+/** Chart of how soon reads return a write after it is acknowledged. */
 
 import { scaleLinear, scaleLog } from "d3-scale";
 import { lengthText } from "../../properties/number-text.ts";
 import type { StalenessCurve } from "../../properties/result.ts";
-import { picture, plotLeft, plotRight } from "../drawing/frame.ts";
+import { plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
 import { join, type Markup, markup } from "../escape.ts";
 import type { VisiblePoint } from "../visibility.ts";
 
-export interface Visibility {
+export interface VisibilityChart {
   readonly id: string;
   readonly curves: readonly {
     readonly reads: StalenessCurve["reads"];
@@ -17,11 +17,11 @@ export interface Visibility {
 
 const top = 18;
 const bottom = 238;
-/** µs: the first interval, which begins with 0, is drawn at the left edge. */
-const [least, most] = [50, 10_000_000];
+/** The axis range in µs. The first interval starts at 0 and is drawn at the left edge. */
+const [minMicros, maxMicros] = [50, 10_000_000];
 
-export function writeVisibility({ id, curves }: Visibility): Markup {
-  const x = scaleLog([least, most], [plotLeft, plotRight]).clamp(true);
+export function drawWriteVisibility({ id, curves }: VisibilityChart): Markup {
+  const x = scaleLog([minMicros, maxMicros], [plotLeft, plotRight]).clamp(true);
   const y = scaleLinear([0, 1], [bottom, top]);
   const columns = [100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000].map(
     (after) =>
@@ -33,21 +33,21 @@ export function writeVisibility({ id, curves }: Visibility): Markup {
   );
   const line = (points: readonly VisiblePoint[]): Markup =>
     join(
-      points.map(({ from, until, share }, place) => {
-        // The middle of the interval, as a logarithmic scale has it.
-        const middle = x(Math.sqrt(Math.max(from, least / 2) * until));
-        return markup`${place === 0 ? "M" : "L"}${middle} ${y(share)}`;
+      points.map(({ from, until, share }, index) => {
+        // The midpoint of the interval on a logarithmic scale.
+        const middle = x(Math.sqrt(Math.max(from, minMicros / 2) * until));
+        return markup`${index === 0 ? "M" : "L"}${middle} ${y(share)}`;
       }),
     );
-  return picture({
+  return renderChartSvg({
     id,
-    title: "After a write, how soon do reads show it?",
+    title: "How soon do reads return an acknowledged write?",
     about:
-      "Share of reads, upwards, that show a write or a newer one, by the time from the acknowledgement of the write until the read began, on a logarithmic scale; a line for each type of read.",
+      "Share of reads that return a write or a newer one, by the time between the write's acknowledgment and the start of the read. The time axis is logarithmic, and each type of read has its own line.",
     height: bottom + 44,
     body: [
       markup`<g class="axis">${columns}${rows}<path class="rule" d="M${plotLeft} ${bottom}H${plotRight}"/></g>`,
-      // Strong reads last: their dots can be seen on another line.
+      // Draw strong reads last, so that their dotted line is visible on top of the others.
       curves
         .toReversed()
         .map(

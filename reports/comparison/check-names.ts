@@ -1,6 +1,6 @@
 import type { ComparedSystem } from "../../properties/comparison-result.ts";
 
-/** Of all checks that were asked of anybody. */
-export const checkNames = (systems: readonly ComparedSystem[]): readonly string[] => [
+/** Returns the distinct names of the checks that ran on any of the systems. */
+export const listCheckNames = (systems: readonly ComparedSystem[]): readonly string[] => [
   ...new Set(systems.flatMap(({ checks }) => checks.map(({ name }) => name))),
 ];

@@ -1,24 +1,29 @@
-/** What a comparison amounts to, in a sentence for each way to behave. */
+/** Summarizes a comparison in one sentence per distinct behavior. */
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
-import { checkNames } from "./check-names.ts";
+import { listCheckNames } from "./check-names.ts";
 
-/** What the scenario expects comes first; then databases that did the same share a sentence. */
-export function findings({ systems }: Comparison): readonly string[] {
-  const alike = new Map<string, string[]>();
+/**
+ * Lists the results of the scenario's checks first. Databases that behaved the same then share a
+ * sentence.
+ */
+export function summarizeComparison({ systems }: Comparison): readonly string[] {
+  const namesByBehavior = new Map<string, string[]>();
   for (const system of systems) {
-    const did = whatItDid(system);
-    const names = alike.get(did);
-    if (names === undefined) alike.set(did, [system.name]);
+    const behavior = describeBehavior(system);
+    const names = namesByBehavior.get(behavior);
+    if (names === undefined) namesByBehavior.set(behavior, [system.name]);
     else names.push(system.name);
   }
-  const did = [...alike].map(([what, names]) => `${inWords(names)} ${what}.`);
-  return [...checkNames(systems).flatMap((name) => whereItHolds(name, systems)), ...did];
+  const did = [...namesByBehavior].map(
+    ([description, names]) => `${joinNames(names)} ${description}.`,
+  );
+  return [...listCheckNames(systems).flatMap((name) => describeCheck(name, systems)), ...did];
 }
 
-/** "Money moves once: broken on cassandra:ONE." */
-function whereItHolds(name: string, systems: readonly ComparedSystem[]): readonly string[] {
+/** For example, "Money moves once: violated on cassandra:ONE." */
+function describeCheck(name: string, systems: readonly ComparedSystem[]): readonly string[] {
   const verdicts = (wanted: string) =>
     systems
       .filter(({ checks }) => checks.some((one) => one.name === name && one.verdict === wanted))
@@ -27,72 +32,72 @@ function whereItHolds(name: string, systems: readonly ComparedSystem[]): readonl
   if (holding.length + broken.length === 0) return [];
   const words = name.replaceAll("-", " ");
   const sentence = `${words[0]!.toUpperCase()}${words.slice(1)}`;
-  if (broken.length === 0) return [`${sentence}: on every database that answered.`];
-  return [`${sentence}: broken on ${inWords(broken)}.`];
+  if (broken.length === 0) return [`${sentence}: holds on every database that responded.`];
+  return [`${sentence}: violated on ${joinNames(broken)}.`];
 }
 
-const inWords = (names: readonly string[]): string =>
+const joinNames = (names: readonly string[]): string =>
   names.length === 1 ? names[0]! : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
-function whatItDid(system: ComparedSystem): string {
+function describeBehavior(system: ComparedSystem): string {
   const { figures, unsupported } = system;
-  if (Object.keys(figures).length === 0) return `gave no answer to ${unsupported.join(", ")}`;
-  const side = sidesThatWrote(figures);
+  if (Object.keys(figures).length === 0) return `did not support ${unsupported.join(", ")}`;
+  const side = describePartitionWrites(figures);
   return [
-    side ?? servedAll(system),
-    consistency(system),
-    ...indexes(system),
-    ...refusals(system),
+    side ?? describeAvailability(system),
+    describeConsistency(system),
+    ...describeIndexReads(system),
+    ...describeUnsupported(system),
   ].join("; ");
 }
 
-/** Only where clients asked by one. */
-function indexes({ figures }: ComparedSystem): readonly string[] {
+/** Describes index consistency, if clients queried an index. */
+function describeIndexReads({ figures }: ComparedSystem): readonly string[] {
   const { indexLagP50: lag, indexUnlikeOwnWrites: missing } = figures;
   if (missing === undefined) return [];
-  if (missing.value === 0) return ["whoever asked by the index found all of their own writes"];
-  const behind = lag === undefined ? "" : `, ${lengthText(lag.value * 1_000)} behind its table`;
-  return [`the index${behind}, missed writes of those who asked`];
+  if (missing.value === 0) return ["index queries returned all of the client's own writes"];
+  const behind = lag === undefined ? "" : `, which lagged by ${lengthText(lag.value * 1_000)}`;
+  return [`clients' own writes were missing from the index${behind}`];
 }
 
-const refusals = ({ unsupported }: ComparedSystem): readonly string[] =>
-  unsupported.length === 0 ? [] : [`no answer to ${unsupported.join(", ")}`];
+const describeUnsupported = ({ unsupported }: ComparedSystem): readonly string[] =>
+  unsupported.length === 0 ? [] : [`did not support ${unsupported.join(", ")}`];
 
-/** Undefined: the network was not cut, or nobody asked for a write then. */
-function sidesThatWrote(figures: ComparedSystem["figures"]): string | undefined {
+/** Returns undefined if there was no network partition or no write was sent during it. */
+function describePartitionWrites(figures: ComparedSystem["figures"]): string | undefined {
   const minority = figures.writeAvailabilityMinority;
   if (minority === undefined) return undefined;
-  const [took, majorityTook] = [minority, figures.writeAvailabilityMajority].map(
+  const [minorityAccepted, majorityAccepted] = [minority, figures.writeAvailabilityMajority].map(
     (share) => share === undefined || share.value >= 0.5,
   );
-  if (took) {
-    return majorityTook
-      ? "took writes on both sides of the cut"
-      : "took writes on the minority side of the cut alone";
+  if (minorityAccepted) {
+    return majorityAccepted
+      ? "accepted writes on both sides of the network partition"
+      : "accepted writes only on the minority side of the network partition";
   }
-  return majorityTook
-    ? "refused writes on the minority side of the cut"
-    : "took no writes on either side of the cut";
+  return majorityAccepted
+    ? "rejected writes on the minority side of the network partition"
+    : "accepted no writes on either side of the network partition";
 }
 
-function servedAll({ figures }: ComparedSystem): string {
+function describeAvailability({ figures }: ComparedSystem): string {
   const { availabilityDuringFaults: share, longestOutage: outage } = figures;
   if (share === undefined) return "served requests throughout";
   if (outage === undefined) return `served ${shareText(share.value)} of requests during the faults`;
-  // Who differs in the third digit did the same.
-  const about = Number((outage.value * 1_000).toPrecision(1));
-  return `went without a write for some ${lengthText(about)}`;
+  // Round to one significant digit, so that similar databases share a sentence.
+  const rounded = Number((outage.value * 1_000).toPrecision(1));
+  return `had a write outage of about ${lengthText(rounded)}`;
 }
 
-function consistency({ figures, linearizable }: ComparedSystem): string {
+function describeConsistency({ figures, linearizable }: ComparedSystem): string {
   const { divergentKeys, staleReads } = figures;
-  if (linearizable.verdict === "holds") return "all clients saw one store";
-  if (linearizable.verdict === "unknown") return "whether clients saw one store is not known";
+  if (linearizable.verdict === "holds") return "the history was linearizable";
+  if (linearizable.verdict === "unknown") return "the linearizability check was inconclusive";
   if (divergentKeys !== undefined && divergentKeys.value > 0) {
     return `${countOf(divergentKeys.value, "key")} diverged`;
   }
   if (staleReads !== undefined && staleReads.value > 0) {
     return `${shareText(staleReads.value)} of reads were stale`;
   }
-  return "clients saw writes in no one order";
+  return "the history was not linearizable";
 }

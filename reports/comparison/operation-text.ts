@@ -1,8 +1,11 @@
 import type { ComparedOperation } from "../../properties/comparison-result.ts";
 import { instantText } from "../../properties/number-text.ts";
 
-/** "client-b-3 put 919 into key-10 at 4.573651 s": a write when it was acknowledged, a read when it was asked. */
-export function operationText({
+/**
+ * Describes an operation in a sentence. A read is dated by its start and a write by its
+ * acknowledgment.
+ */
+export function describeComparedOperation({
   client,
   kind,
   key,
@@ -11,15 +14,15 @@ export function operationText({
   until,
 }: ComparedOperation): string {
   if (kind === "get") {
-    return `${client} read ${key} at ${instantText(from, 6)} and got ${inShort(value ?? "nothing")}`;
+    return `${client} read ${key} at ${instantText(from, 6)} and got ${truncate(value ?? "nothing")}`;
   }
-  const what = value === null ? kind : `${kind} ${inShort(value)}`;
-  return `${client} was told at ${instantText(until, 6)} that ${what} of ${key} is done`;
+  const action = value === null ? kind : `${kind} ${truncate(value)}`;
+  return `${client}'s ${action} on ${key} was acknowledged at ${instantText(until, 6)}`;
 }
 
-const longest = 40;
+const maxValueLength = 40;
 
-const inShort = (value: string | number): string => {
+const truncate = (value: string | number): string => {
   const text = String(value);
-  return text.length <= longest ? text : `${text.slice(0, longest).trimEnd()}…`;
+  return text.length <= maxValueLength ? text : `${text.slice(0, maxValueLength).trimEnd()}…`;
 };

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
-import { findings } from "./findings.ts";
+import { summarizeComparison } from "./findings.ts";
 import { renderComparison } from "./page.ts";
 
 const share = (value: number) => ({ value, unit: "share" });
@@ -44,22 +44,22 @@ const comparison: Comparison = {
   systems: [refusing, { ...refusing, name: "three" }, taking],
 };
 
-test("the page begins with what came out, databases that did the same in one sentence", (t) => {
-  t.deepEqual(findings(comparison), [
+test("the page starts with the findings, and databases that behaved the same share a sentence", (t) => {
+  t.deepEqual(summarizeComparison(comparison), [
     "one and three refused writes on the minority side of the cut; all clients saw one store.",
     "two took writes on both sides of the cut; 3 keys diverged.",
   ]);
   const page = renderComparison(comparison, "npx quorate compare s --seed 7");
-  for (const finding of findings(comparison)) t.true(page.includes(finding));
+  for (const finding of summarizeComparison(comparison)) t.true(page.includes(finding));
   t.true(page.includes("0123456789abcdef"));
 });
 
-test("what the scenario expects is said before all else, and of whom it does not hold", (t) => {
+test("the scenario's checks come first and name the databases that violate them", (t) => {
   const moves = (verdict: "holds" | "broken") => ({
     checks: [{ name: "money-moves-once", statement: "", verdict, reason: "" }],
   });
   const said = (verdict: "holds" | "broken") =>
-    findings({
+    summarizeComparison({
       ...comparison,
       systems: [{ ...refusing, ...moves("holds") }, { ...taking, ...moves(verdict) }, refusing],
     })[0];
@@ -67,13 +67,15 @@ test("what the scenario expects is said before all else, and of whom it does not
   t.is(said("holds"), "Money moves once: on every database that answered.");
 });
 
-test("who takes writes in a cut is said of both sides", (t) => {
+test("write availability is reported for both sides of a network partition", (t) => {
   const said = (minority: number, majority: number) => {
     const figures = {
       writeAvailabilityMinority: share(minority),
       writeAvailabilityMajority: share(majority),
     };
-    return findings({ ...comparison, systems: [{ ...refusing, figures }] })[0]!.split(";")[0];
+    return summarizeComparison({ ...comparison, systems: [{ ...refusing, figures }] })[0]!.split(
+      ";",
+    )[0];
   };
   t.is(said(0, 1), "one refused writes on the minority side of the cut");
   t.is(said(1, 0), "one took writes on the minority side of the cut alone");
@@ -81,7 +83,7 @@ test("who takes writes in a cut is said of both sides", (t) => {
   t.is(said(1, 1), "one took writes on both sides of the cut");
 });
 
-test("what a database does not have is a dash, and what clients wrote stays text", (t) => {
+test("a missing metric is shown as a dash, and client values are escaped", (t) => {
   const { divergentKeys: _, ...figures } = refusing.figures;
   const page = renderComparison(
     { ...comparison, systems: [{ ...refusing, figures }, taking] },

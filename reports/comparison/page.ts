@@ -1,65 +1,65 @@
-/** Several databases under the same requests and faults, as one page. */
+/** Renders a page that compares several databases under the same requests and faults. */
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
 import type { Verdict } from "../../properties/property.ts";
-import { legend } from "../drawing/legend.ts";
-import { type Markup, markup, type Part } from "../escape.ts";
-import { htmlPage } from "../html-page.ts";
-import { binTable } from "../panels/bin-table.ts";
-import { figure, panel } from "../panels/figure.ts";
-import { raw } from "../panels/raw.ts";
-import { type Column, table } from "../panels/table.ts";
-import { badge } from "../panels/verdict-badge.ts";
-import { checkNames } from "./check-names.ts";
-import { courseChart, courseQuestion } from "./course-chart.ts";
-import { figureNames, figureText } from "./figure-names.ts";
-import { findings } from "./findings.ts";
-import { operationText } from "./operation-text.ts";
-import { passedBy } from "./passed-by.ts";
+import { renderLegend } from "../drawing/legend.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { renderChartPage } from "../html-page.ts";
+import { renderBinTable } from "../panels/bin-table.ts";
+import { renderFigure, renderPanel } from "../panels/figure.ts";
+import { renderRawResults } from "../panels/raw-results.ts";
+import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
+import { renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { availabilityChartTitle, drawAvailabilityChart } from "./availability-chart.ts";
+import { listCheckNames } from "./check-names.ts";
+import { summarizeComparison } from "./findings.ts";
+import { describeInapplicableFaults } from "./inapplicable-faults.ts";
+import { comparisonMetricLabels, formatComparisonMetric } from "./metric-labels.ts";
+import { describeComparedOperation } from "./operation-text.ts";
 
-/** @param replay the command that compares again */
+/** @param replay the command that repeats the comparison */
 export const renderComparison = (comparison: Comparison, replay: string): string =>
-  htmlPage(
+  renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
-    markup`${banner(comparison, replay)}<article class="case" id="case-1">${courseFigure(comparison)}
-${figures(comparison)}${contradictions(comparison)}</article>${raw(comparison)}${footer(comparison)}`,
+    markup`${renderBanner(comparison, replay)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}
+${renderMetrics(comparison)}${renderViolations(comparison)}</article>${renderRawResults(comparison)}${renderFooter(comparison)}`,
   ).markup;
 
-function banner(comparison: Comparison, replay: string): Markup {
+function renderBanner(comparison: Comparison, replay: string): Markup {
   const { tool, version, scenario, question, seed, requests } = comparison;
-  const facts: readonly (readonly [string, Part])[] = [
+  const facts: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(seed)],
-    ["requests, the same for all", countOf(requests.count, "request")],
-    ["their hash", requests.hash],
+    ["requests (same for all)", countOf(requests.count, "request")],
+    ["request hash", requests.hash],
     ["version", `${tool} ${version}`],
   ];
   return markup`<header>
 <p class="eyebrow">${tool} compare · <b>${scenario}</b></p>
 <h1>${question}</h1>
-<div class="verdict holds"><div>${findings(comparison).map((text) => markup`<p>${text}</p>`)}</div></div>
+<div class="verdict holds"><div>${summarizeComparison(comparison).map((text) => markup`<p>${text}</p>`)}</div></div>
 <dl class="facts">${facts.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 <p class="replay"><code id="replay">${replay}</code><button type="button" data-copy="replay" hidden>Copy</button></p>
 </header>
 `;
 }
 
-function courseFigure(comparison: Comparison): Markup {
+function renderAvailabilityPanel(comparison: Comparison): Markup {
   const { systems, window, deadline } = comparison;
-  return panel("course-panel", "Side by side", courseQuestion, [
-    markup`<div class="timeline">${figure({
+  return renderPanel("course-panel", "Side by side", availabilityChartTitle, [
+    markup`<div class="timeline">${renderFigure({
       view: "overview",
       caption: [
-        `A column is what became of the requests that were asked in ${lengthText(window)} of virtual time, retries included.`,
+        `Each column shows the outcomes of the requests sent in ${lengthText(window)} of simulated time, including retries.`,
       ],
-      legend: legend([
+      legend: renderLegend([
         {
           shape: markup`<rect class="ok fill" x="1" y="2" width="24" height="12"/>`,
           text: "served",
         },
         {
           shape: markup`<rect class="failed fill" x="1" y="2" width="24" height="12"/><rect class="diagonal" x="1" y="2" width="24" height="12"/>`,
-          text: "served an old value: the read missed an acknowledged write",
+          text: "stale: the read missed an acknowledged write",
         },
         {
           shape: markup`<rect class="lane" x="1" y="2" width="24" height="12"/>`,
@@ -67,13 +67,13 @@ function courseFigure(comparison: Comparison): Markup {
         },
         {
           shape: markup`<path class="lane" d="M1 8H25"/>`,
-          text: "nobody asked",
+          text: "no requests",
         },
       ]),
-      picture: courseChart(comparison),
+      picture: drawAvailabilityChart(comparison),
       words: [
-        binTable(
-          "Share of requests served, and how many of them with an old value",
+        renderBinTable(
+          "Share of requests served, and number of stale reads",
           window,
           systems.flatMap(({ name, course }) =>
             course.map((row) => ({
@@ -86,7 +86,7 @@ function courseFigure(comparison: Comparison): Markup {
               text: ({ asked, fresh, stale }: { asked: number; fresh: number; stale: number }) =>
                 asked === 0
                   ? ""
-                  : `${shareText((fresh + stale) / asked)}${stale === 0 ? "" : `, ${countOf(stale, "old value")}`}`,
+                  : `${shareText((fresh + stale) / asked)}${stale === 0 ? "" : `, ${countOf(stale, "stale read")}`}`,
             })),
           ),
         ),
@@ -95,75 +95,77 @@ function courseFigure(comparison: Comparison): Markup {
   ]);
 }
 
-type Row = readonly [name: string, text: (system: ComparedSystem) => Part];
+type MetricRow = readonly [name: string, text: (system: ComparedSystem) => MarkupPart];
 
-const yesOrNo = (verdict: Verdict): Markup =>
-  badge(verdict, { holds: "yes", broken: "no", unknown: "unknown" }[verdict]);
+const renderYesOrNo = (verdict: Verdict): Markup =>
+  renderVerdictBadge(verdict, { holds: "yes", broken: "no", unknown: "unknown" }[verdict]);
 
-function figures({ systems }: Comparison): Markup {
-  const rows: readonly Row[] = [
-    [
-      "linearizable: all clients saw one store",
-      ({ linearizable: { verdict } }) => yesOrNo(verdict),
-    ],
-    ...checkNames(systems).map(
-      (name): Row => [
+function renderMetrics({ systems }: Comparison): Markup {
+  const rows: readonly MetricRow[] = [
+    ["linearizable", ({ linearizable: { verdict } }) => renderYesOrNo(verdict)],
+    ...listCheckNames(systems).map(
+      (name): MetricRow => [
         name.replaceAll("-", " "),
         ({ checks }) => {
           const check = checks.find((each) => each.name === name);
-          return check === undefined ? "–" : yesOrNo(check.verdict);
+          return check === undefined ? "–" : renderYesOrNo(check.verdict);
         },
       ],
     ),
-    ...Object.entries(figureNames)
+    ...Object.entries(comparisonMetricLabels)
       .filter(([name]) => systems.some((system) => name in system.figures))
       .map(
-        ([name, words]): Row => [
-          words,
+        ([name, label]): MetricRow => [
+          label,
           (system) => {
-            const measure = system.figures[name];
-            return measure === undefined ? "–" : figureText(measure);
+            const metric = system.figures[name];
+            return metric === undefined ? "–" : formatComparisonMetric(metric);
           },
         ],
       ),
   ];
-  const columns: readonly Column<Row>[] = [
+  const columns: readonly HtmlColumn<MetricRow>[] = [
     { head: "", cell: ([name]) => markup`<span class="soft">${name}</span>` },
     ...systems.map((system) => ({
-      head: headOf(system),
+      head: renderSystemHeader(system),
       number: true,
-      cell: ([, text]: Row) => markup`<b>${text(system)}</b>`,
+      cell: ([, text]: MetricRow) => markup`<b>${text(system)}</b>`,
     })),
   ];
-  return panel("figures", "In numbers", "What did each give up, and what did it cost?", [
-    markup`<div class="wide systems">${table({ columns, rows })}</div>`,
-  ]);
+  return renderPanel(
+    "figures",
+    "Metrics",
+    "Which guarantees did each database keep, and at what cost?",
+    [markup`<div class="wide systems">${renderHtmlTable({ columns, rows })}</div>`],
+  );
 }
 
-/** The level below the name, in parts that may stand below one another. */
-function headOf({ name }: ComparedSystem): Markup {
+/**
+ * Renders the system name with its consistency level below it. The level may wrap after each "+".
+ */
+function renderSystemHeader({ name }: ComparedSystem): Markup {
   const [system = "", level] = name.split(/:(.*)/s);
   const parts = level?.split(/(?<=\+)/).map((part) => markup`${part}<wbr>`);
   return markup`${system}${parts !== undefined && markup`<span class="under">${parts}</span>`}`;
 }
 
-/** For each that was not linearizable the two operations that show it. */
-function contradictions({ systems }: Comparison): Markup | undefined {
+/** Shows two operations that prove the violation for each database that was not linearizable. */
+function renderViolations({ systems }: Comparison): Markup | undefined {
   const broken = systems.filter(({ linearizable }) => linearizable.operations.length > 0);
   if (broken.length === 0) return undefined;
-  return panel(
+  return renderPanel(
     "contradictions",
-    "Two answers that contradict each other",
-    "In one store, whoever asks later sees what was acknowledged earlier, or something newer.",
+    "Linearizability violations",
+    "In a linearizable store, a read returns the last acknowledged write or a newer one.",
     broken.map(
       ({ name, linearizable }) =>
-        markup`<h3 class="sub">${name}</h3><ol>${linearizable.operations.map((each) => markup`<li>${operationText(each)}</li>`)}</ol>`,
+        markup`<h3 class="sub">${name}</h3><ol>${linearizable.operations.map((each) => markup`<li>${describeComparedOperation(each)}</li>`)}</ol>`,
     ),
   );
 }
 
-const footer = ({ deadline, systems }: Comparison): Markup =>
-  markup`<footer>${asSentence(passedBy(systems))}All databases were asked the same at the same instants, while the same machines, zones and links failed. Served means answered within ${lengthText(deadline * 1_000)}, retries included; a dash stands where a database has no such figure. Times are virtual: the same version, scenario and seed give this page again, byte for byte.</footer>
+const renderFooter = ({ deadline, systems }: Comparison): Markup =>
+  markup`<footer>${asSentence(describeInapplicableFaults(systems))}All databases received the same requests at the same times, while the same machines, zones and links failed. A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

@@ -1,46 +1,52 @@
-/** What a database gives up, in words, from what was measured of it and of the others. */
+/**
+ * Classifies what each database gives up (its PACELC trade-off), based on its metrics relative to
+ * the others.
+ */
 
 import type { TradeOff } from "../../properties/comparison-result.ts";
 
-/** Whoever takes half as long again as the fastest waits for an answer from another zone. */
-const slower = 1.5;
+/** A database that is 50% slower than the fastest is assumed to wait for another zone. */
+const slowFactor = 1.5;
 
-export interface GivenUp {
+export interface TradeOffSummary {
   readonly inCut: string;
   readonly otherwise: string;
 }
 
-/** @param all whoever was asked the same: the fastest of them is what latency is held against */
-export function givenUp({ inCut, otherwise }: TradeOff, all: readonly TradeOff[]): GivenUp {
-  const served = sides.map((name) => inCut.figures[name]?.value ?? 1);
+/** @param all the results of all compared databases; the fastest is the latency baseline */
+export function summarizeTradeOff(
+  { inCut, otherwise }: TradeOff,
+  all: readonly TradeOff[],
+): TradeOffSummary {
+  const served = availabilityMetrics.map((name) => inCut.figures[name]?.value ?? 1);
   return {
-    inCut: inWords({
+    inCut: listTrueFlags({
       availability: Math.min(...served) < 0.5,
       consistency: inCut.linearizable.verdict === "broken",
     }),
-    otherwise: inWords({
-      latency: latencies.some((name) => isSlow(otherwise.figures[name]?.value, name, all)),
+    otherwise: listTrueFlags({
+      latency: latencyMetrics.some((name) => isSlow(otherwise.figures[name]?.value, name, all)),
       consistency: otherwise.linearizable.verdict === "broken",
     }),
   };
 }
 
-/** Whoever refuses most reads or most writes on one side has given up availability. */
-const sides = [
+/** A database that rejects most reads or most writes on either side has given up availability. */
+const availabilityMetrics = [
   "writeAvailabilityMinority",
   "readAvailabilityMinority",
   "writeAvailabilityMajority",
   "readAvailabilityMajority",
 ];
 
-const latencies = ["writeLatencyP50", "readLatencyP50"];
+const latencyMetrics = ["writeLatencyP50", "readLatencyP50"];
 
 function isSlow(value: number | undefined, name: string, all: readonly TradeOff[]): boolean {
   const others = all.flatMap(({ otherwise }) => otherwise.figures[name]?.value ?? []);
-  return value !== undefined && value > slower * Math.min(...others);
+  return value !== undefined && value > slowFactor * Math.min(...others);
 }
 
-function inWords(given: Readonly<Record<string, boolean>>): string {
-  const names = Object.keys(given).filter((name) => given[name]);
+function listTrueFlags(flags: Readonly<Record<string, boolean>>): string {
+  const names = Object.keys(flags).filter((name) => flags[name]);
   return names.length === 0 ? "nothing" : names.join(", ");
 }

@@ -1,21 +1,23 @@
 import { join, type Markup, markup } from "../escape.ts";
 import { plotLeft } from "./frame.ts";
-import { shortNames } from "./short-names.ts";
+import { shortenNames } from "./short-names.ts";
 import { fitText } from "./text-fit.ts";
 
-/** A part of a chart that is stacked on others: it knows its height, and is told where it goes. */
+/**
+ * A horizontal section of a chart. It has a fixed height and is drawn at a given vertical position.
+ */
 export interface Block {
   readonly height: number;
   draw(top: number): Markup;
 }
 
-interface Stacked {
+interface StackedBlocks {
   readonly markup: Markup;
   readonly bottom: number;
 }
 
-/** Blocks one under the other, from `top`. */
-export function stack(blocks: readonly Block[], top: number): Stacked {
+/** Stacks blocks vertically, starting at `top`. */
+export function stackBlocks(blocks: readonly Block[], top: number): StackedBlocks {
   let bottom = top;
   const drawn: Markup[] = [];
   for (const block of blocks) {
@@ -25,26 +27,29 @@ export function stack(blocks: readonly Block[], top: number): Stacked {
   return { markup: join(drawn), bottom };
 }
 
-/** A heading over the blocks that follow. */
-export const heading = (text: string): Block => ({
+/** Creates a heading for the blocks that follow. */
+export const createHeadingBlock = (text: string): Block => ({
   height: 24,
   draw: (top) => markup`<text class="block-name" x="0" y="${top + 17}">${text}</text>
 `,
 });
 
-/** What a name in the left margin may take. */
+/** The maximum width of a label in the left margin. */
 const margin = plotLeft - 14;
 
-/** Names of lanes that stand together, short enough and still to be told apart. */
-export const laneNames = (names: readonly string[]): ReadonlyMap<string, string> =>
-  shortNames(names, margin);
+/** Shortens the names of a group of lanes so that they fit and stay distinct. */
+export const shortenLaneNames = (names: readonly string[]): ReadonlyMap<string, string> =>
+  shortenNames(names, margin);
 
-/** A name in the left margin, whole in its tooltip; `names` has it as it is among the others. */
-export function laneName(
+/**
+ * Draws a label in the left margin, with the full name as a tooltip. `names` maps full names to
+ * shortened ones.
+ */
+export function drawLaneName(
   name: string,
   middle: number,
   names: ReadonlyMap<string, string> = new Map(),
 ): Markup {
-  const shown = names.get(name) ?? fitText(name, margin);
-  return markup`<text class="lane-name" x="${plotLeft - 10}" y="${middle + 4}" text-anchor="end">${shown}${shown !== name && markup`<title>${name}</title>`}</text>`;
+  const label = names.get(name) ?? fitText(name, margin);
+  return markup`<text class="lane-name" x="${plotLeft - 10}" y="${middle + 4}" text-anchor="end">${label}${label !== name && markup`<title>${name}</title>`}</text>`;
 }

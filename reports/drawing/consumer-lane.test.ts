@@ -1,5 +1,5 @@
 import test from "ava";
-import { behindIn } from "./consumer-lane.ts";
+import { computeConsumerLag } from "./consumer-lane.ts";
 
 const second = 1_000_000;
 const span = { from: 0, until: 4 * second };
@@ -9,8 +9,8 @@ const steps = [
   { at: 3 * second, read: 9, waitingSince: undefined },
 ];
 
-test("an unread record gets older until it is read, and no older afterwards", (t) => {
-  const windows = behindIn({ steps }, span, second);
+test("an unread record ages until it is read", (t) => {
+  const windows = computeConsumerLag({ steps }, span, second);
   t.deepEqual(
     windows.map(({ age }) => age / second),
     [0.5, 1.5, 2, 0],
@@ -21,7 +21,11 @@ test("an unread record gets older until it is read, and no older afterwards", (t
   );
 });
 
-test("a close-up begins with what was so before it", (t) => {
-  const [first] = behindIn({ steps }, { from: 2 * second, until: 2.2 * second }, 0.1 * second);
+test("a close-up starts from the state before its interval", (t) => {
+  const [first] = computeConsumerLag(
+    { steps },
+    { from: 2 * second, until: 2.2 * second },
+    0.1 * second,
+  );
   t.is(first?.age, 1.6 * second);
 });

@@ -2,55 +2,57 @@ import { countOf, lengthText } from "../../properties/number-text.ts";
 import type { ConsumerProgress } from "../../properties/result.ts";
 import type { Span } from "../bins.ts";
 import { join, type Markup, markup } from "../escape.ts";
-import { type Block, laneName } from "./block.ts";
-import { plotLeft, plotRight, timeScale } from "./frame.ts";
+import { type Block, drawLaneName } from "./block.ts";
+import { createTimeScale, plotLeft, plotRight } from "./frame.ts";
 
 const height = 46;
-/** For the words above the bars. */
+/** Space for the text above the bars. */
 const headroom = 18;
 const barHeight = 24;
 
-/** How far one consumer was behind in a window of time. */
-export interface Behind extends Span {
+/** The lag of one stream consumer during a time bin. */
+export interface ConsumerLagBin extends Span {
   readonly read: number;
-  /** µs that the oldest unread record had waited, at most. */
+  /** The maximum age of the oldest unread record, in µs. */
   readonly age: number;
 }
 
-/** Windows start at multiples of `width`, as others on the page do. */
-export function behindIn(
+/**
+ * Computes the lag per bin. Bins start at multiples of `width`, like the other bins on the page.
+ */
+export function computeConsumerLag(
   { steps }: Pick<ConsumerProgress, "steps">,
   span: Span,
   width: number,
-): readonly Behind[] {
-  const windows: Behind[] = [];
+): readonly ConsumerLagBin[] {
+  const windows: ConsumerLagBin[] = [];
   let next = 0;
-  let now = steps[0];
+  let currentStep = steps[0];
   for (let from = Math.floor(span.from / width) * width; from < span.until; from += width) {
     const until = from + width;
     let age = 0;
-    // It gets older until the next step, and is there or not from then on.
+    // The oldest unread record ages until the next step, which may or may not consume it.
     const grow = (end: number): void => {
-      if (now?.waitingSince !== undefined) age = Math.max(age, end - now.waitingSince);
+      if (currentStep?.waitingSince !== undefined)
+        age = Math.max(age, end - currentStep.waitingSince);
     };
     for (; next < steps.length && steps[next]!.at < until; next += 1) {
       if (steps[next]!.at > from) grow(steps[next]!.at);
-      now = steps[next];
+      currentStep = steps[next];
     }
     grow(Math.min(until, span.until));
-    windows.push({ from, until, read: now?.read ?? 0, age });
+    windows.push({ from, until, read: currentStep?.read ?? 0, age });
   }
   return windows;
 }
 
 /**
- * The age of the oldest unread record over time, and what was read in the end.
- *
- * @param oldest the age that is as high as the lane
+ * Draws the age of the oldest unread record over time, and the total number of records read.
+ * @param oldest the age that corresponds to the full height of the lane
  */
-export const consumerLane = (
+export const createConsumerLane = (
   { role, steps }: ConsumerProgress,
-  windows: readonly Behind[],
+  windows: readonly ConsumerLagBin[],
   span: Span,
   oldest: number,
   names: ReadonlyMap<string, string>,
@@ -58,7 +60,7 @@ export const consumerLane = (
   height,
   draw(top) {
     const base = top + headroom + barHeight;
-    const x = timeScale(span);
+    const x = createTimeScale(span);
     const scale = barHeight / Math.max(oldest, 1);
     const bars: readonly Markup[] = windows
       .filter(({ age }) => age > 0)
@@ -66,10 +68,10 @@ export const consumerLane = (
         ({ from, until, age }) =>
           markup`M${x(from)} ${base}V${base - age * scale}H${x(until)}V${base}z`,
       );
-    const most = windows.reduce((high, { age }) => Math.max(high, age), 0);
+    const maxAge = windows.reduce((high, { age }) => Math.max(high, age), 0);
     const read = steps.findLast(({ at }) => at <= span.until)?.read ?? 0;
-    const text = `${countOf(read, "record")} read; the oldest unread one waited ${lengthText(most)} at most`;
-    return markup`<g>${laneName(role, base - barHeight / 2, names)}<path class="lane" d="M${plotLeft} ${base}H${plotRight}"/><path class="unknown fill" d="${join(bars)}"/><text class="line-name" x="${plotLeft + 4}" y="${top + 13}">${text}</text></g>
+    const text = `${countOf(read, "record")} read; max age of oldest unread record: ${lengthText(maxAge)}`;
+    return markup`<g>${drawLaneName(role, base - barHeight / 2, names)}<path class="lane" d="M${plotLeft} ${base}H${plotRight}"/><path class="unknown fill" d="${join(bars)}"/><text class="line-name" x="${plotLeft + 4}" y="${top + 13}">${text}</text></g>
 `;
   },
 });

@@ -1,40 +1,46 @@
-/** What all charts share: one width, one place for the time axis, one way to be read aloud. */
+/**
+ * The frame that all charts share: their width, the position of the time axis, and their accessible
+ * title and description.
+ */
 
 import { scaleLinear } from "d3-scale";
 import type { Span } from "../bins.ts";
-import { type Markup, markup, type Part } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
 
-/** Charts over time have the same edges, so that one cursor crosses all of them. */
+/** All time-series charts have the same edges, so that one cursor lines up across them. */
 export const chartWidth = 1120;
 export const plotLeft = 132;
 export const plotRight = 1084;
 
-/** From µs to the horizontal coordinate. */
+/** Maps a time in µs to a horizontal coordinate. */
 type TimeScale = (instant: number) => number;
 
-export function timeScale({ from, until }: Span): TimeScale {
+export function createTimeScale({ from, until }: Span): TimeScale {
   return scaleLinear([from, until], [plotLeft, plotRight]).clamp(true);
 }
 
-/** Whether any of it can be seen in `span`. */
-export const overlaps = (what: Span, span: Span): boolean =>
-  what.from < span.until && what.until > span.from;
+/** True if the interval overlaps `span`. */
+export const overlaps = (interval: Span, span: Span): boolean =>
+  interval.from < span.until && interval.until > span.from;
 
-interface Picture {
-  /** Unique on the page. */
+interface ChartFrame {
+  /** Must be unique on the page. */
   readonly id: string;
-  /** The question that it answers; for those who hear the page. */
+  /** The chart's title, for screen readers. */
   readonly title: string;
-  /** What it shows, in one or two sentences. */
+  /** A description of the chart in one or two sentences. */
   readonly about: string;
   readonly height: number;
-  /** Present when the horizontal axis is virtual time: the script draws its cursor there. */
+  /**
+   * Set if the horizontal axis is simulated time. The page's script draws its cursor on such
+   * charts.
+   */
   readonly span?: Span | undefined;
-  readonly body: readonly Part[];
+  readonly body: readonly MarkupPart[];
 }
 
-/** One SVG element, named and described. */
-export function picture({ id, title, about, height, span, body }: Picture): Markup {
+/** Renders a chart as an SVG element with a title and description. */
+export function renderChartSvg({ id, title, about, height, span, body }: ChartFrame): Markup {
   const time =
     span && markup` data-from="${span.from}" data-until="${span.until}" class="over-time"`;
   return markup`<svg id="${id}" viewBox="0 0 ${chartWidth} ${height}" role="group" aria-labelledby="${id}-title" aria-describedby="${id}-about"${time}>

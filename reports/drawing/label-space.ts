@@ -1,4 +1,4 @@
-/** Where words stand already, so that the next ones go elsewhere. */
+/** Tracks the space that labels occupy, so that new labels do not overlap them. */
 
 export interface Box {
   readonly left: number;
@@ -8,11 +8,14 @@ export interface Box {
 }
 
 export interface LabelSpace {
-  /** Takes the first box that overlaps no other, and says which; undefined when all do. */
+  /**
+   * Reserves the first candidate that overlaps no reserved box and returns its index, or undefined
+   * if none is free.
+   */
   claim(candidates: readonly Box[]): number | undefined;
 }
 
-export function labelSpace(): LabelSpace {
+export function createLabelSpace(): LabelSpace {
   const taken: Box[] = [];
   const isFree = (box: Box): boolean =>
     taken.every(

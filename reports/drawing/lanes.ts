@@ -1,4 +1,4 @@
-/** Boxes that overlap in time, laid into as few rows as they need. */
+/** Packs operations that overlap in time into as few rows as possible. */
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { Span } from "../bins.ts";
@@ -10,44 +10,51 @@ export interface Lane {
 
 interface Lanes {
   readonly lanes: readonly Lane[];
-  /** Operations that found no room in their process's rows. */
+  /** The number of operations that did not fit in their process's rows. */
   readonly crowded: number;
 }
 
-/** A lane for each process, in the order of clients; at most `most` rows in each. */
-export function lanesOf(operations: readonly Operation[], span: Span, most: number): Lanes {
+/** Creates one lane per process, in client order, with at most `maxRows` rows each. */
+export function layOutLanes(operations: readonly Operation[], span: Span, maxRows: number): Lanes {
   const processes = new Map<string, Operation[]>();
-  for (const operation of [...operations].sort(inOrderOfClients)) {
-    const known = processes.get(operation.process);
-    if (known === undefined) processes.set(operation.process, [operation]);
-    else known.push(operation);
+  for (const operation of [...operations].sort(compareByClient)) {
+    const existing = processes.get(operation.process);
+    if (existing === undefined) processes.set(operation.process, [operation]);
+    else existing.push(operation);
   }
   let crowded = 0;
   const lanes = [...processes].map(([process, members]): Lane => {
-    const rows = rowsOf(members, span, most);
+    const rows = packRows(members, span, maxRows);
     crowded += members.length - rows.reduce((sum, row) => sum + row.length, 0);
     return { process, rows };
   });
   return { lanes, crowded };
 }
 
-/** First fit. A box takes at least a hundredth of the span, so that labels and tails have room. */
-function rowsOf(members: readonly Operation[], span: Span, most: number): Operation[][] {
+/**
+ * Packs operations by first fit. Each box reserves a minimum width, so that labels and tails have
+ * space.
+ */
+function packRows(members: readonly Operation[], span: Span, maxRows: number): Operation[][] {
   const rows: { free: number; operations: Operation[] }[] = [];
-  const least = (span.until - span.from) / 250;
+  const minDuration = (span.until - span.from) / 250;
   for (const operation of members) {
-    const end = Math.max(endOf(operation, span), operation.invoked + least) + least / 2;
+    const end =
+      Math.max(getBoxEnd(operation, span), operation.invoked + minDuration) + minDuration / 2;
     const row = rows.find(({ free }) => free <= operation.invoked);
     if (row !== undefined) {
       row.operations.push(operation);
       row.free = end;
-    } else if (rows.length < most) rows.push({ free: end, operations: [operation] });
+    } else if (rows.length < maxRows) rows.push({ free: end, operations: [operation] });
   }
   return rows.map(({ operations }) => operations);
 }
 
-/** Where its box ends: an operation that nobody answered is open to the edge. */
-export const endOf = ({ completed }: Operation, span: Span): number => completed ?? span.until;
+/**
+ * Returns the time at which an operation's box ends. An operation without a response extends to the
+ * edge.
+ */
+export const getBoxEnd = ({ completed }: Operation, span: Span): number => completed ?? span.until;
 
-const inOrderOfClients = (one: Operation, other: Operation): number =>
+const compareByClient = (one: Operation, other: Operation): number =>
   one.client - other.client || one.invoked - other.invoked || one.request - other.request;

@@ -1,21 +1,21 @@
 import type {
   DrawnMark,
   DrawnMessage,
-  Look,
   MessageGroup,
   StatusInterval,
+  StatusStyle,
   Window,
 } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 
-interface Key {
-  /** Drawn in a field of 26 by 16. */
+interface LegendEntry {
+  /** Drawn in a 26 by 16 box. */
   readonly shape: Markup;
   readonly text: string;
 }
 
-/** What the shapes of a chart mean, above it. */
-export const legend = (keys: readonly Key[]): Markup =>
+/** Renders the legend that appears above a chart. */
+export const renderLegend = (keys: readonly LegendEntry[]): Markup =>
   markup`<ul class="key-list">${keys.map(({ shape, text }) => markup`<li><svg class="key" viewBox="0 0 26 16" aria-hidden="true">${shape}</svg>${text}</li>`)}</ul>
 `;
 
@@ -24,8 +24,8 @@ const bar = (style: string, top = 2, height = 12): Markup =>
 
 const inBallot = (shape: Markup): Markup => markup`<g class="ballot b0">${shape}</g>`;
 
-/** In the order in which a legend has them. */
-const looks: Readonly<Record<Look, Markup>> = {
+/** In legend order. */
+const statusShapes: Readonly<Record<StatusStyle, Markup>> = {
   serving: bar("solid"),
   striped: markup`${bar("solid")}${bar("diagonal")}`,
   underlined: markup`${bar("hollow")}${bar("solid", 11, 3)}`,
@@ -37,60 +37,62 @@ const looks: Readonly<Record<Look, Markup>> = {
   down: markup`<path class="cross" d="M9 4l8 8m0 -8l-8 8"/>`,
 };
 
-/** One for each thing that a role was, in its system's words. */
-export function statusKeys(statuses: readonly StatusInterval[]): readonly Key[] {
-  const said = new Map(statuses.map(({ as, look, meaning = as }) => [meaning, look]));
-  return Object.entries(looks).flatMap(([look, shape]) =>
-    [...said].filter(([, has]) => has === look).map(([text]) => ({ shape: inBallot(shape), text })),
+/** Creates one legend entry per role status, using the system's own terms. */
+export function createStatusLegend(statuses: readonly StatusInterval[]): readonly LegendEntry[] {
+  const lookByMeaning = new Map(statuses.map(({ as, look, meaning = as }) => [meaning, look]));
+  return Object.entries(statusShapes).flatMap(([look, shape]) =>
+    [...lookByMeaning]
+      .filter(([, statusLook]) => statusLook === look)
+      .map(([text]) => ({ shape: inBallot(shape), text })),
   );
 }
 
-/** Outcomes as areas, told apart by pattern too. */
-export const outcomeKeys: readonly Key[] = [
+/** Outcomes as filled areas, which differ by pattern as well as color. */
+export const outcomeKeys: readonly LegendEntry[] = [
   { shape: bar("ok fill"), text: "ok" },
   { shape: markup`${bar("unknown fill")}${bar("dots")}`, text: "unknown: may have taken effect" },
   {
     shape: markup`${bar("failed fill")}${bar("diagonal")}`,
-    text: "failed: certainly without effect",
+    text: "failed: had no effect",
   },
 ];
 
-/** What admission control says, as areas. */
-export const admissionKeys: readonly Key[] = [
-  { shape: bar("ok fill"), text: "admitted: answered ok" },
+/** Admission control results as filled areas. */
+export const admissionKeys: readonly LegendEntry[] = [
+  { shape: bar("ok fill"), text: "admitted: succeeded" },
   {
     shape: markup`${bar("failed fill")}${bar("diagonal")}`,
-    text: "refused: throttled, certainly without effect",
+    text: "throttled: had no effect",
   },
 ];
 
-/** What admission control has to give. */
-export const tokenKeys: readonly Key[] = [
-  { shape: bar("ok fill"), text: "units at hand: the least in each window" },
-  { shape: markup`<path class="line p99" d="M1 8H25"/>`, text: "full: no more is saved" },
+/** Token bucket levels. */
+export const tokenKeys: readonly LegendEntry[] = [
+  { shape: bar("ok fill"), text: "available units (min per interval)" },
+  { shape: markup`<path class="line p99" d="M1 8H25"/>`, text: "full: bucket size" },
 ];
 
-/** Queues between tables and indexes. */
-export const backlogKeys: readonly Key[] = [
-  { shape: bar("ok fill"), text: "entries waiting: the most in each window" },
-  { shape: markup`<path class="line p99" d="M1 8H25"/>`, text: "full: writes are refused" },
+/** GSI update queues. */
+export const backlogKeys: readonly LegendEntry[] = [
+  { shape: bar("ok fill"), text: "queued entries (max per interval)" },
+  { shape: markup`<path class="line p99" d="M1 8H25"/>`, text: "full: writes are throttled" },
 ];
 
-/** Two lags on one axis. */
-export const lagKeys: readonly Key[] = [
-  { shape: markup`<path class="line p50" d="M1 8H25"/>`, text: "index behind its table" },
+/** GSI lag and replica lag. */
+export const lagKeys: readonly LegendEntry[] = [
+  { shape: markup`<path class="line p50" d="M1 8H25"/>`, text: "GSI lag" },
   {
     shape: markup`<path class="line p99" d="M1 8H25"/>`,
-    text: "last replica behind its leader",
+    text: "lag of the slowest replica",
   },
 ];
 
-const readKey = (reads: string, text: string): Key => ({
+const readKey = (reads: string, text: string): LegendEntry => ({
   shape: markup`<path class="line reads ${reads}" d="M1 8H25"/>`,
   text,
 });
 
-/** Types of read as lines. */
+/** One line style per type of read. */
 export const readKeys = {
   strong: readKey("strong", "strong reads"),
   eventual: readKey("eventual", "eventual reads"),
@@ -98,12 +100,12 @@ export const readKeys = {
   region: readKey("region", "other Regions' writes"),
 } as const;
 
-/** Outcomes and quantiles as marks. */
-export const latencyKeys: readonly Key[] = [
+/** Outcomes and quantiles in the latency chart. */
+export const latencyKeys: readonly LegendEntry[] = [
   { shape: markup`<path class="dot ok" d="M8 8h0M15 5h0M18 10h0"/>`, text: "ok" },
   {
     shape: markup`<path class="dot unknown" d="M10 11l3 -5.5l3 5.5z"/>`,
-    text: "unknown, at the time the client gave up",
+    text: "unknown, shown when the client gave up",
   },
   { shape: markup`<path class="dot failed" d="M10.5 5.5l5 5m0 -5l-5 5"/>`, text: "failed" },
   { shape: markup`<path class="line p50" d="M1 8H25"/>`, text: "median (p50)" },
@@ -114,7 +116,7 @@ const box = (style: string): Markup =>
   markup`<g class="op ${style}"><rect class="box" x="1.5" y="2.5" width="18" height="11"/></g>`;
 
 /** Operations as boxes. */
-export const operationKeys: readonly Key[] = [
+export const operationKeys: readonly LegendEntry[] = [
   { shape: box("ok write"), text: "write, ok" },
   { shape: box("ok read"), text: "read, ok" },
   {
@@ -131,27 +133,27 @@ const stroke = (style: string): Markup =>
   markup`<g class="message ${style}"><path class="shaft" d="M1 8H20"/><path class="head" d="M25 8l-7 -3.2v6.4z"/></g>`;
 
 const groups: Readonly<Record<MessageGroup, string>> = {
-  request: "requests and answers",
+  request: "requests and responses",
   replication: "replication",
   membership: "membership",
   background: "background, such as heartbeats",
 };
 
-const deliveries: Partial<Readonly<Record<DrawnMessage["fate"], Key>>> = {
+const deliveries: Partial<Readonly<Record<DrawnMessage["fate"], LegendEntry>>> = {
   dropped: {
     shape: markup`<g class="message"><path class="shaft" d="M1 8H16"/><path class="cross" d="M12 4l8 8m0 -8l-8 8"/></g>`,
     text: "dropped",
   },
   copy: {
     shape: markup`<g class="message"><path class="shaft" d="M1 6.4H19M1 9.6H19"/><path class="head" d="M25 8l-7 -3.2v6.4z"/></g>`,
-    text: "copy",
+    text: "duplicate",
   },
 };
 
-const marks: Partial<Readonly<Record<DrawnMark["kind"], Key>>> = {
+const marks: Partial<Readonly<Record<DrawnMark["kind"], LegendEntry>>> = {
   mark: {
     shape: markup`<g class="mark is-mark"><path d="M9 8l4 -4l4 4l-4 4z"/></g>`,
-    text: "a point the protocol passed",
+    text: "protocol milestone",
   },
   timer: {
     shape: markup`<g class="mark is-timer"><path d="M9 8a4 4 0 1 0 8 0a4 4 0 1 0 -8 0M13 5.5V8H15"/></g>`,
@@ -163,21 +165,24 @@ const marks: Partial<Readonly<Record<DrawnMark["kind"], Key>>> = {
   },
 };
 
-/** Messages by what they are for and by what became of them, and what roles did: as far as it is drawn. */
-export function messageKeys(
+/**
+ * Creates legend entries for the message groups, delivery outcomes and role events that the windows
+ * contain.
+ */
+export function createMessageLegend(
   windows: readonly Pick<Window, "messages" | "marks">[],
   hasElections: boolean,
-): readonly Key[] {
+): readonly LegendEntry[] {
   const messages = windows.flatMap((window) => window.messages);
   const drawn = new Set<string | undefined>([
     ...messages.flatMap(({ group, fate }) => [group, fate]),
     ...windows.flatMap((window) => window.marks.map(({ kind }) => kind)),
   ]);
   const texts = hasElections ? { ...groups, membership: "elections and membership" } : groups;
-  const ofGroups = Object.entries(texts).map(
+  const groupEntries = Object.entries(texts).map(
     ([group, text]) => [group, { shape: stroke(group), text }] as const,
   );
-  return [...ofGroups, ...Object.entries(deliveries), ...Object.entries(marks)].flatMap(
+  return [...groupEntries, ...Object.entries(deliveries), ...Object.entries(marks)].flatMap(
     ([name, key]) => (drawn.has(name) ? [key] : []),
   );
 }

@@ -1,4 +1,4 @@
-/** What charts of a level have: its scale, and where it would be full. */
+/** The axis and the "full" line for charts of a level, such as a queue length or a token count. */
 
 import type { ScaleLinear } from "d3-scale";
 import { countText } from "../../properties/number-text.ts";
@@ -7,7 +7,7 @@ import { plotLeft, plotRight } from "./frame.ts";
 
 type Scale = ScaleLinear<number, number>;
 
-export function levelAxis(y: Scale, ticks: number): Markup {
+export function drawLevelAxis(y: Scale, ticks: number): Markup {
   const lines = y
     .ticks(ticks)
     .map(
@@ -17,5 +17,5 @@ export function levelAxis(y: Scale, ticks: number): Markup {
   return markup`<g class="axis">${lines}</g>`;
 }
 
-export const fullLine = (y: Scale, full: number): Markup =>
+export const drawFullLine = (y: Scale, full: number): Markup =>
   markup`<path class="line p99" d="M${plotLeft} ${y(full)}H${plotRight}"/><text class="line-name" x="${plotRight + 6}" y="${y(full) + 4}">full</text>`;

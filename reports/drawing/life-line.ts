@@ -1,24 +1,26 @@
+/** Draws a role's lifeline in a sequence diagram. */
+
 import { instantText } from "../../properties/number-text.ts";
-import type { DrawnMark, Look, StatusInterval } from "../../properties/result.ts";
+import type { DrawnMark, StatusInterval, StatusStyle } from "../../properties/result.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { plotLeft } from "./frame.ts";
 import type { LabelSpace } from "./label-space.ts";
-import { ballotClass, statusTitle } from "./status-strip.ts";
+import { formatStatusTitle, getBallotClass } from "./status-strip.ts";
 import { fitText } from "./text-fit.ts";
 
 export interface LifeLine {
   readonly x: number;
   readonly top: number;
   readonly bottom: number;
-  /** The vertical coordinate of an instant, µs. */
+  /** Maps a time in µs to a vertical coordinate. */
   readonly y: (instant: number) => number;
-  /** First and last instant drawn, µs. */
+  /** The first and last times drawn, in µs. */
   readonly from: number;
   readonly until: number;
 }
 
-/** One role from top to bottom, thick and coloured where it was more than a bystander. */
-export function lifeLine(
+/** Draws a role's vertical line, which is thick and colored while the role has an active status. */
+export function drawLifeLine(
   { x, top, bottom, y, from, until }: LifeLine,
   statuses: readonly StatusInterval[],
   ballots: readonly number[],
@@ -27,13 +29,13 @@ export function lifeLine(
   const pieces = inside.map((status) => {
     const start = status.from <= from ? top : y(status.from);
     const end = status.until >= until ? bottom : y(status.until);
-    return markup`<g class="${ballotClass(status.ballot, ballots)}"><title>${statusTitle(status)}</title>${piece(status.look, x, start, Math.max(end - start, 1))}</g>`;
+    return markup`<g class="${getBallotClass(status.ballot, ballots)}"><title>${formatStatusTitle(status)}</title>${drawSegment(status.look, x, start, Math.max(end - start, 1))}</g>`;
   });
   return markup`<g><path class="life" d="M${x} ${top}V${bottom}"/>${pieces}</g>
 `;
 }
 
-function piece(look: Look, x: number, top: number, height: number): Markup {
+function drawSegment(look: StatusStyle, x: number, top: number, height: number): Markup {
   const bar = (width: number, style: string): Markup =>
     markup`<rect class="${style}" x="${x - width / 2}" y="${top}" width="${width}" height="${height}"/>`;
   if (look === "serving") return bar(8, "solid");
@@ -57,35 +59,35 @@ const glyphs: Readonly<Record<DrawnMark["kind"], string>> = {
   resume: "M-3 -4L4 0L-3 4z",
 };
 
-/** How wide the words beside a mark may be, and on which side they had better stand. */
-export interface Words {
+/** The maximum width (`room`) and preferred side of a mark's label. */
+export interface MarkLabelOptions {
   readonly room: number;
   readonly side: "left" | "right";
 }
 
-/** Something that a role did by itself: a glyph on its line, and words where there is room. */
-export function markOnLine(
+/** Draws a local event of a role as a glyph on its line, with a label if there is space. */
+export function drawMarkOnLine(
   { at, role, kind, text }: DrawnMark,
   { x, y }: LifeLine,
-  words: Words,
+  labelOptions: MarkLabelOptions,
   space: LabelSpace,
 ): Markup {
   const top = y(at);
   const glyph = markup`<path transform="translate(${x} ${top})" d="${trusted(glyphs[kind])}"/>`;
   const title = `${instantText(at, 6)} ${role}: ${kind} ${text}`;
-  return markup`<g class="mark is-${kind}" data-t="${at}"><title>${title}</title>${glyph}${wordBeside(kind === "mark" ? text : `${kind} ${text}`.trim(), x, top, words, space)}</g>
+  return markup`<g class="mark is-${kind}" data-t="${at}"><title>${title}</title>${glyph}${drawMarkLabel(kind === "mark" ? text : `${kind} ${text}`.trim(), x, top, labelOptions, space)}</g>
 `;
 }
 
-function wordBeside(
+function drawMarkLabel(
   text: string,
   x: number,
   y: number,
-  { room, side }: Words,
+  { room, side }: MarkLabelOptions,
   space: LabelSpace,
 ): Markup {
-  const word = fitText(text, room, letter);
-  const width = word.length * letter;
+  const word = fitText(text, room, characterWidth);
+  const width = word.length * characterWidth;
   if (word === "") return markup``;
   const [top, bottom] = [y - 5, y + 5];
   const boxes = {
@@ -93,7 +95,7 @@ function wordBeside(
     right: { left: x + 9, right: x + 9 + width, top, bottom },
   };
   const sides = side === "left" ? (["left", "right"] as const) : (["right", "left"] as const);
-  // Left of the first line stand the times.
+  // The time column is to the left of the first lifeline.
   const open = sides.filter((one) => boxes[one].left > plotLeft);
   const chosen = space.claim(open.map((one) => boxes[one]));
   if (chosen === undefined) return markup``;
@@ -102,4 +104,4 @@ function wordBeside(
     : markup`<text x="${x + 9}" y="${y + 3.5}">${word}</text>`;
 }
 
-const letter = 5.2;
+const characterWidth = 5.2;

@@ -1,8 +1,8 @@
 import { type Markup, markup, trusted } from "../escape.ts";
 
 /**
- * Stripes and dots in the colour of the paper, laid over a coloured shape: with them no state and no
- * outcome is told by colour alone. One definition serves every chart of a page.
+ * Stripes and dots in the background color, laid over colored shapes so that no status or outcome
+ * depends on color alone. All charts on a page share one definition.
  */
 export const patterns: Markup = trusted(`<defs>
 <pattern id="diagonal" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect class="paper-ink" width="2.6" height="6"/></pattern>
@@ -11,5 +11,5 @@ export const patterns: Markup = trusted(`<defs>
 <linearGradient id="fade"><stop class="fade-from" offset="0"/><stop class="fade-to" offset="1"/></linearGradient>
 </defs>`);
 
-/** The definitions in an element that takes no room. */
+/** The pattern definitions in a zero-size SVG element. */
 export const patternSheet: Markup = markup`<svg class="sheet" width="0" height="0" aria-hidden="true">${patterns}</svg>`;

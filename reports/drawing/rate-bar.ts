@@ -1,16 +1,16 @@
 import type { Span } from "../bins.ts";
 import { type Markup, markup } from "../escape.ts";
-import { timeScale } from "./frame.ts";
+import { createTimeScale } from "./frame.ts";
 
-/** The outline of one window's bar, from one rate to as much above it; part of a path. */
-export function rateBar(
+/** Returns the SVG path segment for one bin's bar, which extends from `from` to `from + rate`. */
+export function drawRateBar(
   bin: Span,
   from: number,
   rate: number,
   span: Span,
   y: (rate: number) => number,
 ): Markup {
-  const x = timeScale(span);
+  const x = createTimeScale(span);
   const left = x(bin.from);
   const width = Math.max(x(bin.until) - left - 0.8, 0.4);
   return markup`M${left} ${y(from)}h${width}V${y(from + rate)}h${-width}z`;

@@ -1,49 +1,57 @@
 import type { Bin, Span } from "../bins.ts";
 import { join, type Markup, markup } from "../escape.ts";
-import { type Block, laneName } from "./block.ts";
-import { overlaps, plotLeft, plotRight, timeScale } from "./frame.ts";
+import { type Block, drawLaneName } from "./block.ts";
+import { createTimeScale, overlaps, plotLeft, plotRight } from "./frame.ts";
 
 const height = 34;
 const barHeight = 26;
 
-/** Share of attempts answered ok, window by window; what is missing is unknown or failed. */
-export const servedStrip = (name: string, bins: readonly Bin[], span: Span): Block => ({
+/**
+ * Creates a strip that shows the share of successful, unknown and failed attempts in each time bin.
+ */
+export const createServedStrip = (name: string, bins: readonly Bin[], span: Span): Block => ({
   height,
   draw(top) {
     const base = top + 4 + barHeight;
     const inside = bins.filter((bin) => overlaps(bin, span));
-    const ok = bars(
+    const ok = drawBars(
       inside,
       span,
       base,
       () => 0,
       (bin) => bin.ok,
     );
-    const unknown = bars(
+    const unknown = drawBars(
       inside,
       span,
       base,
       (bin) => bin.ok,
       (bin) => bin.unknown,
     );
-    const failed = bars(
+    const failed = drawBars(
       inside,
       span,
       base,
       (bin) => bin.ok + bin.unknown,
       (bin) => bin.failed,
     );
-    return markup`<g>${laneName(name, top + 4 + barHeight / 2)}<path class="lane" d="M${plotLeft} ${base}H${plotRight}"/>
+    return markup`<g>${drawLaneName(name, top + 4 + barHeight / 2)}<path class="lane" d="M${plotLeft} ${base}H${plotRight}"/>
 <path class="ok fill" d="${ok}"/><path class="unknown fill" d="${unknown}"/><path class="dots" d="${unknown}"/><path class="failed fill" d="${failed}"/><path class="diagonal" d="${failed}"/></g>
 `;
   },
 });
 
-type Count = (bin: Bin) => number;
+type BinCounter = (bin: Bin) => number;
 
-/** Path of one rectangle for each window, standing on what is `below` it. */
-function bars(bins: readonly Bin[], span: Span, base: number, below: Count, count: Count): Markup {
-  const x = timeScale(span);
+/** Returns a path with one rectangle per bin, stacked on the count that `below` returns. */
+function drawBars(
+  bins: readonly Bin[],
+  span: Span,
+  base: number,
+  below: BinCounter,
+  count: BinCounter,
+): Markup {
+  const x = createTimeScale(span);
   return join(
     bins
       .filter((bin) => count(bin) > 0)

@@ -1,24 +1,24 @@
 import test from "ava";
-import { shortNames } from "./short-names.ts";
+import { shortenNames } from "./short-names.ts";
 
 const nodes = ["storage-a", "storage-b", "storage-c"];
 const replicas = ["orders-00001", "accounts-00001"].flatMap((partition) =>
   nodes.map((node) => `${partition}@${node}`),
 );
 
-const shown = (names: readonly string[], width: number) => [...shortNames(names, width).values()];
+const shown = (names: readonly string[], width: number) => [...shortenNames(names, width).values()];
 
-test("names that fit stay whole", (t) => {
+test("names that fit are unchanged", (t) => {
   t.deepEqual(shown(nodes, 118), nodes);
 });
 
-test("replicas of several partitions can be told apart", (t) => {
+test("replicas of different partitions stay distinct", (t) => {
   const names = shown(replicas, 118);
   t.is(new Set(names).size, 6);
   t.is(names[0], "orders-00001…a");
 });
 
-test("so can partitions of one table, whose numbers stand in the middle", (t) => {
+test("partitions of one table stay distinct although their numbers are in the middle", (t) => {
   const names = shown(
     ["orders-00001", "orders-00002"].flatMap((one) => nodes.map((node) => `${one}@${node}`)),
     118,
@@ -38,13 +38,13 @@ test("replicas of a global table differ by Region, partition and node", (t) => {
   t.is(texts[0], "eu…00001…eu-a-1");
 });
 
-test("names without words in common lose letters of the middle", (t) => {
+test("names with no shared words lose characters from the middle", (t) => {
   t.deepEqual(shown(["abcdefghijklmnopqrst", "bcdefghijklmnopqrstu"], 70), [
     "abcd…pqrst",
     "bcde…qrstu",
   ]);
 });
 
-test("names stay whole where the width is unlimited", (t) => {
+test("names are unchanged if the width is unlimited", (t) => {
   t.deepEqual(shown(["storage-a"], Number.POSITIVE_INFINITY), ["storage-a"]);
 });

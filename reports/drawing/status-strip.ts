@@ -2,31 +2,34 @@ import { instantText, lengthText } from "../../properties/number-text.ts";
 import type { StatusInterval } from "../../properties/result.ts";
 import type { Span } from "../bins.ts";
 import { type Markup, markup } from "../escape.ts";
-import { type Block, laneName } from "./block.ts";
-import { overlaps, plotLeft, plotRight, timeScale } from "./frame.ts";
+import { type Block, drawLaneName } from "./block.ts";
+import { createTimeScale, overlaps, plotLeft, plotRight } from "./frame.ts";
 import { fitText } from "./text-fit.ts";
 
 const height = 26;
-const colours = 6;
+const colorCount = 6;
 
 /**
- * Which of the six colours a ballot has: neighbours differ, and it is the same in every chart. Where nobody is
- * elected there is one colour.
+ * Returns the CSS class for a ballot's color. Consecutive ballots differ, and a ballot has the same
+ * color in every chart. Systems without elections use one color.
  */
-export function ballotClass(ballot: number, ballots: readonly number[]): string {
+export function getBallotClass(ballot: number, ballots: readonly number[]): string {
   if (ballots.length === 0) return "ballot b0";
   const rank = ballots.indexOf(ballot);
-  return rank === -1 ? "ballot none" : `ballot b${rank % colours}`;
+  return rank === -1 ? "ballot none" : `ballot b${rank % colorCount}`;
 }
 
-/** All ballots of a run, in their order. */
-export const ballotsOf = (statuses: readonly StatusInterval[]): readonly number[] =>
+/** Returns the distinct ballots of a run in ascending order. */
+export const listBallots = (statuses: readonly StatusInterval[]): readonly number[] =>
   [...new Set(statuses.map(({ ballot }) => ballot))]
     .filter((ballot) => ballot > 0)
     .sort((one, other) => one - other);
 
-/** What one role was over time: thick while it serves, thin while it stands by, a gap when down. */
-export const statusStrip = (
+/**
+ * Creates a strip that shows a role's status over time: thick while it serves, thin on standby, and
+ * a gap while it is down.
+ */
+export const createStatusStrip = (
   role: string,
   statuses: readonly StatusInterval[],
   ballots: readonly number[],
@@ -37,54 +40,54 @@ export const statusStrip = (
   draw(top) {
     const middle = top + height / 2;
     const inside = statuses.filter((status) => overlaps(status, span));
-    return markup`<g>${laneName(role, middle, names)}<path class="lane" d="M${plotLeft} ${middle}H${plotRight}"/>${inside.map((status) => segment(status, middle, ballots, span))}</g>
+    return markup`<g>${drawLaneName(role, middle, names)}<path class="lane" d="M${plotLeft} ${middle}H${plotRight}"/>${inside.map((status) => drawSegment(status, middle, ballots, span))}</g>
 `;
   },
 });
 
-/** Segments of one strip before the short ones are left out. */
-const mostSegments = 160;
+/** If a strip has more segments than this, the short ones are omitted. */
+const maxSegments = 160;
 
 /**
- * The statuses of one role that a strip can show: all of them, unless there are very many; then those
- * long enough to be seen, each reaching back over what was left out before it.
+ * Selects the statuses to draw for one role. If there are too many, keeps only those long enough to
+ * see and extends each backward over the omitted ones.
  */
-export function drawableStatuses(
+export function selectDrawableStatuses(
   statuses: readonly StatusInterval[],
   span: Span,
 ): readonly StatusInterval[] {
   const inside = statuses.filter((status) => overlaps(status, span));
-  if (inside.length <= mostSegments) return inside;
-  const least = (span.until - span.from) / mostSegments;
+  if (inside.length <= maxSegments) return inside;
+  const minDuration = (span.until - span.from) / maxSegments;
   let covered = span.from;
   return inside.flatMap((status) => {
-    if (status.until - covered < least) return [];
+    if (status.until - covered < minDuration) return [];
     const drawn = { ...status, from: Math.min(status.from, covered) };
     covered = status.until;
     return [drawn];
   });
 }
 
-export function statusTitle({ role, as, epoch, label, from, until }: StatusInterval): string {
+export function formatStatusTitle({ role, as, epoch, label, from, until }: StatusInterval): string {
   const ballot = epoch === undefined || label === "" ? "" : `, ${epoch} ${label}`;
   const length = lengthText(until - from);
   return `${role}: ${as}${ballot}, ${instantText(from)} to ${instantText(until)} (${length})`;
 }
 
-function segment(
+function drawSegment(
   status: StatusInterval,
   middle: number,
   ballots: readonly number[],
   span: Span,
 ): Markup {
-  const x = timeScale(span);
+  const x = createTimeScale(span);
   const left = x(status.from);
   const width = Math.max(x(status.until) - left, 0.7);
-  const colour = ballotClass(status.ballot, ballots);
-  return markup`<g class="${colour}"><title>${statusTitle(status)}</title>${shape(status, left, width, middle)}</g>`;
+  const color = getBallotClass(status.ballot, ballots);
+  return markup`<g class="${color}"><title>${formatStatusTitle(status)}</title>${drawShape(status, left, width, middle)}</g>`;
 }
 
-function shape(
+function drawShape(
   { as, look, label }: StatusInterval,
   left: number,
   width: number,
@@ -111,7 +114,7 @@ function shape(
     case "electing":
       return bar(14, "hollow");
     case "dashed":
-      // Dashes need room to be seen as such.
+      // Dashes are not visible on a very narrow segment.
       return bar(14, width < 6 ? "hollow" : "hollow doubtful");
     case "recovering":
       return bar(6, "dashed");

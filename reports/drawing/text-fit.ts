@@ -1,12 +1,18 @@
-/** How wide text comes out, without a browser to ask: an average that errs to the wide side. */
+/**
+ * Estimates text width without a browser, using an average character width that errs on the wide
+ * side.
+ */
 
-/** Width of `text` at a font size of 11 in the page's sans-serif, in chart units. */
-export const textWidth = (text: string): number => text.length * 6.1;
+/** The width of `text` in chart units, at font size 11 in the page's sans-serif font. */
+export const estimateTextWidth = (text: string): number => text.length * 6.1;
 
-/** `text`, or its beginning with an ellipsis, or nothing where not even three letters fit. */
-export function fitText(text: string, width: number, perLetter = 6.1): string {
+/**
+ * Truncates `text` with an ellipsis to fit `width`. Returns an empty string if not even three
+ * characters fit.
+ */
+export function fitText(text: string, width: number, characterWidth = 6.1): string {
   const letters = [...text];
-  const room = Math.floor(width / perLetter);
-  if (letters.length <= room) return text;
-  return room < 4 ? "" : `${letters.slice(0, room - 1).join("")}…`;
+  const maxLength = Math.floor(width / characterWidth);
+  if (letters.length <= maxLength) return text;
+  return maxLength < 4 ? "" : `${letters.slice(0, maxLength - 1).join("")}…`;
 }

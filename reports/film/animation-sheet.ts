@@ -1,16 +1,19 @@
 /**
- * What moves, as a style sheet: browsers play it without a script, a script can set its time, and whoever
- * wants no motion, or shows no animations, sees one instant of it.
+ * Expresses an animation as a CSS style sheet. Browsers play it without a script, and a script can
+ * set its time. With reduced motion or no animation support, it shows one still frame.
  */
 
 import { type Markup, round, trusted } from "../escape.ts";
 
 export interface AnimationSheet {
-  /** A class for what is there from second to second. */
+  /** Returns a class for an element that is visible between two times, in seconds. */
   shown(from: number, until: number): string;
-  /** A class for what goes from one point to another meanwhile, and is seen only then. */
+  /**
+   * Returns a class for an element that moves between two points and is visible only while it
+   * moves.
+   */
   moved(from: number, until: number, way: readonly [Point, Point]): string;
-  /** A class for a ring that is drawn to a share of its length, and to another in the end. */
+  /** Returns a class for a ring whose drawn length changes from one fraction to another. */
   drawn(from: number, until: number, shares: readonly [number, number], length: number): string;
   style(): Markup;
 }
@@ -18,19 +21,19 @@ export interface AnimationSheet {
 export type Point = readonly [x: number, y: number];
 
 /**
- * @param id tells its classes from those of other sheets on the page
- * @param length of the whole, in seconds; then it begins again
- * @param still the second that is seen where nothing moves
+ * @param id the prefix that distinguishes this sheet's classes from others on the page
+ * @param length the duration in seconds, after which the animation repeats
+ * @param still the time in seconds of the frame shown when animation is off
  */
-export function animationSheet(id: string, length: number, still: number): AnimationSheet {
+export function createAnimationSheet(id: string, length: number, still: number): AnimationSheet {
   const classes = new Map<string, string>();
   const rules: string[] = [];
   const percent = (second: number): string =>
     `${Math.round((Math.min(Math.max(second, 0), length) / length) * 100_000) / 1_000}%`;
   const add = (base: string, timing: string, frames: string): string => {
     const key = base + frames;
-    const known = classes.get(key);
-    if (known !== undefined) return known;
+    const existing = classes.get(key);
+    if (existing !== undefined) return existing;
     const name = `${id}${classes.size}`;
     classes.set(key, name);
     rules.push(
@@ -50,7 +53,8 @@ export function animationSheet(id: string, length: number, still: number): Anima
       return add(isStill(from, until) ? "visibility:visible" : hidden, "step-end", frames.join(""));
     },
     moved(from, arrived, [start, end]) {
-      // Two frames at one instant would be one, and it would fade in from the very beginning.
+      // Two keyframes at the same time would merge, and the element would fade in from the very
+      // start.
       const until = Math.max(arrived, from + 0.1);
       const at = ([x, y]: Point): string => `transform:translate(${round(x)}px,${round(y)}px)`;
       const frames = `0%,${percent(from)}{opacity:0;${at(start)}}${percent(from + 0.05)}{opacity:1}${percent(until)}{opacity:1;${at(end)}}${percent(until + 0.25)},to{opacity:0;${at(end)}}`;

@@ -1,6 +1,6 @@
 /**
- * A film as one SVG file that plays by itself, for a page that runs no scripts. Its steps stand below it, so
- * that it can be read where nothing moves.
+ * Renders an animation as a standalone SVG file that plays without scripts. Its steps are listed
+ * below it, so that it is also readable as a still image.
  */
 
 import { instantText } from "../../properties/number-text.ts";
@@ -8,9 +8,9 @@ import type { Film } from "../../properties/result.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { theme } from "../style/theme.ts";
 import type { AnimationSheet } from "./animation-sheet.ts";
-import { filmStage } from "./film-stage.ts";
+import { drawAnimationStage } from "./film-stage.ts";
 import { filmPictureStyle } from "./film-style.ts";
-import { type FilmTimes, filmTimes } from "./film-times.ts";
+import { computeAnimationTimes, type FilmTimes } from "./film-times.ts";
 
 const style = `
 :root{--sans:system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif}
@@ -22,13 +22,13 @@ svg{background:var(--paper);font:13px var(--sans);fill:var(--ink)}
 
 const [margin, top] = [20, 52];
 
-export function filmFile(film: Film): string {
-  const times = filmTimes(film);
+export function renderAnimationFile(film: Film): string {
+  const times = computeAnimationTimes(film);
   const still = times.steps.at(-1)!.settled;
-  const { body, layout, sheet } = filmStage({ film, times, id: "f", still });
+  const { body, layout, sheet } = drawAnimationStage({ film, times, id: "f", still });
   const below = top + layout.height;
-  const captions = captionLines(film, times, sheet, below + 30);
-  const steps = stepRow(film, times, sheet, { y: below + 72, width: layout.width });
+  const captions = drawCaptions(film, times, sheet, below + 30);
+  const steps = drawStepRow(film, times, sheet, { y: below + 72, width: layout.width });
   const [width, height] = [layout.width + 2 * margin, below + 136];
   return markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="${-margin} 0 ${width} ${height}" role="img"><title>${film.title}</title><desc>${film.steps.map(({ text }) => `${text} `)}</desc>
 <style>${trusted(theme + style + filmPictureStyle)}${sheet.style()}</style>
@@ -38,9 +38,9 @@ ${captions}${steps}</svg>
 `.markup;
 }
 
-const mostLetters = 112;
+const maxLineLength = 112;
 
-function captionLines(
+function drawCaptions(
   { steps }: Film,
   times: FilmTimes,
   sheet: AnimationSheet,
@@ -48,34 +48,34 @@ function captionLines(
 ): readonly Markup[] {
   return steps.map(({ text }, index) => {
     const { from, until } = times.steps[index]!;
-    const lines = linesOf(text).map(
+    const lines = wrapText(text).map(
       (line, row) => markup`<text class="caption" x="0" y="${y + row * 24}">${line}</text>`,
     );
     return markup`<g class="${sheet.shown(from, until)}">${lines}</g>`;
   });
 }
 
-/** By words, as many letters a line as there is surely room for. */
-function linesOf(text: string): readonly string[] {
+/** Wraps text at word boundaries into lines that are sure to fit. */
+function wrapText(text: string): readonly string[] {
   const lines = [""];
   for (const word of text.split(" ")) {
     const line = `${lines.at(-1)} ${word}`.trim();
-    if (line.length <= mostLetters) lines[lines.length - 1] = line;
+    if (line.length <= maxLineLength) lines[lines.length - 1] = line;
     else lines.push(word);
   }
   return lines;
 }
 
-function stepRow(
+function drawStepRow(
   { steps }: Film,
   times: FilmTimes,
   sheet: AnimationSheet,
   { y, width }: { readonly y: number; readonly width: number },
 ): readonly Markup[] {
-  const each = (width + 8) / steps.length;
+  const stepWidth = (width + 8) / steps.length;
   return steps.map((step, index) => {
     const { from, until } = times.steps[index]!;
-    const box = markup`x="${index * each}" y="${y}" width="${each - 8}" height="46" rx="4"`;
-    return markup`<rect class="step" ${box}/><rect class="now ${sheet.shown(from, until)}" ${box}/><text class="step-name" x="${index * each + 10}" y="${y + 19}">${index + 1}. ${step.name}</text><text class="step-time" x="${index * each + 10}" y="${y + 37}">${instantText(step.from)}</text>`;
+    const box = markup`x="${index * stepWidth}" y="${y}" width="${stepWidth - 8}" height="46" rx="4"`;
+    return markup`<rect class="step" ${box}/><rect class="now ${sheet.shown(from, until)}" ${box}/><text class="step-name" x="${index * stepWidth + 10}" y="${y + 19}">${index + 1}. ${step.name}</text><text class="step-time" x="${index * stepWidth + 10}" y="${y + 37}">${instantText(step.from)}</text>`;
   });
 }

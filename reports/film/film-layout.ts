@@ -1,29 +1,32 @@
-/** Where everybody stands: a column for each zone; in it those who keep data, those between, and clients. */
+/**
+ * The positions of roles in an animation. Each zone is a column with storage roles at the top,
+ * intermediaries such as routers in the middle, and clients at the bottom.
+ */
 
 import type { Film, FilmRole } from "../../properties/result.ts";
-import { shortNames } from "../drawing/short-names.ts";
+import { shortenNames } from "../drawing/short-names.ts";
 
 export interface FilmLayout {
   readonly width: number;
   readonly height: number;
-  readonly zones: readonly Column[];
-  readonly places: ReadonlyMap<string, FilmPlace>;
+  readonly zones: readonly ZoneColumn[];
+  readonly places: ReadonlyMap<string, RolePosition>;
 }
 
-export interface Column {
+export interface ZoneColumn {
   readonly zone: string;
   readonly left: number;
   readonly width: number;
   readonly roles: readonly string[];
 }
 
-export interface FilmPlace {
+export interface RolePosition {
   readonly x: number;
   readonly y: number;
-  /** From its middle to where messages begin and end. */
+  /** The distance from the center to where messages start and end. */
   readonly radius: number;
   readonly part: FilmRole["part"];
-  /** Its name, as far as there is room. */
+  /** The role's name, shortened to fit. */
   readonly name: string;
 }
 
@@ -33,46 +36,51 @@ const rows = {
   between: { y: 284, radius: 15 },
   client: { y: 352, radius: 14 },
 } as const;
-/** Every other column keeps its data lower, so that its neighbours have a free way to one another. */
-const lower = 50;
+/**
+ * Every other column draws its storage roles lower by this much, so that messages between its
+ * neighbors pass freely.
+ */
+const staggerOffset = 50;
 
-export function filmLayout({ roles }: Film, width = 1120): FilmLayout {
+export function layOutAnimation({ roles }: Film, width = 1120): FilmLayout {
   const zones = [...new Set(roles.map(({ zone }) => zone))].sort((one, other) =>
     one < other ? -1 : 1,
   );
-  const each = (width - gap * (zones.length - 1)) / Math.max(zones.length, 1);
-  const columns = zones.map((zone, index): Column => {
+  const columnWidth = (width - gap * (zones.length - 1)) / Math.max(zones.length, 1);
+  const columns = zones.map((zone, index): ZoneColumn => {
     const inside = roles.filter((role) => role.zone === zone).map(({ role }) => role);
-    return { zone, left: index * (each + gap), width: each, roles: inside };
+    return { zone, left: index * (columnWidth + gap), width: columnWidth, roles: inside };
   });
-  const names = new Map(parts.flatMap((part) => [...namesOf(part, columns, roles)]));
+  const names = new Map(parts.flatMap((part) => [...shortenRowNames(part, columns, roles)]));
   const places = columns.flatMap((column, index) =>
-    placesIn(column, index % 2 === 1, roles, names),
+    positionRoles(column, index % 2 === 1, roles, names),
   );
   return { width, height: 402, zones: columns, places: new Map(places) };
 }
 
 const parts = ["keeper", "between", "client"] as const;
 
-/** Shortened together, so that what all of them have goes first, and to where there is least room. */
-function namesOf(
+/**
+ * Shortens the names of one row together, removing shared words first, to fit the narrowest slot.
+ */
+function shortenRowNames(
   part: FilmRole["part"],
-  columns: readonly Column[],
+  columns: readonly ZoneColumn[],
   roles: readonly FilmRole[],
 ): ReadonlyMap<string, string> {
-  const own = roles.filter((role) => role.part === part);
-  const room = columns.map(
-    ({ zone, width }) => width / Math.max(own.filter((role) => role.zone === zone).length, 1),
+  const rowRoles = roles.filter((role) => role.part === part);
+  const slotWidths = columns.map(
+    ({ zone, width }) => width / Math.max(rowRoles.filter((role) => role.zone === zone).length, 1),
   );
-  return shortNames(
-    own.map(({ role }) => role),
-    // Bold, and with a rim around them.
-    (Math.min(...room) - 28) * 0.85,
+  return shortenNames(
+    rowRoles.map(({ role }) => role),
+    // Allow for bold text with an outline.
+    (Math.min(...slotWidths) - 28) * 0.85,
   );
 }
 
-function placesIn(
-  { zone, left, width }: Column,
+function positionRoles(
+  { zone, left, width }: ZoneColumn,
   isLow: boolean,
   roles: readonly FilmRole[],
   names: ReadonlyMap<string, string>,
@@ -81,11 +89,11 @@ function placesIn(
     const inside = roles.filter((role) => role.zone === zone && role.part === part);
     const step = width / Math.max(inside.length, 1);
     const { y, radius } = rows[part];
-    return inside.map(({ role }, index): readonly [string, FilmPlace] => [
+    return inside.map(({ role }, index): readonly [string, RolePosition] => [
       role,
       {
         x: left + step * (index + 0.5),
-        y: part === "keeper" && isLow ? y + lower : y,
+        y: part === "keeper" && isLow ? y + staggerOffset : y,
         radius: Math.min(radius, step / 2 - 4),
         part,
         name: names.get(role) ?? role,

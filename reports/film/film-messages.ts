@@ -1,25 +1,31 @@
-/** Messages of a film: their ways between roles, and what is written on them. */
+/** The paths and labels of messages in an animation. */
 
 import type { DrawnMessage } from "../../properties/result.ts";
 import type { Point } from "./animation-sheet.ts";
-import type { FilmPlace } from "./film-layout.ts";
+import type { RolePosition } from "./film-layout.ts";
 
-/** To the right of the line between two roles, so that an answer does not run over its question. */
-const aside = 9;
+/**
+ * Paths are offset to the right of the line between two roles, so that a response does not overlap
+ * its request.
+ */
+const pathOffset = 9;
 
-/** From rim to rim; undefined where one of them is not drawn. */
-export function wayOf(
+/**
+ * Returns the path from the sender's edge to the receiver's edge, or undefined if either role is
+ * not drawn.
+ */
+export function computeMessagePath(
   { from, to, fate }: DrawnMessage,
-  places: ReadonlyMap<string, FilmPlace>,
+  places: ReadonlyMap<string, RolePosition>,
 ): readonly [Point, Point] | undefined {
   const [sender, receiver] = [places.get(from), places.get(to)];
   if (sender === undefined || receiver === undefined || sender === receiver) return undefined;
   const [dx, dy] = [receiver.x - sender.x, receiver.y - sender.y];
   const length = Math.sqrt(dx * dx + dy * dy);
   const [ux, uy] = [dx / length, dy / length];
-  const at = ({ x, y }: FilmPlace, along: number): Point => [
-    x + ux * along - uy * aside,
-    y + uy * along + ux * aside,
+  const at = ({ x, y }: RolePosition, along: number): Point => [
+    x + ux * along - uy * pathOffset,
+    y + uy * along + ux * pathOffset,
   ];
   const start = at(sender, sender.radius + 4);
   const end = at(receiver, -receiver.radius - 6);
@@ -27,18 +33,18 @@ export function wayOf(
   return [start, [start[0] + (end[0] - start[0]) * 0.62, start[1] + (end[1] - start[1]) * 0.62]];
 }
 
-const mostLetters = 26;
+const maxLabelLength = 26;
 
 /**
- * What it says up to the first comma, without numbers of requests; its kind where that is long, or full of
- * positions.
+ * Returns the message text up to the first comma, without request numbers. Falls back to the
+ * message kind if the text is long or mostly log positions.
  */
-export function messageText({ text, kind, group }: DrawnMessage): string {
+export function formatMessageLabel({ text, kind, group }: DrawnMessage): string {
   if (group === "replication" || group === "background") return kind.replaceAll("-", " ");
-  const said = text
+  const label = text
     .replace(/,.*$/s, "")
     .replace(/\br\d+ ?/, "")
     .replace(/ (strong|eventual)$/, "")
     .trim();
-  return said !== "" && said.length <= mostLetters ? said : kind.replaceAll("-", " ");
+  return label !== "" && label.length <= maxLabelLength ? label : kind.replaceAll("-", " ");
 }

@@ -4,7 +4,7 @@ import { runScenario } from "../../scenarios/engine/run.ts";
 import { openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 
-test("a film plays, pauses, steps by keys and buttons, and keeps its step in the address [needs chromium]", async (t) => {
+test("an animation plays, pauses, steps by keys and buttons, and stores its step in the URL [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
   const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
   const text = renderReport(runScenario(leaderCrash, options).recording);

@@ -6,9 +6,9 @@ import leaderZoneOutage from "../../scenarios/catalog/partitions/leader-zone-out
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { escapeMarkup } from "../escape.ts";
-import { filmFile } from "./film-file.ts";
-import { filmSection } from "./film-section.ts";
-import { filmTimes } from "./film-times.ts";
+import { renderAnimationFile } from "./film-file.ts";
+import { renderAnimationSection } from "./film-section.ts";
+import { computeAnimationTimes } from "./film-times.ts";
 
 function filmOf(scenario: Scenario): Film {
   const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
@@ -19,9 +19,9 @@ function filmOf(scenario: Scenario): Film {
 
 const crash = filmOf(leaderCrash);
 
-const sectionOf = (film: Film): string => filmSection({ film, operations: [] }).markup;
+const sectionOf = (film: Film): string => renderAnimationSection({ film, operations: [] }).markup;
 
-test("a fail-over is told from the last write before it to the first behind it", (t) => {
+test("a failover animation runs from the last write before it to the first write after it", (t) => {
   const names = crash.steps.map(({ name }) => name);
   t.deepEqual(names, ["a write", "crash", "asking", "candidate", "waiting", "a write again"]);
   t.is(crash.title, "How storage-c took over from storage-a");
@@ -35,7 +35,7 @@ test("a fail-over is told from the last write before it to the first behind it",
   );
 });
 
-test("each message of a write comes of one before it", (t) => {
+test("each message of a write is caused by an earlier message", (t) => {
   for (const { messages } of [crash.steps[0]!, crash.steps.at(-1)!]) {
     t.is(messages[0]!.text.split(" ")[0], "put");
     t.is(messages.at(-1)!.kind, "done");
@@ -46,7 +46,7 @@ test("each message of a write comes of one before it", (t) => {
   }
 });
 
-test("the copies of the item are those of the writes that are shown", (t) => {
+test("the copies of the item match the writes that are shown", (t) => {
   const [before, again] = [crash.steps[0]!, crash.steps.at(-1)!].map(
     ({ text }) => / writes (\d+) to key-5,/.exec(text)?.[1],
   );
@@ -59,15 +59,15 @@ test("the copies of the item are those of the writes that are shown", (t) => {
   t.is(last("storage-a", crash.steps.at(-1)!.until), before, "it is down");
 });
 
-test("a zone's outage makes a film too, and the same one each time [long]", (t) => {
+test("a zone outage produces a deterministic animation [long]", (t) => {
   const film = filmOf(leaderZoneOutage);
   t.regex(film.steps[1]!.text, /^Zone a goes dark/);
   t.deepEqual(filmOf(leaderZoneOutage), film);
   t.is(sectionOf(film), sectionOf(film));
 });
 
-test("steps follow one another, and whatever was later in the run is no earlier in the film", (t) => {
-  const { steps, length } = filmTimes(crash);
+test("steps are sequential, and the animation preserves the order of events in the run", (t) => {
+  const { steps, length } = computeAnimationTimes(crash);
   let before = 0;
   for (const { from, until, settled, instants } of steps) {
     t.is(from, before);
@@ -83,7 +83,7 @@ test("steps follow one another, and whatever was later in the run is no earlier 
   t.true(length > 15 && length < 40, `${length} s`);
 });
 
-test("the page has a picture, a link and a sentence for each step, within 70 KB", (t) => {
+test("the page has an image, a link and a sentence for each step, within 70 KB", (t) => {
   const markup = sectionOf(crash);
   t.true(markup.length < 70_000, `${markup.length}`);
   for (const [index, { text }] of crash.steps.entries()) {
@@ -94,7 +94,7 @@ test("the page has a picture, a link and a sentence for each step, within 70 KB"
   t.notRegex(markup.replace(/<script.*/s, ""), /NaN|Infinity|undefined|\[object/);
 });
 
-test("text of users stays text in a film", (t) => {
+test("user text is escaped in an animation", (t) => {
   const evil = `</style><script>alert(1)</script>"'<b>`;
   const poison = <T>(value: T): T =>
     JSON.parse(
@@ -110,7 +110,7 @@ test("text of users stays text in a film", (t) => {
   t.is(markup.match(/<\/style>/g)?.length, 1);
 });
 
-test("a write is followed to its index, by way of everybody who takes it there [long]", (t) => {
+test("a write is followed through every role on its way to the index [long]", (t) => {
   const film = filmOf(indexLag);
   t.deepEqual(
     film.steps.map(({ name }) => name),
@@ -131,7 +131,7 @@ test("a write is followed to its index, by way of everybody who takes it there [
 });
 
 test("a standalone animation is an SVG file that names every step and has no script", (t) => {
-  const svg = filmFile(crash);
+  const svg = renderAnimationFile(crash);
   t.true(svg.startsWith("<svg xmlns="));
   t.false(svg.includes("<script"));
   for (const { name } of crash.steps) t.true(svg.includes(`${name}</text>`), name);

@@ -3,22 +3,22 @@ import type { CaseRecording, Film } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { playerScript } from "../page-scripts.generated.ts";
-import { filmOperations } from "./film-operations.ts";
-import { filmStage } from "./film-stage.ts";
-import { filmStill } from "./film-still.ts";
+import { drawOperationOrder } from "./film-operations.ts";
+import { drawAnimationStage } from "./film-stage.ts";
+import { drawAnimationStill } from "./film-still.ts";
 import { filmPageStyle, filmPictureStyle } from "./film-style.ts";
-import { filmTimes } from "./film-times.ts";
+import { computeAnimationTimes } from "./film-times.ts";
 
-export interface ToFilm {
+export interface AnimationInput {
   readonly film: Film;
-  /** Of the whole run; those that the film is about are drawn below it. */
+  /** All operations of the run. Those that the animation covers are drawn below it. */
   readonly operations: readonly Operation[];
-  /** Absent: the run has one case. */
+  /** Missing if the run has only one case. */
   readonly caseName?: string;
 }
 
-/** What makes the better film, first. */
-const telling: readonly Film["about"][] = [
+/** Animation subjects, from most to least informative. */
+const subjectsByPriority: readonly Film["about"][] = [
   "violation",
   "expected violation",
   "fail-over",
@@ -27,29 +27,31 @@ const telling: readonly Film["about"][] = [
   "requests",
 ];
 
-/** Of a run's cases, the one whose film tells most. Undefined: none has any. */
-export function mostTelling(cases: readonly CaseRecording[]): ToFilm | undefined {
+/**
+ * Chooses the most informative animation among a run's cases. Returns undefined if no case has one.
+ */
+export function chooseBestAnimation(cases: readonly CaseRecording[]): AnimationInput | undefined {
   const films = cases.flatMap(({ film, operations, result }) =>
     film === undefined
       ? []
       : [{ film, operations, ...(cases.length > 1 && { caseName: result.name }) }],
   );
-  const rank = ({ film }: ToFilm): number => telling.indexOf(film.about);
+  const rank = ({ film }: AnimationInput): number => subjectsByPriority.indexOf(film.about);
   return [...films].sort((one, other) => rank(one) - rank(other))[0];
 }
 
 /**
- * The film of a run: with the page's script a player, without it a strip of pictures, one for each step.
- * A link such as #film=3 leads to a step either way.
+ * Renders a run's animation. It is a player if scripts are enabled, and otherwise a strip with one
+ * still image per step. A link such as #film=3 jumps to a step in both forms.
  */
-export function filmSection({ film, operations, caseName }: ToFilm): Markup {
-  const asked = new Set(film.steps.flatMap(({ requests }) => requests));
-  const wrong = new Set(film.steps.flatMap((step) => (step.isWrong ? step.requests : [])));
-  const drawn = operations.filter(({ request }) => asked.has(request));
-  const times = filmTimes(film);
+export function renderAnimationSection({ film, operations, caseName }: AnimationInput): Markup {
+  const requestIds = new Set(film.steps.flatMap(({ requests }) => requests));
+  const violating = new Set(film.steps.flatMap((step) => (step.isWrong ? step.requests : [])));
+  const drawn = operations.filter(({ request }) => requestIds.has(request));
+  const times = computeAnimationTimes(film);
   const still = times.steps.at(-1)!.settled;
-  const { body, layout, sheet } = filmStage({ film, times, id: "f", still });
-  // Who goes to a step sees what has come of it; of a wait, that somebody waits.
+  const { body, layout, sheet } = drawAnimationStage({ film, times, id: "f", still });
+  // Jumping to a step shows its final state, except that a waiting step shows the wait.
   const seconds = times.steps.map(({ from, settled, instants }, index) => {
     const waits = film.steps[index]!.messages.length === 0;
     return `${from.toFixed(2)} ${((waits ? instants[0]![1] : settled) + 0.3).toFixed(2)}`;
@@ -59,15 +61,15 @@ export function filmSection({ film, operations, caseName }: ToFilm): Markup {
 <style>${trusted(filmPictureStyle + filmPageStyle)}${sheet.style()}</style>
 <div class="film-player"><svg class="film-stage" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${film.title}" tabindex="0">${body}</svg>
 <p class="film-caption" aria-live="polite"></p>
-<input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the film">
+<input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the animation">
 </div>
 <ol class="film-strip">${film.steps.map(
     (step, index) =>
-      markup`<li id="film=${String(index + 1)}"><h3><a href="#film=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${filmStill(film, step)}<p>${step.text}</p></li>
+      markup`<li id="film=${String(index + 1)}"><h3><a href="#film=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(film, step)}<p>${step.text}</p></li>
 `,
   )}</ol>
-<div class="film-player"><div class="film-controls"><button type="button" class="film-back">◀ Step</button><button type="button" class="film-play">▶ Play</button><button type="button" class="film-on">Step ▶</button><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label><span class="soft">Space plays, ← and → step; the address keeps the step.</span></div></div>
-${filmOperations(drawn, wrong)}
+<div class="film-player"><div class="film-controls"><button type="button" class="film-back">◀ Step</button><button type="button" class="film-play">▶ Play</button><button type="button" class="film-on">Step ▶</button><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label><span class="soft">Press Space to play and ← or → to step. The URL links to the current step.</span></div></div>
+${drawOperationOrder(drawn, violating)}
 </section><script>${trusted(playerScript.text)}</script>
 `;
 }

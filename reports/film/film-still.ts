@@ -1,48 +1,52 @@
-/** One step of a film as a picture that stands still: everything that happens in it at once. */
+/** Draws one step of an animation as a still image that shows all of its events at once. */
 
 import type { Film, FilmStep } from "../../properties/result.ts";
-import { ballotsOf } from "../drawing/status-strip.ts";
+import { listBallots } from "../drawing/status-strip.ts";
 import { type Markup, markup } from "../escape.ts";
-import { filmLayout } from "./film-layout.ts";
-import { messageText, wayOf } from "./film-messages.ts";
+import { layOutAnimation } from "./film-layout.ts";
+import { computeMessagePath, formatMessageLabel } from "./film-messages.ts";
 import {
-  changesOf,
-  leaseLeft,
-  leaseLength,
-  leaseRing,
-  roleShape,
-  wholeLease,
+  drawLeaseRing,
+  drawRole,
+  getLeaseRingLength,
+  getLongestLease,
+  getRemainingLease,
+  listRolePeriods,
 } from "./film-roles.ts";
-import { cutLine, cutPlaces, zoneShapes } from "./film-stage.ts";
+import { drawPartitionLine, drawZones, findPartitionLinePositions } from "./film-stage.ts";
 
-export function filmStill(film: Film, step: FilmStep): Markup {
-  const layout = filmLayout(film, 760);
-  const ballots = ballotsOf(film.statuses);
-  // Who only waits is shown waiting, not at the end of it.
+export function drawAnimationStill(film: Film, step: FilmStep): Markup {
+  const layout = layOutAnimation(film, 760);
+  const ballots = listBallots(film.statuses);
+  // A step without messages is a wait, so show its start rather than its end.
   const at = step.messages.length === 0 ? step.from : step.until;
-  const roles = [...layout.places].map(([role, place]) => {
-    const left = leaseLeft(film, role, at);
-    const length = leaseLength(place);
-    const drawn = markup` class="film-lease" stroke-dasharray="${(left / wholeLease(film)) * length} ${length}"`;
-    return markup`${left > 0 && place.part === "keeper" && leaseRing(place, left, drawn)}${roleShape(place, changesOf(role, film, at, at).at(-1)!, ballots)}`;
+  const roles = [...layout.places].map(([role, position]) => {
+    const remainingLease = getRemainingLease(film, role, at);
+    const length = getLeaseRingLength(position);
+    const drawn = markup` class="film-lease" stroke-dasharray="${(remainingLease / getLongestLease(film)) * length} ${length}"`;
+    return markup`${remainingLease > 0 && position.part === "keeper" && drawLeaseRing(position, remainingLease, drawn)}${drawRole(position, listRolePeriods(role, film, at, at).at(-1)!, ballots)}`;
   });
-  const cuts = film.cuts
+  const partitionLines = film.cuts
     .filter(({ from, until }) => from <= step.until && until > step.from)
-    .flatMap(({ groups }) => cutPlaces(layout, groups).map((x) => cutLine(x, layout)));
+    .flatMap(({ groups }) =>
+      findPartitionLinePositions(layout, groups).map((x) => drawPartitionLine(x, layout)),
+    );
   const column = layout.zones[0]?.width ?? 0;
-  const messages = step.messages.map((message) => arrow(message, layout.places, column));
-  return markup`<svg viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${step.text}">${zoneShapes(layout)}${cuts}${messages.map(({ line }) => line)}${roles}${messages.map(({ label }) => label)}</svg>`;
+  const messages = step.messages.map((message) => drawMessageArrow(message, layout.places, column));
+  return markup`<svg viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${step.text}">${drawZones(layout)}${partitionLines}${messages.map(({ line }) => line)}${roles}${messages.map(({ label }) => label)}</svg>`;
 }
 
-/** Its line goes behind the roles, what is written on it before them. */
-function arrow(
+/**
+ * Returns the line and the label separately, because lines go behind the roles and labels in front.
+ */
+function drawMessageArrow(
   message: FilmStep["messages"][number],
-  places: Parameters<typeof wayOf>[1],
+  places: Parameters<typeof computeMessagePath>[1],
   column: number,
 ): { readonly line: Markup; readonly label: Markup } {
-  const way = wayOf(message, places);
-  if (way === undefined) return { line: markup``, label: markup`` };
-  const [[x, y], [endX, endY]] = way;
+  const path = computeMessagePath(message, places);
+  if (path === undefined) return { line: markup``, label: markup`` };
+  const [[x, y], [endX, endY]] = path;
   const [dx, dy] = [endX - x, endY - y];
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   const [ux, uy] = [dx / length, dy / length];
@@ -50,16 +54,16 @@ function arrow(
     message.fate === "dropped"
       ? markup`<path class="film-lost" d="M${endX - 8} ${endY - 8}l16 16m0 -16l-16 16"/>`
       : markup`<path class="film-head" d="M${endX} ${endY}L${endX - ux * 13 - uy * 6} ${endY - uy * 13 + ux * 6}L${endX - ux * 13 + uy * 6} ${endY - uy * 13 - ux * 6}z"/>`;
-  // A way over another column would have its middle on who stands there.
+  // The midpoint of a path that crosses another column would overlap the role there.
   const share = Math.abs(dx) > column * 1.2 ? 0.27 : 0.5;
   const [middleX, middleY] = [x + dx * share, y + dy * share];
-  const place =
+  const position =
     Math.abs(uy) > 0.7
       ? markup` x="${middleX - uy * 10}" y="${middleY + 4}" text-anchor="${uy > 0 ? "end" : "start"}"`
       : markup` x="${middleX}" y="${middleY + Math.sign(ux) * 14 + 3}" text-anchor="middle"`;
   const group = message.group ?? "";
   return {
     line: markup`<g class="film-arrow ${group}"><path class="film-way" d="M${x} ${y}L${endX} ${endY}"/>${end}</g>`,
-    label: markup`<g class="film-arrow ${group}"><text${place}>${messageText(message)}</text></g>`,
+    label: markup`<g class="film-arrow ${group}"><text${position}>${formatMessageLabel(message)}</text></g>`,
   };
 }

@@ -1,4 +1,6 @@
-/** How a film looks, in a page and by itself. Colours are those of `style/theme.ts`. */
+/**
+ * Style sheets for animations, both embedded and standalone. The colors come from `style/theme.ts`.
+ */
 
 const groups = ["request", "replication", "membership", "background"] as const;
 

@@ -1,13 +1,13 @@
 /**
- * How long things last in the film. Steps follow one another, whatever lies between them, and within a
- * step time goes by the order of events: a message that took 0.3 ms can be followed with the eye, and a
- * wait of seconds is over soon.
+ * Maps simulated time to playback time. Steps play back to back regardless of the time between
+ * them. Within a step, time follows the order of events, so a 0.3 ms message is slow enough to
+ * follow and a wait of several seconds is short.
  */
 
 import type { Film, FilmStep } from "../../properties/result.ts";
 
 export interface FilmTimes {
-  /** Seconds. */
+  /** The total playback time in seconds. */
   readonly length: number;
   readonly steps: readonly StepTimes[];
 }
@@ -15,32 +15,34 @@ export interface FilmTimes {
 export interface StepTimes {
   readonly from: number;
   readonly until: number;
-  /** Everything in it has happened. */
+  /** The playback time by which all events of the step have happened. */
   readonly settled: number;
-  /** Instants of the run at which something changes, µs, and when the film comes to them. */
+  /**
+   * Pairs of a simulated time in µs at which something changes, and its playback time in seconds.
+   */
   readonly instants: readonly (readonly [at: number, second: number])[];
-  /** Any instant of the run: before the step it is its beginning, after it its end. */
+  /** Converts a simulated time to playback seconds, clamped to this step. */
   second(at: number): number;
 }
 
-/** To read what the step is about, and to look at what has come of it. */
+/** Pauses in seconds for reading a step's caption and looking at its result. */
 const pause = { before: 0.6, after: 1.5 };
 
-export function filmTimes(film: Film): FilmTimes {
+export function computeAnimationTimes(film: Film): FilmTimes {
   let from = 0;
   const steps = film.steps.map((step) => {
-    const times = timesOf(film, step, from);
+    const times = computeStepTimes(film, step, from);
     from = times.until;
     return times;
   });
   return { length: from, steps };
 }
 
-function timesOf(film: Film, step: FilmStep, from: number): StepTimes {
+function computeStepTimes(film: Film, step: FilmStep, from: number): StepTimes {
   let second = from + pause.before;
   let before = step.from;
-  const instants = instantsIn(film, step).map((at) => {
-    second += at === step.from ? 0 : seconds(at - before);
+  const instants = listEventTimes(film, step).map((at) => {
+    second += at === step.from ? 0 : toPlaybackSeconds(at - before);
     before = at;
     return [at, second] as const;
   });
@@ -49,15 +51,15 @@ function timesOf(film: Film, step: FilmStep, from: number): StepTimes {
     settled: second,
     until: second + pause.after,
     instants,
-    second: (at) => between(instants, at),
+    second: (at) => interpolatePlaybackTime(instants, at),
   };
 }
 
-/** What lasts as long as a message's way takes half a second; a long wait takes a second more. */
-const seconds = (micros: number): number =>
+/** A typical message latency plays in half a second, and a long wait takes about a second more. */
+const toPlaybackSeconds = (micros: number): number =>
   0.08 + 0.45 * Math.min(micros / 300, 1) + 1.2 * Math.min(micros / 200_000, 1);
 
-function instantsIn(
+function listEventTimes(
   { statuses, copies }: Film,
   { from, until, messages }: FilmStep,
 ): readonly number[] {
@@ -73,7 +75,7 @@ function instantsIn(
     .sort((one, other) => one - other);
 }
 
-function between(instants: StepTimes["instants"], at: number): number {
+function interpolatePlaybackTime(instants: StepTimes["instants"], at: number): number {
   const next = instants.findIndex(([instant]) => instant >= at);
   if (next === -1) return instants.at(-1)![1];
   const [after, second] = instants[next]!;

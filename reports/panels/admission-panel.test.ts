@@ -15,11 +15,11 @@ const withTenants = {
   })),
 };
 
-test("a run in which nobody is throttled, and without tenants, has no such panel", (t) => {
+test("a run without throttling or tenants has no admission panel", (t) => {
   t.false(renderReport(plain).includes("admission"));
 });
 
-test("a load in intervals is one row, with a line where each begins, and where a partition split", (t) => {
+test("a workload in phases is one row, with lines at phase starts and partition splits", (t) => {
   const inIntervals = plain.cases.map((one) => ({
     ...one,
     operations: one.operations.map((operation) => ({
@@ -38,7 +38,7 @@ test("a load in intervals is one row, with a line where each begins, and where a
   t.is(picture.match(/>per second</g)?.length, 1);
 });
 
-test("a run with tenants has the panel, a link to it, and columns for each", (t) => {
+test("a run with tenants has the panel, a link to it, and columns for each tenant", (t) => {
   const page = renderReport(withTenants);
   t.true(page.includes('href="#case-1-admission"'));
   t.true(page.includes('<section id="case-1-admission">'));

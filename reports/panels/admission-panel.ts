@@ -1,112 +1,124 @@
 import { countOf, countText, lengthText, plainText } from "../../properties/number-text.ts";
 import type { TurningPoint } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import type { CaseView, View } from "../case-view.ts";
-import { admissionOverTime } from "../charts/admission-over-time.ts";
-import { type Least, leastIn, tokensOverTime } from "../charts/tokens-over-time.ts";
-import { admissionKeys, legend, tokenKeys } from "../drawing/legend.ts";
+import type { CaseView, TimeView } from "../case-view.ts";
+import { drawAdmissionOverTime } from "../charts/admission-over-time.ts";
+import {
+  computeMinTokenLevels,
+  drawTokensOverTime,
+  type MinTokenLevel,
+} from "../charts/tokens-over-time.ts";
+import { admissionKeys, renderLegend, tokenKeys } from "../drawing/legend.ts";
 import type { Markup } from "../escape.ts";
-import { type RateBin, ratesOverTime, type TenantRates } from "../rates-over-time.ts";
-import { loadOf } from "../summary.ts";
-import { binTable } from "./bin-table.ts";
-import { busiestKeys } from "./busiest-keys.ts";
-import { figure, panel } from "./figure.ts";
+import { computeTenantRates, type RateBin, type TenantRates } from "../rates-over-time.ts";
+import { filterWorkloadOperations } from "../summary.ts";
+import { renderBinTable } from "./bin-table.ts";
+import { renderBusiestKeys } from "./busiest-keys.ts";
+import { renderFigure, renderPanel } from "./figure.ts";
 
-/** Whether there is anything to say: somebody was throttled, or there are tenants. */
+/** True if the panel is relevant, because a request was throttled or the run has tenants. */
 export const hasAdmission = ({ recording }: CaseView): boolean =>
   recording.operations.some(
     ({ error, tenant, phase }) =>
       phase === "load" && (error === "throttled" || tenant !== undefined),
   );
 
-/** Requests admitted and refused per second, tenant by tenant. */
-export const admissionPanel = (view: CaseView): Markup =>
-  panel(
+/** Renders admitted and throttled requests per second, by tenant. */
+export const renderAdmissionPanel = (view: CaseView): Markup =>
+  renderPanel(
     `case-${view.number}-admission`,
-    "Requests admitted and refused per second",
-    "How much of what each tenant asked was let in, and how much was refused?",
+    "Admitted and throttled requests per second",
+    "How much of each tenant's traffic was admitted, and how much was throttled?",
     [
-      ...view.views.map((one) => admissionFigure(view, one)),
-      ...view.views.map((one) => tokenFigure(view, one)),
-      busiestKeys(loadOf(view.recording.operations)),
+      ...view.views.map((one) => renderAdmissionChart(view, one)),
+      ...view.views.map((one) => renderTokenChart(view, one)),
+      renderBusiestKeys(filterWorkloadOperations(view.recording.operations)),
     ],
   );
 
-/** Rows of the picture; the table has all tenants. */
-const mostRows = 8;
+/** The maximum number of rows in the chart. The table lists all tenants. */
+const maxRows = 8;
 
 /**
- * Tenants of whom each begins when the one before has ended are intervals of one load: one row for all, with a
- * line where each begins.
+ * Tenants that run one after another are phases of one workload. They share a row, with a line at
+ * the start of each phase.
  */
-function asOneLoad(load: readonly Operation[]): readonly TurningPoint[] | undefined {
+function findWorkloadPhases(workload: readonly Operation[]): readonly TurningPoint[] | undefined {
   const spans = new Map<string | undefined, { from: number; until: number }>();
-  for (const { tenant, invoked } of load) {
+  for (const { tenant, invoked } of workload) {
     const span = spans.get(tenant);
     if (span === undefined) spans.set(tenant, { from: invoked, until: invoked });
     else span.until = Math.max(span.until, invoked);
   }
   const inOrder = [...spans].sort(([, one], [, other]) => one.from - other.from);
-  const follows = inOrder.every(
+  const isSequential = inOrder.every(
     ([tenant, { from }], index) =>
       tenant !== undefined && (index === 0 || from > inOrder[index - 1]![1].until),
   );
-  if (!follows || inOrder.length < 2) return undefined;
+  if (!isSequential || inOrder.length < 2) return undefined;
   return inOrder.map(([tenant = "", { from }]) => ({ at: from, text: tenant }));
 }
 
-function admissionFigure({ number, recording }: CaseView, view: View): Markup {
+function renderAdmissionChart({ number, recording }: CaseView, view: TimeView): Markup {
   const { name, span, binWidth } = view;
-  const asked = loadOf(recording.operations);
-  const intervals = asOneLoad(asked);
-  const load = intervals ? asked.map(({ tenant: _, ...operation }) => operation) : asked;
-  const all = ratesOverTime(load, span, binWidth);
-  const rows = all.slice(0, mostRows);
-  return figure({
+  const operations = filterWorkloadOperations(recording.operations);
+  const intervals = findWorkloadPhases(operations);
+  const workload = intervals
+    ? operations.map(({ tenant: _, ...operation }) => operation)
+    : operations;
+  const all = computeTenantRates(workload, span, binWidth);
+  const rows = all.slice(0, maxRows);
+  return renderFigure({
     view: name,
     caption: [
-      `Attempts per second by when they were asked, in windows of ${lengthText(binWidth)}; retries count as attempts of their own. ${hiddenText(all, rows)}`,
+      `Attempts per second by start time, in intervals of ${lengthText(binWidth)}. Each retry counts as an attempt. ${describeHiddenTenants(all, rows)}`,
     ],
-    legend: legend(admissionKeys),
-    picture: admissionOverTime({
+    legend: renderLegend(admissionKeys),
+    picture: drawAdmissionOverTime({
       id: `case-${number}-admission-${name}`,
       span,
       faults: recording.result.faults,
       rows,
       turns: [...(intervals ?? []), ...(recording.turningPoints ?? [])],
     }),
-    words: [binTable("Admitted and refused per second", binWidth, all.flatMap(columnsOf))],
+    words: [
+      renderBinTable(
+        "Admitted and throttled per second",
+        binWidth,
+        all.flatMap(createTenantColumns),
+      ),
+    ],
   });
 }
 
-/** Windows of the picture in one of the table. */
-const finer = 2;
+/** The number of chart bins per table row. */
+const binsPerRow = 2;
 
-function tokenFigure({ number, recording }: CaseView, { name, span, binWidth }: View) {
+function renderTokenChart({ number, recording }: CaseView, { name, span, binWidth }: TimeView) {
   const { tokens, turningPoints = [], result } = recording;
   if (tokens === undefined) return undefined;
   const { buckets, hidden } = tokens;
-  return figure({
+  return renderFigure({
     view: name,
     caption: [
-      `Capacity units at hand: who asks for more is refused. Of a partition, those of the replica that had least${hidden > 0 ? `; the partitions that came closest to nothing, without ${countOf(hidden, "other")}` : ""}.`,
+      `Available capacity units. Requests that exceed them are throttled. Each partition shows its replica with the fewest units${hidden > 0 ? `. Only the most depleted partitions are drawn, omitting ${countOf(hidden, "other")}` : ""}.`,
     ],
-    legend: legend(tokenKeys),
-    picture: tokensOverTime({
+    legend: renderLegend(tokenKeys),
+    picture: drawTokensOverTime({
       id: `case-${number}-tokens-${name}`,
       span,
       faults: result.faults,
       buckets,
-      width: Math.ceil(binWidth / finer),
+      width: Math.ceil(binWidth / binsPerRow),
       turns: turningPoints,
     }),
     words: [
-      binTable<Least>(
-        "Units at hand",
+      renderBinTable<MinTokenLevel>(
+        "Available units",
         binWidth,
         buckets.map((bucket) => ({
           head: `${bucket.of} ${bucket.name}, ${bucket.side}s`,
-          bins: leastIn(bucket, span, binWidth),
+          bins: computeMinTokenLevels(bucket, span, binWidth),
           text: ({ units }) => (units === undefined ? "" : countText(Math.round(units))),
         })),
       ),
@@ -114,15 +126,18 @@ function tokenFigure({ number, recording }: CaseView, { name, span, binWidth }: 
   });
 }
 
-const hiddenText = (all: readonly TenantRates[], rows: readonly TenantRates[]): string =>
+const describeHiddenTenants = (
+  all: readonly TenantRates[],
+  rows: readonly TenantRates[],
+): string =>
   all.length === rows.length
     ? ""
-    : `Drawn: the first ${rows.length} of ${countOf(all.length, "tenant")}.`;
+    : `The chart shows the first ${rows.length} of ${countOf(all.length, "tenant")}.`;
 
-function columnsOf({ tenant, bins }: TenantRates) {
-  const who = tenant === undefined ? "" : `${tenant} `;
+function createTenantColumns({ tenant, bins }: TenantRates) {
+  const prefix = tenant === undefined ? "" : `${tenant} `;
   return [
-    { head: `${who}admitted`, bins, text: ({ admitted }: RateBin) => plainText(admitted) },
-    { head: `${who}refused`, bins, text: ({ throttled }: RateBin) => plainText(throttled) },
+    { head: `${prefix}admitted`, bins, text: ({ admitted }: RateBin) => plainText(admitted) },
+    { head: `${prefix}throttled`, bins, text: ({ throttled }: RateBin) => plainText(throttled) },
   ];
 }

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { RunResult } from "../../properties/result.ts";
 import { sampleDrift } from "../sample-recording.ts";
-import { announcements } from "./announcements.ts";
+import { renderAnnouncements } from "./announcements.ts";
 
 const { result } = sampleDrift("holds");
 const bug = {
@@ -20,25 +20,26 @@ const withBugIn = (count: number): RunResult => ({
   ),
 });
 
-const textOf = (run: RunResult): string => announcements(run)?.markup.replace(/<[^>]*>/g, "") ?? "";
+const textOf = (run: RunResult): string =>
+  renderAnnouncements(run)?.markup.replace(/<[^>]*>/g, "") ?? "";
 
-test("a run as its scenario has it announces nothing", (t) => {
-  t.is(announcements(result), undefined);
+test("an unmodified run has no announcements", (t) => {
+  t.is(renderAnnouncements(result), undefined);
 });
 
-test("a deliberate bug is named with what it does, and where, if not everywhere", (t) => {
+test("an injected bug is listed with its effect, and with its cases unless it is in all of them", (t) => {
   const does = "read-without-lease A leader answers strong reads after its lease has ended.";
   t.is(textOf(withBugIn(2)).trim(), `Deliberate bug: ${does}`);
   const [first] = result.cases;
   t.is(textOf(withBugIn(1)).trim(), `Deliberate bug in ${first!.name}: ${does}`);
 });
 
-test("changes are listed as text, whatever is in them", (t) => {
+test("overrides are listed as escaped text", (t) => {
   const changes = [
     { name: "changed settings", text: "leaderLease=4s" },
     { name: "another load", text: "<b>log.csv" },
   ];
-  const { markup } = announcements({ ...result, changes })!;
+  const { markup } = renderAnnouncements({ ...result, changes })!;
   t.regex(markup, /<b>Changed settings:<\/b> leaderLease=4s/);
   t.true(markup.includes("&lt;b&gt;log.csv"));
 });

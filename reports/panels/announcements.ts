@@ -1,15 +1,18 @@
 import type { RunResult } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
-import { capitalised } from "./verdict-badge.ts";
+import { capitalizeFirst } from "./verdict-badge.ts";
 
-/** What makes this run another than its scenario says: said before the verdict. */
-export function announcements({ cases, changes = [] }: RunResult): Markup | undefined {
+/**
+ * Lists the injected bugs and overrides that make this run differ from its scenario. The list
+ * appears before the verdict.
+ */
+export function renderAnnouncements({ cases, changes = [] }: RunResult): Markup | undefined {
   const rows = [
-    ...bugsOf(cases).map(
+    ...listInjectedBugs(cases).map(
       ({ name, meaning, where }) =>
         markup`<li><b>Deliberate bug${where !== "" && ` in ${where}`}:</b> <code>${name}</code> ${meaning}</li>`,
     ),
-    ...changes.map(({ name, text }) => markup`<li><b>${capitalised(name)}:</b> ${text}</li>`),
+    ...changes.map(({ name, text }) => markup`<li><b>${capitalizeFirst(name)}:</b> ${text}</li>`),
   ];
   return rows.length === 0
     ? undefined
@@ -17,26 +20,26 @@ export function announcements({ cases, changes = [] }: RunResult): Markup | unde
 `;
 }
 
-interface ShownBug {
+interface InjectedBug {
   readonly name: string;
   readonly meaning: string;
-  /** The cases that have it; empty: all. */
+  /** The cases that have the bug, or an empty string if all do. */
   readonly where: string;
 }
 
-function bugsOf(cases: RunResult["cases"]): readonly ShownBug[] {
+function listInjectedBugs(cases: RunResult["cases"]): readonly InjectedBug[] {
   const bugs = new Map<string, { meaning: string; cases: Set<string> }>();
   for (const { name: where, settings } of cases) {
     for (const { name, value, meaning } of settings) {
       if (name !== "bug") continue;
-      const known = bugs.get(value);
-      if (known === undefined) bugs.set(value, { meaning, cases: new Set([where]) });
-      else known.cases.add(where);
+      const existing = bugs.get(value);
+      if (existing === undefined) bugs.set(value, { meaning, cases: new Set([where]) });
+      else existing.cases.add(where);
     }
   }
-  return [...bugs].map(([name, { meaning, cases: having }]) => ({
+  return [...bugs].map(([name, { meaning, cases: affectedCases }]) => ({
     name,
     meaning,
-    where: having.size === cases.length ? "" : [...having].join("; "),
+    where: affectedCases.size === cases.length ? "" : [...affectedCases].join("; "),
   }));
 }

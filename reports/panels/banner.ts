@@ -1,32 +1,35 @@
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
-import { type Markup, markup, type Part } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { timeId } from "../links.ts";
-import { announcements } from "./announcements.ts";
-import { meantNote } from "./meant-note.ts";
-import { badge, capitalised } from "./verdict-badge.ts";
+import { renderAnnouncements } from "./announcements.ts";
+import { renderExpectedFailureNote } from "./expected-failure-note.ts";
+import { capitalizeFirst, renderVerdictBadge } from "./verdict-badge.ts";
 
-/** What was asked, what came out, and how to see it again. */
-export function banner(result: RunResult, cases: readonly CaseView[]): Markup {
+/** Renders the scenario's question, its result, and the command that reproduces the run. */
+export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
   return markup`<header>
 <p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>
 <h1>${result.question}</h1>
-${announcements(result)}<div class="verdict ${result.verdict}">${badge(result.verdict, capitalised(result.verdict))}<div><p class="answer">${result.sentence}</p>${result.cause !== undefined && markup`<p class="cause">${result.cause}</p>`}${meantNote(result.cases.flatMap(({ properties }) => properties))}${firstViolation(cases)}</div></div>
-<p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">repeats this run, event for event</span></p>
-${result.verdict === "broken" && nextSteps(result)}</header>
+${renderAnnouncements(result)}<div class="verdict ${result.verdict}">${renderVerdictBadge(result.verdict, capitalizeFirst(result.verdict))}<div><p class="answer">${result.sentence}</p>${result.cause !== undefined && markup`<p class="cause">${result.cause}</p>`}${renderExpectedFailureNote(result.cases.flatMap(({ properties }) => properties))}${renderViolationLink(cases)}</div></div>
+<p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">reproduces this run exactly</span></p>
+${result.verdict === "broken" && renderNextSteps(result)}</header>
 `;
 }
 
-/** Commands that say why: with the fewest requests that still fail, and with all that one of them caused. */
-function nextSteps({ replay, cases }: RunResult): Markup | undefined {
-  // Neither command takes a recorded log, and `trace` settings alone.
+/**
+ * Suggests commands for debugging a failure: `shrink` to minimize the run and `trace` to follow one
+ * request.
+ */
+function renderNextSteps({ replay, cases }: RunResult): Markup | undefined {
+  // Neither command accepts a recorded log, and `trace` accepts only settings.
   if (/ --(workload|check)\b/.test(replay)) return undefined;
   const shrink = [
     replay.replace(" run ", " shrink "),
-    "finds the fewest requests and faults that still fail",
+    "finds the minimal set of requests and faults that still fails",
   ];
-  const trace = / --(?!seed|set)/.test(replay) ? undefined : shownBy(cases);
+  const trace = / --(?!seed|set)/.test(replay) ? undefined : findTraceFlags(cases);
   const steps = [
     shrink,
     ...(trace === undefined
@@ -34,49 +37,52 @@ function nextSteps({ replay, cases }: RunResult): Markup | undefined {
       : [
           [
             `${replay.replace(" run ", " trace ")}${trace}`,
-            "shows all that one of its requests caused",
+            "shows every event that one of the failing requests caused",
           ],
         ]),
   ];
-  return markup`<ul class="steps">${steps.map(([command, does]) => markup`<li><code>${command}</code> <span class="small soft">${does}</span></li>`)}</ul>
+  return markup`<ul class="steps">${steps.map(([command, description]) => markup`<li><code>${command}</code> <span class="small soft">${description}</span></li>`)}</ul>
 `;
 }
 
-/** The first request that shows what nobody expected, as `quorate trace` finds it. */
-function shownBy(cases: RunResult["cases"]): string | undefined {
+/**
+ * Returns the `quorate trace` flags that select the first request involved in an unexpected
+ * violation.
+ */
+function findTraceFlags(cases: RunResult["cases"]): string | undefined {
   for (const [index, { name, properties }] of cases.entries()) {
-    const wrong = properties.find(
+    const violated = properties.find(
       ({ verdict, expected, operations }) =>
         verdict === "broken" && expected === "holds" && operations.length > 0,
     );
-    if (wrong === undefined) continue;
-    const which = index === 0 ? "" : ` --case '${name.replaceAll("'", "'\\''")}'`;
-    return `${which} --request r${wrong.operations[0]}`;
+    if (violated === undefined) continue;
+    const caseFlag = index === 0 ? "" : ` --case '${name.replaceAll("'", "'\\''")}'`;
+    return `${caseFlag} --request r${violated.operations[0]}`;
   }
   return undefined;
 }
 
 const files = ["history.jsonl", "history.txt", "trace.jsonl", "results.json", "config.json"];
 
-/** What tells this run from any other. */
-export function facts(result: RunResult): Markup {
-  const rows: readonly (readonly [string, Part])[] = [
+/** Renders the details that identify this run. */
+export function renderRunFacts(result: RunResult): Markup {
+  const rows: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(result.seed)],
     ["configuration", result.configHash],
     ["fingerprint", result.fingerprint],
     ["events", countText(result.events)],
-    ["virtual time", lengthText(result.virtualTime)],
+    ["simulated time", lengthText(result.virtualTime)],
     ["version", `${result.tool} ${result.version}`],
   ];
   return markup`<section id="run"><h2>This run</h2>
 <dl class="facts">${rows.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
-<p class="small soft source">In the folder that this page was written to: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. <code>npx quorate export</code> turns them into what Elle, Porcupine, Jepsen and ShiViz read.</p>
+<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. <code>npx quorate export</code> converts them for Elle, Porcupine, Jepsen and ShiViz.</p>
 ${result.source !== "" && markup`<p class="small soft source">Source: ${result.source}.</p>`}</section>
 `;
 }
 
-/** An unmeant violation before a meant one, the earliest of its kind. */
-function firstViolation(cases: readonly CaseView[]): Markup | undefined {
+/** Links to the first unexpected violation, or else to the first expected one. */
+function renderViolationLink(cases: readonly CaseView[]): Markup | undefined {
   const all = cases.flatMap(({ number, violations }) =>
     violations.map((violation) => ({ number, violation })),
   );

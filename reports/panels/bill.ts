@@ -1,27 +1,32 @@
-import { aboutCapacity, aboutPrices, billHeads, billRows } from "../../properties/bill-text.ts";
+import {
+  billHeads,
+  billRows,
+  describeBillCapacity,
+  describeBillPrices,
+} from "../../properties/bill-text.ts";
 import type { Bills, CaseBill } from "../../properties/bills.ts";
 import { type Markup, markup } from "../escape.ts";
-import { type Column, table } from "./table.ts";
+import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
-/** What the load costs, where somebody asked for it; nothing where nothing is billed by use. */
-export function billSection(bills: Bills): Markup | undefined {
+/** Renders the cost of the workload. Returns undefined if no case is billed by usage. */
+export function renderBillSection(bills: Bills): Markup | undefined {
   if (bills.cases.length === 0) return undefined;
   const several = bills.cases.length > 1;
   return markup`<section id="bill"><h2>The bill</h2>
-${bills.cases.map((bill) => markup`${several && markup`<h3>${bill.case}</h3>`}${billTable(bill)}${said(aboutCapacity(bill))}`)}${said(aboutPrices(bills))}</section>
+${bills.cases.map((bill) => markup`${several && markup`<h3>${bill.case}</h3>`}${renderBillTable(bill)}${renderNote(describeBillCapacity(bill))}`)}${renderNote(describeBillPrices(bills))}</section>
 `;
 }
 
-function billTable(bill: CaseBill): Markup {
+function renderBillTable(bill: CaseBill): Markup {
   const columns = billHeads.map(
-    (head, place): Column<readonly string[]> => ({
+    (head, index): HtmlColumn<readonly string[]> => ({
       head,
-      number: place > 0,
-      cell: (row) => row[place] ?? "",
+      number: index > 0,
+      cell: (row) => row[index] ?? "",
     }),
   );
-  return markup`<div class="wide">${table({ columns, rows: billRows(bill) })}</div>`;
+  return markup`<div class="wide">${renderHtmlTable({ columns, rows: billRows(bill) })}</div>`;
 }
 
-const said = (sentences: readonly string[]): Markup =>
+const renderNote = (sentences: readonly string[]): Markup =>
   markup`<p class="small soft">${sentences.join(" ")}</p>`;

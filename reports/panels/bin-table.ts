@@ -1,6 +1,6 @@
 import type { Span } from "../bins.ts";
 import { type Markup, markup } from "../escape.ts";
-import { table } from "./table.ts";
+import { renderHtmlTable } from "./table.ts";
 
 interface BinColumn<Bin extends Span> {
   readonly head: string;
@@ -9,10 +9,11 @@ interface BinColumn<Bin extends Span> {
 }
 
 /**
- * A row for each window: what a chart over time shows, in numbers. The script reads the row under
- * the cursor from here, so that the numbers are on the page once. All columns have the same windows.
+ * Renders the data of a time-series chart as a table with one row per bin. The page's script reads
+ * tooltips from this table, so the numbers are stored only once. All columns must have the same
+ * bins.
  */
-export function binTable<Bin extends Span>(
+export function renderBinTable<Bin extends Span>(
   caption: string,
   width: number,
   columns: readonly BinColumn<Bin>[],
@@ -21,7 +22,7 @@ export function binTable<Bin extends Span>(
   const digits = width % 1_000_000 === 0 ? 0 : 3;
   const seconds = (micros: number): string => (micros / 1_000_000).toFixed(digits);
   const rows = first.map((_, index) => index);
-  return table({
+  return renderHtmlTable({
     caption,
     attributes: markup` class="bins" data-from="${first[0]?.from ?? 0}" data-width="${width}"`,
     columns: [

@@ -1,18 +1,20 @@
 import test from "ava";
-import { property } from "../sample/case.ts";
-import { checkTable } from "./check-table.ts";
+import { createSampleCheck } from "../sample/case.ts";
+import { renderCheckTable } from "./check-table.ts";
 
 const broken = { verdict: "broken", at: 12_480_000 } as const;
 
-/** The text of the table, row by row. */
-const rowsOf = (properties: Parameters<typeof checkTable>[0]): string[] =>
-  checkTable(properties, { caseNumber: 1, drawn: new Set() })
+/** Returns the text of each table row. */
+const rowsOf = (properties: Parameters<typeof renderCheckTable>[0]): string[] =>
+  renderCheckTable(properties, { caseNumber: 1, drawn: new Set() })
     .markup.split("<tr class=")
     .slice(1)
     .map((row) => row.replace(/<[^>]*>/g, " ").replace(/\s+/g, " "));
 
-test("every property has a row with its name, and how often it was checked", (t) => {
-  const rows = rowsOf([property("logs-agree", "invariant", "Logs agree.", { checked: 61_208 })]);
+test("every check has a row with its name and how often it was evaluated", (t) => {
+  const rows = rowsOf([
+    createSampleCheck("logs-agree", "invariant", "Logs agree.", { checked: 61_208 }),
+  ]);
   t.is(rows.length, 1);
   t.regex(
     rows[0]!,
@@ -20,12 +22,12 @@ test("every property has a row with its name, and how often it was checked", (t)
   );
 });
 
-test("what a scenario did not expect comes first, then what nobody knows", (t) => {
+test("unexpected results come first, followed by unknown ones", (t) => {
   const rows = rowsOf([
-    property("fine", "history", ""),
-    property("meant", "history", "", { ...broken, expected: "broken" }),
-    property("unsure", "history", "", { verdict: "unknown" }),
-    property("wrong", "history", "", broken),
+    createSampleCheck("fine", "history", ""),
+    createSampleCheck("meant", "history", "", { ...broken, expected: "broken" }),
+    createSampleCheck("unsure", "history", "", { verdict: "unknown" }),
+    createSampleCheck("wrong", "history", "", broken),
   ]);
   t.deepEqual(
     rows.map((row) => /(fine|meant|unsure|wrong) ·/.exec(row)?.[1]),
@@ -33,9 +35,9 @@ test("what a scenario did not expect comes first, then what nobody knows", (t) =
   );
 });
 
-test("a check that was meant to break, and did, is as expected and says so", (t) => {
+test("a check that fails as expected is labeled as expected", (t) => {
   const [row] = rowsOf([
-    property("stale", "history", "", {
+    createSampleCheck("stale", "history", "", {
       ...broken,
       expected: "broken",
       because: "the lease is off",
@@ -46,21 +48,21 @@ test("a check that was meant to break, and did, is as expected and says so", (t)
   t.regex(row!, /expected because the lease is off/);
 });
 
-test("a check that was meant to break and did not is no success", (t) => {
-  const [row] = rowsOf([property("stale", "history", "", { expected: "broken" })]);
+test("a check that was expected to fail but passed is not shown as a success", (t) => {
+  const [row] = rowsOf([createSampleCheck("stale", "history", "", { expected: "broken" })]);
   t.regex(row!, /\? did not break/);
 });
 
-test("the first failing time is a link, and so are the operations that are drawn", (t) => {
-  const found = property("p", "history", "", { ...broken, operations: [381, 382] });
-  const { markup } = checkTable([found], { caseNumber: 2, drawn: new Set([381]) });
+test("the time of the first violation and the drawn operations are links", (t) => {
+  const found = createSampleCheck("p", "history", "", { ...broken, operations: [381, 382] });
+  const { markup } = renderCheckTable([found], { caseNumber: 2, drawn: new Set([381]) });
   t.true(markup.includes('href="#case=2&amp;t=12.480"'));
   t.true(markup.includes('href="#case=2&amp;op=381"'));
   t.false(markup.includes("op=382"));
   t.true(markup.includes("op 382"));
 });
 
-test("a check about the whole run breaks at no one instant", (t) => {
-  const [row] = rowsOf([property("p", "final", "", { verdict: "broken" })]);
+test("a check of the whole run has no violation time", (t) => {
+  const [row] = rowsOf([createSampleCheck("p", "final", "", { verdict: "broken" })]);
   t.regex(row!, /over the run/);
 });

@@ -1,59 +1,62 @@
 import type { CaseView } from "../case-view.ts";
-import { figuresByCase } from "../charts/figures-by-case.ts";
-import { type Markup, markup, type Part } from "../escape.ts";
-import { headingOf, headlineOf, tellingFigures } from "./headline.ts";
-import { meantNote } from "./meant-note.ts";
-import { type Column, table } from "./table.ts";
-import { badge } from "./verdict-badge.ts";
+import { drawMetricsByCase } from "../charts/metrics-by-case.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { renderExpectedFailureNote } from "./expected-failure-note.ts";
+import { getMetricLabel, listKeyMetrics, selectHeadlineMetrics } from "./headline.ts";
+import { type HtmlColumn, renderHtmlTable } from "./table.ts";
+import { renderVerdictBadge } from "./verdict-badge.ts";
 
-/** A line of the comparison: what is compared, and how to say it of one case. */
-interface Line {
+/** A row of the comparison table: its label, and a function that renders the cell for one case. */
+interface ComparisonRow {
   readonly name: string;
-  readonly text: (view: CaseView) => Part;
+  readonly text: (view: CaseView) => MarkupPart;
 }
 
-/** All cases of a run side by side: verdict, sentence, and the figures they share. */
-export function comparison(cases: readonly CaseView[]): Markup {
-  const figures = cases.flatMap(headlineOf);
-  const asked = figures.filter(({ isAsked }) => isAsked);
-  const names = [...new Set([...asked, ...figures].map(({ name }) => name))];
-  const lines: readonly Line[] = [
-    { name: "verdict", text: ({ recording }) => badge(recording.result.verdict) },
-    { name: "what came out", text: sentenceOf },
+/** Renders all cases of a run side by side, with their verdicts, summaries and shared metrics. */
+export function renderCaseComparison(cases: readonly CaseView[]): Markup {
+  const figures = cases.flatMap(selectHeadlineMetrics);
+  const scenarioMetrics = figures.filter(({ isAsked }) => isAsked);
+  const names = [...new Set([...scenarioMetrics, ...figures].map(({ name }) => name))];
+  const lines: readonly ComparisonRow[] = [
+    { name: "verdict", text: ({ recording }) => renderVerdictBadge(recording.result.verdict) },
+    { name: "result", text: renderCaseSummary },
     ...names.map((name) => ({
       name,
       text: (view: CaseView) =>
-        markup`<b>${tellingFigures(view).find((figure) => figure.name === name)?.text ?? "–"}</b>`,
+        markup`<b>${listKeyMetrics(view).find((metric) => metric.name === name)?.text ?? "–"}</b>`,
     })),
   ];
-  const columns: readonly Column<Line>[] = [
+  const columns: readonly HtmlColumn<ComparisonRow>[] = [
     { head: "", cell: ({ name }) => markup`<span class="soft">${name}</span>` },
-    ...cases.map((view) => ({ head: headOf(view), cell: ({ text }: Line) => text(view) })),
+    ...cases.map((view) => ({
+      head: renderCaseHeader(view),
+      cell: ({ text }: ComparisonRow) => text(view),
+    })),
   ];
-  return markup`<section id="cases"><h2>The cases side by side</h2><p class="lede">Same seed; same requests and faults, unless a case says otherwise.</p>${barsOf(cases)}<div class="wide comparison">${table({ columns, rows: lines })}</div></section>
+  return markup`<section id="cases"><h2>The cases side by side</h2><p class="lede">All cases use the same seed, and the same requests and faults unless a case overrides them.</p>${renderMetricBars(cases)}<div class="wide comparison">${renderHtmlTable({ columns, rows: lines })}</div></section>
 `;
 }
 
-/** Side by side: more would leave bars no room. */
-const mostFigures = 3;
+/** More metrics side by side would leave too little space for the bars. */
+const maxMetrics = 3;
 
-/** Of the figures that the scenario is about, those that tell the cases apart. */
-function barsOf(cases: readonly CaseView[]): Markup | undefined {
+/** Draws bars for the scenario's headline metrics that differ between cases. */
+function renderMetricBars(cases: readonly CaseView[]): Markup | undefined {
   const figures = (cases[0]?.figures ?? [])
     .map((name) => ({
       name,
-      heading: headingOf(name, cases),
+      heading: getMetricLabel(name, cases),
       values: cases.map(({ recording }) => recording.result.measures[name]),
     }))
     .filter(({ values }) => new Set(values.map((each) => each?.value)).size > 1)
-    .slice(0, mostFigures);
+    .slice(0, maxMetrics);
   if (figures.length === 0) return undefined;
   const names = cases.map(({ recording }) => recording.result.name);
-  return markup`<div class="wide">${figuresByCase({ id: "cases-figures", cases: names, figures })}</div>`;
+  return markup`<div class="wide">${drawMetricsByCase({ id: "cases-figures", cases: names, figures })}</div>`;
 }
 
-const headOf = ({ number, recording }: CaseView): Markup =>
+const renderCaseHeader = ({ number, recording }: CaseView): Markup =>
   markup`<a href="#case-${number}">${recording.result.name}</a><span class="under">${recording.result.system}</span>`;
 
-const sentenceOf = ({ recording }: CaseView): Markup =>
-  markup`${recording.result.sentence}${meantNote(recording.result.properties)}`;
+const renderCaseSummary = ({ recording }: CaseView): Markup =>
+  markup`${recording.result.sentence}${renderExpectedFailureNote(recording.result.properties)}`;

@@ -1,13 +1,14 @@
 import type { EvidenceLines } from "../../properties/evidence.ts";
 import { type Markup, markup } from "../escape.ts";
-import { table } from "./table.ts";
-import { capitalised } from "./verdict-badge.ts";
+import { renderHtmlTable } from "./table.ts";
+import { capitalizeFirst } from "./verdict-badge.ts";
 
-export const evidenceList = (rows: EvidenceLines): Markup =>
-  table({
+/** Renders a table of the evidence for what a run or sweep actually tested. */
+export const renderEvidenceList = (rows: EvidenceLines): Markup =>
+  renderHtmlTable({
     attributes: markup` style="margin-top:20px"`,
     columns: [
-      { head: "Evidence", cell: ([label]) => label !== "" && capitalised(label) },
+      { head: "Evidence", cell: ([label]) => label !== "" && capitalizeFirst(label) },
       { head: "Details", cell: ([, text]) => text },
     ],
     rows,

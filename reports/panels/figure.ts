@@ -1,27 +1,27 @@
-import { type Markup, markup, type Part } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
 
-export interface Figure {
-  /** Classes: which view it belongs to. */
+export interface CaptionedChart {
+  /** The CSS class of the view that the figure belongs to. */
   readonly view: string;
-  readonly caption: readonly Part[];
+  readonly caption: readonly MarkupPart[];
   readonly legend: Markup | false;
   readonly picture: Markup;
-  /** The same in words: tables for those who cannot or will not read the picture. */
+  /** Tables with the same data, as a text alternative to the chart. */
   readonly words: readonly Markup[];
 }
 
-/** A chart with what it takes to read it above, and its text equivalent below. */
-export const figure = ({ view, caption, legend, picture, words }: Figure): Markup =>
+/** Renders a chart with its caption and legend above it and its data tables below it. */
+export const renderFigure = ({ view, caption, legend, picture, words }: CaptionedChart): Markup =>
   markup`<figure class="${view}"><figcaption>${caption}</figcaption>${legend}<div class="wide">${picture}</div>
-<details><summary>The same in numbers</summary>${words.map((table) => markup`<div class="wide">${table}</div>`)}</details></figure>
+<details><summary>Show data table</summary>${words.map((table) => markup`<div class="wide">${table}</div>`)}</details></figure>
 `;
 
-/** A heading and a question in one plain line, above the figures that answer it. */
-export const panel = (
+/** Renders a section with a heading and the question that its content answers. */
+export const renderPanel = (
   id: string,
   title: string,
   question: string,
-  content: readonly Part[],
+  content: readonly MarkupPart[],
 ): Markup =>
   markup`<section id="${id}"><h2>${title}</h2><p class="lede">${question}</p>
 ${content}</section>

@@ -1,14 +1,14 @@
 import test from "ava";
-import { caseView } from "../case-view.ts";
+import { createCaseView } from "../case-view.ts";
 import { sampleOutage } from "../sample-recording.ts";
-import { comparison } from "./comparison.ts";
-import { headlineOf } from "./headline.ts";
+import { renderCaseComparison } from "./comparison.ts";
+import { selectHeadlineMetrics } from "./headline.ts";
 
 const recording = sampleOutage(12).cases[0]!;
 const names = (figures: readonly string[] = []) =>
-  headlineOf(caseView(recording, 1, figures)).map(({ name }) => name);
+  selectHeadlineMetrics(createCaseView(recording, 1, figures)).map(({ name }) => name);
 
-test("figures that the scenario is about come first, each once, and there are six at most", (t) => {
+test("the scenario's metrics come first, without duplicates, up to a total of six", (t) => {
   t.is(names()[0], "longest outage for writes");
   t.deepEqual(names(["elections", "longestOutage"]).slice(0, 3), [
     "elections",
@@ -18,20 +18,20 @@ test("figures that the scenario is about come first, each once, and there are si
   t.true(names(["elections", "longestOutage"]).length <= 6);
 });
 
-test("a figure that this case did not measure is left out", (t) => {
+test("a metric that the case did not measure is omitted", (t) => {
   t.deepEqual(names(["streamApplied"]), names());
 });
 
-test("beside other cases a figure has its value also where a case's own headline has no room", (t) => {
+test("the case comparison shows a metric even if it does not fit in the case's own headline", (t) => {
   const { result } = recording;
   const streamApplied = { value: 7, unit: "count" };
   const measures = { ...result.measures, streamApplied };
   const streaming = { ...recording, result: { ...result, measures } };
   const both = [recording, streaming].map((one, index) =>
-    caseView(one, index + 1, ["streamApplied"]),
+    createCaseView(one, index + 1, ["streamApplied"]),
   );
-  const [first, second] = both.map((view) => headlineOf(view).map(({ name }) => name));
+  const [first, second] = both.map((view) => selectHeadlineMetrics(view).map(({ name }) => name));
   t.notDeepEqual(first, second);
-  const { markup } = comparison(both);
+  const { markup } = renderCaseComparison(both);
   t.is(markup.split("<b>–</b>").length - 1, 1, "only what was not measured is missing");
 });

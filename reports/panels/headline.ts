@@ -3,75 +3,80 @@ import type { Measure } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 
-/** A figure worth reading before any table. */
-export interface Figure {
+/** A key metric that is shown above a case's tables. */
+export interface HeadlineMetric {
   readonly name: string;
   readonly text: string;
-  /** The scenario is about it. */
+  /** True if the scenario lists it as one of its headline metrics. */
   readonly isAsked?: true;
 }
 
 type Heading = readonly [name: string, heading: string];
 
-/** Measures that say nothing where nobody writes single items. */
-const ofWrites: readonly Heading[] = [
-  ["longestOutage", "longest outage for writes"],
+/** Metrics that are meaningful only if the workload has single-item writes. */
+const writeMetrics: readonly Heading[] = [
+  ["longestOutage", "longest write outage"],
   ["acknowledged", "writes acknowledged"],
   ["lost", "acknowledged writes lost"],
 ];
 
-/** Whose names say too little. */
-const explained: readonly Heading[] = [
-  ["ninesPerMonth", "availability, with one such outage a month"],
+/** Labels for metrics whose names are not self-explanatory. */
+const customLabels: readonly Heading[] = [
+  ["ninesPerMonth", "availability, with one such outage per month"],
 ];
 
-/** Figures that a case's headline has room for. */
-const room = 6;
+/** The number of metrics that fit in a case's headline. */
+const maxHeadlineMetrics = 6;
 
-/** At most six figures that say how a case went. */
-export const headlineOf = (view: CaseView): readonly Figure[] =>
-  tellingFigures(view).slice(0, room);
+/** Selects up to six metrics that summarize a case. */
+export const selectHeadlineMetrics = (view: CaseView): readonly HeadlineMetric[] =>
+  listKeyMetrics(view).slice(0, maxHeadlineMetrics);
 
-/** First those that the scenario is about, then those that every run has. */
-export function tellingFigures(view: CaseView): readonly Figure[] {
-  const measures = new Map<string, Measure>(Object.entries(view.recording.result.measures));
-  const asked = measured(
-    measures,
-    view.figures.map((name) => [name, headingOf(name, [view])] as const),
-  ).map((figure): Figure => ({ ...figure, isAsked: true }));
-  const names = new Set(asked.map(({ name }) => name));
-  const others = unasked(view, measures).filter(({ name }) => !names.has(name));
-  return [...asked, ...others];
+/** Lists the scenario's headline metrics, followed by the standard metrics of every run. */
+export function listKeyMetrics(view: CaseView): readonly HeadlineMetric[] {
+  const metrics = new Map<string, Measure>(Object.entries(view.recording.result.measures));
+  const scenarioMetrics = formatMetrics(
+    metrics,
+    view.figures.map((name) => [name, getMetricLabel(name, [view])] as const),
+  ).map((metric): HeadlineMetric => ({ ...metric, isAsked: true }));
+  const names = new Set(scenarioMetrics.map(({ name }) => name));
+  const others = listStandardMetrics(view, metrics).filter(({ name }) => !names.has(name));
+  return [...scenarioMetrics, ...others];
 }
 
-/** A figure's name in words: those of the first case's system that has any. */
-export function headingOf(name: string, cases: readonly CaseView[]): string {
-  const own = cases.flatMap(({ recording }) => Object.entries(recording.headings?.names ?? {}));
-  return new Map([...own.reverse(), ...ofWrites, ...explained]).get(name) ?? nameText(name);
+/** Returns a metric's label, taken from the first case whose system defines one. */
+export function getMetricLabel(name: string, cases: readonly CaseView[]): string {
+  const systemLabels = cases.flatMap(({ recording }) =>
+    Object.entries(recording.headings?.names ?? {}),
+  );
+  return (
+    new Map([...systemLabels.reverse(), ...writeMetrics, ...customLabels]).get(name) ??
+    nameText(name)
+  );
 }
 
-const measured = (
-  measures: ReadonlyMap<string, Measure>,
+const formatMetrics = (
+  metrics: ReadonlyMap<string, Measure>,
   wanted: readonly Heading[],
-): readonly Figure[] =>
+): readonly HeadlineMetric[] =>
   wanted.flatMap(([name, heading]) => {
-    const measure = measures.get(name);
+    const measure = metrics.get(name);
     return measure === undefined ? [] : [{ name: heading, text: valueText(heading, measure) }];
   });
 
-function unasked(
+function listStandardMetrics(
   { recording: { result, headings }, summary }: CaseView,
-  measures: ReadonlyMap<string, Measure>,
-): readonly Figure[] {
+  metrics: ReadonlyMap<string, Measure>,
+): readonly HeadlineMetric[] {
   const { usual = [], names = {} } = headings ?? {};
   const writes = summary.classes.find(({ name }) => name === "writes");
   return [
-    ...(writes === undefined ? [] : measured(measures, ofWrites)),
-    ...measured(
-      measures,
+    ...(writes === undefined ? [] : formatMetrics(metrics, writeMetrics)),
+    ...formatMetrics(
+      metrics,
       usual.map((name) => [name, names[name] ?? nameText(name)] as const),
     ),
-    ...measured(measures, [["writesServed", "write requests served"]]),
+    ...formatMetrics(metrics, [["writesServed", "write requests served"]]),
     ...(writes?.latency === undefined
       ? []
       : [{ name: "write latency p99", text: lengthText(writes.latency.p99) }]),
@@ -79,6 +84,6 @@ function unasked(
   ];
 }
 
-export const headline = (view: CaseView): Markup =>
-  markup`<dl class="headline">${headlineOf(view).map(({ name, text }) => markup`<div><dt>${name}</dt><dd>${text}</dd></div>`)}</dl>
+export const renderHeadline = (view: CaseView): Markup =>
+  markup`<dl class="headline">${selectHeadlineMetrics(view).map(({ name, text }) => markup`<div><dt>${name}</dt><dd>${text}</dd></div>`)}</dl>
 `;

@@ -1,69 +1,74 @@
 import { quantile } from "../../properties/metrics/quantile.ts";
 import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { IndexTimeline } from "../../properties/result.ts";
-import type { CaseView, View } from "../case-view.ts";
-import { backlogOverTime, lengthsOf } from "../charts/backlog-over-time.ts";
-import { lagDistribution } from "../charts/lag-distribution.ts";
-import { backlogKeys, lagKeys, legend } from "../drawing/legend.ts";
+import type { CaseView, TimeView } from "../case-view.ts";
+import { computeMaxQueueLengths, drawBacklogOverTime } from "../charts/backlog-over-time.ts";
+import { drawLagDistribution } from "../charts/lag-distribution.ts";
+import { backlogKeys, lagKeys, renderLegend } from "../drawing/legend.ts";
 import type { Markup } from "../escape.ts";
-import { binTable } from "./bin-table.ts";
-import { figure, panel } from "./figure.ts";
-import { table } from "./table.ts";
+import { renderBinTable } from "./bin-table.ts";
+import { renderFigure, renderPanel } from "./figure.ts";
+import { renderHtmlTable } from "./table.ts";
 
-/** Queues to global indexes over time, and both lags; nothing where there is no such index. */
-export function indexPanel(view: CaseView): Markup | false {
+/**
+ * Renders the GSI backlog over time and the lag distributions. Returns false if the run has no GSI.
+ */
+export function renderIndexPanel(view: CaseView): Markup | false {
   const { indexes } = view.recording;
   if (indexes === undefined) return false;
-  return panel(
+  return renderPanel(
     `case-${view.number}-indexes`,
     "Indexes",
-    "How much waited between tables and their indexes, and how far were indexes and replicas behind?",
-    [...view.views.map((one) => backlogFigure(view, indexes, one)), lagFigure(view, indexes)],
+    "How large was the GSI backlog, and how far did indexes and replicas lag?",
+    [
+      ...view.views.map((one) => renderBacklogChart(view, indexes, one)),
+      renderLagChart(view, indexes),
+    ],
   );
 }
 
-type Window = ReturnType<typeof lengthsOf>[number];
+type QueueLengthBin = ReturnType<typeof computeMaxQueueLengths>[number];
 
-/** Steps of the picture in one window of the table. */
-const finer = 8;
+/** The number of chart bins per table row. */
+const binsPerRow = 8;
 
-/** Rows of the picture: the longest queues. */
-const mostRows = 6;
+/** The chart shows only this many of the longest queues. */
+const maxRows = 6;
 
-function backlogFigure(
+function renderBacklogChart(
   { number, recording }: CaseView,
   { queues }: IndexTimeline,
-  { name, span, binWidth }: View,
+  { name, span, binWidth }: TimeView,
 ): Markup {
   const longest = ({ steps }: IndexTimeline["queues"][number]): number =>
-    steps.reduce((most, [, entries]) => Math.max(most, entries), 0);
+    steps.reduce((max, [, entries]) => Math.max(max, entries), 0);
   const rows = [...queues]
     .sort((left, right) => longest(right) - longest(left) || (left.name < right.name ? -1 : 1))
-    .slice(0, mostRows);
+    .slice(0, maxRows);
   const hidden =
     rows.length < queues.length
-      ? ` Drawn: the longest ${rows.length} of ${countOf(queues.length, "queue")}.`
+      ? ` The chart shows the longest ${rows.length} of ${countOf(queues.length, "queue")}.`
       : "";
-  return figure({
+  return renderFigure({
     view: name,
     caption: [
-      `Index entries that a partition's committed writes ask for and the index does not show yet; in windows of ${lengthText(Math.ceil(binWidth / finer))}.${hidden}`,
+      `Index updates from a partition's committed writes that the index has not applied yet, in intervals of ${lengthText(Math.ceil(binWidth / binsPerRow))}.${hidden}`,
     ],
-    legend: legend(backlogKeys),
-    picture: backlogOverTime({
+    legend: renderLegend(backlogKeys),
+    picture: drawBacklogOverTime({
       id: `case-${number}-backlog-${name}`,
       span,
       faults: recording.result.faults,
       queues: rows,
-      width: Math.ceil(binWidth / finer),
+      width: Math.ceil(binWidth / binsPerRow),
     }),
     words: [
-      binTable<Window>(
-        "Entries waiting",
+      renderBinTable<QueueLengthBin>(
+        "Queued entries",
         binWidth,
         rows.map((queue) => ({
           head: queue.name,
-          bins: lengthsOf(queue, span, binWidth),
+          bins: computeMaxQueueLengths(queue, span, binWidth),
           text: ({ entries }) => countText(entries),
         })),
       ),
@@ -71,31 +76,31 @@ function backlogFigure(
   });
 }
 
-const shares = [0.1, 0.5, 0.9, 0.99, 1] as const;
+const quantiles = [0.1, 0.5, 0.9, 0.99, 1] as const;
 
-function lagFigure({ number }: CaseView, { indexLags, replicaLags }: IndexTimeline): Markup {
+function renderLagChart({ number }: CaseView, { indexLags, replicaLags }: IndexTimeline): Markup {
   const text = (lags: readonly number[], share: number): string =>
     lags.length === 0 ? "" : lengthText(quantile(lags, share));
-  return figure({
+  return renderFigure({
     view: "always",
     caption: [
-      "Time from the commit of a write until the index shows it, and until the last replica of its group has it: the share of writes that had arrived by then.",
+      "Cumulative distribution of the time from the commit of a write until it reaches the index, and until it reaches the slowest replica.",
     ],
-    legend: legend(lagKeys),
-    picture: lagDistribution({
+    legend: renderLegend(lagKeys),
+    picture: drawLagDistribution({
       id: `case-${number}-lags`,
       index: indexLags,
       replica: replicaLags,
     }),
     words: [
-      table({
+      renderHtmlTable({
         caption: "Lags",
         columns: [
           { head: "Share of writes", cell: (share: number) => shareText(share) },
           { head: "Index", number: true, cell: (share) => text(indexLags, share) },
-          { head: "Last replica", number: true, cell: (share) => text(replicaLags, share) },
+          { head: "Slowest replica", number: true, cell: (share) => text(replicaLags, share) },
         ],
-        rows: shares,
+        rows: quantiles,
       }),
     ],
   });

@@ -1,54 +1,54 @@
 import { countOf, countText, lengthText } from "../../properties/number-text.ts";
 import type { Bin } from "../bins.ts";
-import type { CaseView, View } from "../case-view.ts";
-import { latencyOverTime } from "../charts/latency-over-time.ts";
-import { rateByOutcome } from "../charts/rate-by-outcome.ts";
-import { attemptDots, type Dots, dotsOf } from "../dots.ts";
-import { latencyKeys, legend, outcomeKeys } from "../drawing/legend.ts";
+import type { CaseView, TimeView } from "../case-view.ts";
+import { drawLatencyOverTime } from "../charts/latency-over-time.ts";
+import { drawRateByOutcome } from "../charts/rate-by-outcome.ts";
+import { latencyKeys, outcomeKeys, renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
-import { binTable } from "./bin-table.ts";
-import { figure, panel } from "./figure.ts";
+import { type Dots, selectAttemptDots, selectDots } from "../scatter-sampling.ts";
+import { renderBinTable } from "./bin-table.ts";
+import { renderFigure, renderPanel } from "./figure.ts";
 
-/** How long answers took, and how many there were of each kind. */
-export function latencyPanel(view: CaseView): Markup {
-  return panel(
+/** Renders the charts of request latency and of request rate by outcome. */
+export function renderLatencyPanel(view: CaseView): Markup {
+  return renderPanel(
     `case-${view.number}-latency`,
     "Latency and rate",
-    "How long did callers wait, which requests felt the fault, and what became of all that was asked?",
+    "How long did requests take, which were affected by faults, and what were their outcomes?",
     view.summary.classes.length === 0
-      ? [markup`<p>No client asked anything in this run.</p>`]
-      : view.views.map((one) => [latencyFigure(view, one), rateFigure(view, one)]),
+      ? [markup`<p>No requests were sent in this run.</p>`]
+      : view.views.map((one) => [renderLatencyChart(view, one), renderRateChart(view, one)]),
   );
 }
 
-/** Ok answers drawn in each panel, besides the slowest of each column. */
-const most = 700;
+/** The number of successful requests drawn per panel, in addition to the slowest in each column. */
+const maxDots = 700;
 
-function latencyFigure({ number, recording, detail }: CaseView, view: View): Markup {
-  const room = Math.round(most * detail);
+function renderLatencyChart({ number, recording, detail }: CaseView, view: TimeView): Markup {
+  const dotLimit = Math.round(maxDots * detail);
   const { name, span, binWidth, byClass } = view;
   const panels = byClass.map(({ name: className, calls, waits }) => ({
     name: className,
     bins: waits,
-    dots: dotsOf(calls, span, room),
-    attempts: attemptDots(calls, span, room),
+    dots: selectDots(calls, span, dotLimit),
+    attempts: selectAttemptDots(calls, span, dotLimit),
   }));
   const isRetried = panels.some(({ attempts }) => attempts.length > 0);
-  return figure({
+  return renderFigure({
     view: name,
     caption: [
-      `A mark for each request, at the time it was first asked: what its caller waited, retries included; the scale is logarithmic. ${hiddenText(panels.map(({ dots }) => dots))} Lines are of all requests answered ok, in windows of ${lengthText(binWidth)}; in a window of fewer than 100 answers p99 is the slowest of them.${isRetried ? " Grey: single attempts at what was asked again." : ""}`,
+      `Each point is a request, plotted at its start time with its latency including retries, on a logarithmic scale. ${describeSampling(panels.map(({ dots }) => dots))} The lines cover all successful requests in intervals of ${lengthText(binWidth)}. With fewer than 100 requests in an interval, p99 is the maximum.${isRetried ? " Gray points are individual attempts of retried requests." : ""}`,
     ],
-    legend: legend(latencyKeys),
-    picture: latencyOverTime({
+    legend: renderLegend(latencyKeys),
+    picture: drawLatencyOverTime({
       id: `case-${number}-latency-${name}`,
       span,
       faults: recording.result.faults,
       panels,
     }),
     words: [
-      binTable<Bin>(
-        "What callers waited for an ok",
+      renderBinTable<Bin>(
+        "Latency of successful requests",
         binWidth,
         byClass.flatMap((one) =>
           (["p50", "p99"] as const).map((quantile) => ({
@@ -62,34 +62,37 @@ function latencyFigure({ number, recording, detail }: CaseView, view: View): Mar
   });
 }
 
-function hiddenText(all: readonly Dots[]): string {
+function describeSampling(all: readonly Dots[]): string {
   const sum = (pick: (dots: Dots) => number): number =>
     all.reduce((total, dots) => total + pick(dots), 0);
   const [ok, others] = [sum(({ hidden }) => hidden.ok), sum(({ hidden }) => hidden.others)];
   const shown = sum((dots) => dots.ok.length);
   const rest =
     others === 0
-      ? "All that failed or are unknown are drawn."
+      ? "All failed and unknown requests are drawn."
       : `${countOf(others, "failed or unknown request is", "failed or unknown requests are")} not drawn.`;
-  if (ok === 0) return `All ${countText(shown)} ok answers are drawn. ${rest}`;
-  return `Of ${countText(shown + ok)} ok answers ${countText(shown)} are drawn: an even sample, and the slowest of every second column of the picture. ${rest}`;
+  if (ok === 0) return `All ${countText(shown)} successful requests are drawn. ${rest}`;
+  return `Of ${countText(shown + ok)} successful requests, ${countText(shown)} are drawn: an even sample, plus the slowest in each narrow time slice. ${rest}`;
 }
 
-function rateFigure({ number, recording }: CaseView, { name, span, binWidth, all }: View): Markup {
-  return figure({
+function renderRateChart(
+  { number, recording }: CaseView,
+  { name, span, binWidth, all }: TimeView,
+): Markup {
+  return renderFigure({
     view: name,
     caption: [
-      `Attempts per second, all kinds of request together, by what became of them; retries count as attempts of their own. Windows of ${lengthText(binWidth)}.`,
+      `Attempts per second for all request types, by outcome, in intervals of ${lengthText(binWidth)}. Each retry counts as an attempt.`,
     ],
-    legend: legend(outcomeKeys),
-    picture: rateByOutcome({
+    legend: renderLegend(outcomeKeys),
+    picture: drawRateByOutcome({
       id: `case-${number}-rate-${name}`,
       span,
       faults: recording.result.faults,
       bins: all,
     }),
     words: [
-      binTable("Attempts by outcome", binWidth, [
+      renderBinTable("Attempts by outcome", binWidth, [
         { head: "ok", bins: all, text: ({ ok }) => countText(ok) },
         { head: "unknown", bins: all, text: ({ unknown }) => countText(unknown) },
         { head: "failed", bins: all, text: ({ failed }) => countText(failed) },

@@ -10,58 +10,67 @@ import type { Measure } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Quantiles } from "../quantile.ts";
 import type { ClassSummary, ErrorCount, Summary } from "../summary.ts";
-import { type Column, table } from "./table.ts";
+import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
-const attempts = (head: string, pick: (row: ClassSummary) => number): Column<ClassSummary> => ({
+const countColumn = (
+  head: string,
+  pick: (row: ClassSummary) => number,
+): HtmlColumn<ClassSummary> => ({
   head,
   number: true,
   cell: (row) => countText(pick(row)),
 });
 
-const latency = (head: string, pick: (row: Quantiles) => number): Column<ClassSummary> => ({
+const latencyColumn = (
+  head: string,
+  pick: (row: Quantiles) => number,
+): HtmlColumn<ClassSummary> => ({
   head,
   number: true,
   cell: (row) => (row.latency === undefined ? "–" : lengthText(pick(row.latency))),
 });
 
-const columns: readonly Column<ClassSummary>[] = [
+const columns: readonly HtmlColumn<ClassSummary>[] = [
   { head: "Requests", cell: ({ name }) => markup`<b>${name}</b>` },
-  attempts("Attempts", ({ attempted }) => attempted),
-  attempts("Ok", ({ ok }) => ok),
-  attempts("Unknown", ({ unknown }) => unknown),
-  attempts("Failed", ({ failed }) => failed),
-  { head: "Answered ok", number: true, cell: availability },
-  latency("p50", ({ p50 }) => p50),
-  latency("p95", ({ p95 }) => p95),
-  latency("p99", ({ p99 }) => p99),
-  latency("Max", ({ max }) => max),
+  countColumn("Attempts", ({ attempted }) => attempted),
+  countColumn("Ok", ({ ok }) => ok),
+  countColumn("Unknown", ({ unknown }) => unknown),
+  countColumn("Failed", ({ failed }) => failed),
+  { head: "Success rate", number: true, cell: renderSuccessRate },
+  latencyColumn("p50", ({ p50 }) => p50),
+  latencyColumn("p95", ({ p95 }) => p95),
+  latencyColumn("p99", ({ p99 }) => p99),
+  latencyColumn("Max", ({ max }) => max),
 ];
 
-function availability({ availability: found }: ClassSummary): Markup | string {
-  if (found === undefined) return "–";
-  const { share, low, high } = found;
+function renderSuccessRate({ availability: interval }: ClassSummary): Markup | string {
+  if (interval === undefined) return "–";
+  const { share, low, high } = interval;
   return markup`${shareText(share)}<span class="under">${shareText(low)} to ${shareText(high)}</span>`;
 }
 
-/** Attempts, outcomes and latencies by kind of request; then what the run itself measured. */
-export function numbers(summary: Summary, measures: Readonly<Record<string, Measure>>): Markup {
+/** Renders attempts, outcomes and latencies by request type, followed by the run's own metrics. */
+export function renderNumbers(
+  summary: Summary,
+  metrics: Readonly<Record<string, Measure>>,
+): Markup {
   const { classes, retries, finalReads } = summary;
-  const asked =
+  const requestTable =
     classes.length === 0
-      ? nothing
-      : markup`<div class="wide">${table({ columns, rows: classes })}</div>
-<p class="small soft note">Latency is what callers waited for an ok, retries included, by nearest rank. The range under a share is Wilson's 95 % interval. ${retries > 0 && `${countOf(retries, "attempt is a retry", "attempts are retries")} of an earlier one. `}${finalReads > 0 && `Not counted: ${countOf(finalReads, "strong read")} after the load, made to see what is left.`}</p>`;
-  return markup`${asked}${errorTable(classes)}${measureList(measures, classes.length > 0)}`;
+      ? noRequestsNote
+      : markup`<div class="wide">${renderHtmlTable({ columns, rows: classes })}</div>
+<p class="small soft note">Latencies are nearest-rank percentiles of successful requests, including retries. The range below each success rate is its 95% Wilson confidence interval. ${retries > 0 && `${countOf(retries, "attempt is a retry", "attempts are retries")} of an earlier one. `}${finalReads > 0 && `The table excludes ${countOf(finalReads, "strong read")} made after the workload to verify the final state.`}</p>`;
+  return markup`${requestTable}${renderErrorTable(classes)}${renderMetricList(metrics, classes.length > 0)}`;
 }
 
-const nothing = markup`<p>No client asked anything in this run.</p>`;
+const noRequestsNote = markup`<p>No requests were sent in this run.</p>`;
 
-/** An error of one outcome, with its count for each kind of request. */
+/** One error and outcome, with its count for each request type. */
 interface ErrorRow extends Pick<ErrorCount, "error" | "outcome"> {
   readonly counts: readonly number[];
 }
 
-function errorRows(classes: readonly ClassSummary[]): readonly ErrorRow[] {
+function listErrorRows(classes: readonly ClassSummary[]): readonly ErrorRow[] {
   const rows = new Map<string, ErrorRow>();
   for (const { error, outcome } of classes.flatMap(({ errors }) => errors)) {
     const counts = classes.map(
@@ -73,44 +82,46 @@ function errorRows(classes: readonly ClassSummary[]): readonly ErrorRow[] {
   return [...rows.values()];
 }
 
-function errorTable(classes: readonly ClassSummary[]): Markup | undefined {
-  const rows = errorRows(classes);
+function renderErrorTable(classes: readonly ClassSummary[]): Markup | undefined {
+  const rows = listErrorRows(classes);
   if (rows.length === 0) return undefined;
-  const columns: readonly Column<ErrorRow>[] = [
+  const columns: readonly HtmlColumn<ErrorRow>[] = [
     { head: "Error", cell: ({ error }) => markup`<code>${error}</code>` },
-    { head: "Means", cell: ({ outcome }) => meanings[outcome] },
+    { head: "Meaning", cell: ({ outcome }) => meanings[outcome] },
     ...classes.map(
-      ({ name }, index): Column<ErrorRow> => ({
+      ({ name }, index): HtmlColumn<ErrorRow> => ({
         head: name,
         number: true,
         cell: ({ counts }) => countText(counts[index] ?? 0),
       }),
     ),
   ];
-  return markup`<h3 class="sub">Why attempts were not ok</h3><div class="wide">${table({ columns, rows })}</div>
+  return markup`<h3 class="sub">Errors</h3><div class="wide">${renderHtmlTable({ columns, rows })}</div>
 `;
 }
 
 const meanings: Readonly<Record<ErrorCount["outcome"], string>> = {
   ok: "ok",
-  fail: "failed: certainly without effect",
+  fail: "failed: had no effect",
   info: "unknown: may have taken effect",
 };
 
-/** Measures that say again what the table of requests, or that of staleness, says. */
-const inTable =
+/** Metrics that duplicate the request table or the staleness table. */
+const duplicateMetrics =
   /^(write|strongRead|eventualRead)(Attempts|Ok|Refused|Unknown|Latency(P50|P95|P99|Max))$|^(strong|eventual|index)(ReadYourWrites|MonotonicReads|Causal)Broken$/;
 
-function measureList(
-  measures: Readonly<Record<string, Measure>>,
-  tabled: boolean,
+function renderMetricList(
+  metrics: Readonly<Record<string, Measure>>,
+  hasRequestTable: boolean,
 ): Markup | undefined {
-  const entries = Object.entries(measures).filter(([name]) => !(tabled && inTable.test(name)));
+  const entries = Object.entries(metrics).filter(
+    ([name]) => !(hasRequestTable && duplicateMetrics.test(name)),
+  );
   if (entries.length === 0) return undefined;
   const items = entries.map(
-    ([name, measure]) =>
-      markup`<div><dt>${nameText(name)}</dt><dd>${valueText(name, measure)}</dd></div>`,
+    ([name, metric]) =>
+      markup`<div><dt>${nameText(name)}</dt><dd>${valueText(name, metric)}</dd></div>`,
   );
-  return markup`<h3 class="sub">Measured by the run</h3><dl class="measures">${items}</dl>
+  return markup`<h3 class="sub">Other metrics</h3><dl class="measures">${items}</dl>
 `;
 }

@@ -16,11 +16,11 @@ const pageWith = (...staleness: readonly StalenessCurve[]): string =>
     cases: plain.cases.map((one) => ({ ...one, result: { ...one.result, staleness } })),
   });
 
-test("a run of strong reads alone has no such panel", (t) => {
+test("a run with only strong reads has no staleness panel", (t) => {
   t.false(renderReport(plain).includes('-staleness"'));
 });
 
-test("the panel begins with its answer: from when on 99 % of reads show a write", (t) => {
+test("the panel starts with the time after which 99% of reads return a write", (t) => {
   const page = pageWith(
     curve("strong", [0, 50, 50]),
     curve("eventual", [0, 50, 20], [1_000, 50, 45], [10_000, 200, 199]),

@@ -1,54 +1,68 @@
 import { countText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { Measure, StalenessCurve } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
-import { writeVisibility } from "../charts/write-visibility.ts";
-import { legend, readKeys } from "../drawing/legend.ts";
+import { drawWriteVisibility } from "../charts/write-visibility.ts";
+import { readKeys, renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
-import { fewestItems, pointsOf, shownFrom, type VisiblePoint } from "../visibility.ts";
-import { figure, panel } from "./figure.ts";
-import { type Column, table } from "./table.ts";
+import {
+  computeVisibilityPoints,
+  findVisibilityTime,
+  minItemsPerInterval,
+  type VisiblePoint,
+} from "../visibility.ts";
+import { renderFigure, renderPanel } from "./figure.ts";
+import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
-interface Row extends StalenessCurve {
+interface StalenessRow extends StalenessCurve {
   readonly points: readonly VisiblePoint[];
 }
 
-/** How soon reads show what was written; nothing where nobody asked replicas, indexes or Regions. */
-export function stalenessPanel({ number, recording }: CaseView): Markup | false {
+/**
+ * Renders how soon reads return acknowledged writes. Returns false if the run has no staleness data
+ * for replicas, indexes or Regions.
+ */
+export function renderStalenessPanel({ number, recording }: CaseView): Markup | false {
   const { staleness = [], measures } = recording.result;
   if (staleness.length === 0) return false;
-  const rows = staleness.map((curve): Row => ({ ...curve, points: pointsOf(curve) }));
-  return panel(
+  const rows = staleness.map(
+    (curve): StalenessRow => ({ ...curve, points: computeVisibilityPoints(curve) }),
+  );
+  return renderPanel(
     `case-${number}-staleness`,
     "Staleness",
-    "After a write has been acknowledged, how soon do reads show it?",
+    "How soon after a write is acknowledged do reads return it?",
     [
-      markup`<div class="wide">${answerTable(rows, measures)}</div>
-<p class="small soft note">Behind: so many newer versions of the item had been acknowledged when the read began, and it did not show them.${hasSessions(rows) && " The last three columns count reads that showed less than their own client had written, had read in the same way, or could know through what others wrote."}</p>`,
-      figure({
+      markup`<div class="wide">${renderSummaryTable(rows, measures)}</div>
+<p class="small soft note">A read is N behind if it missed N newer versions of the item that were acknowledged before it began.${hasSessions(rows) && " The last three columns count reads that missed the client's own write, returned an older version than its earlier read of the same type, or missed a causally earlier write."}</p>`,
+      renderFigure({
         view: "always",
         caption: [
-          `Of the reads that began so long after a write of their item was acknowledged, the share that showed it or a newer one. The scale of time is logarithmic. Each point of a line stands for ${fewestItems} reads or more.`,
+          `The share of reads that returned a write or a newer one, by the time since that write was acknowledged. The time axis is logarithmic. Each point represents at least ${minItemsPerInterval} reads.`,
         ],
-        legend: legend(rows.map(({ reads }) => readKeys[reads])),
-        picture: writeVisibility({ id: `case-${number}-visibility`, curves: rows }),
-        words: [visibilityTable(rows)],
+        legend: renderLegend(rows.map(({ reads }) => readKeys[reads])),
+        picture: drawWriteVisibility({ id: `case-${number}-visibility`, curves: rows }),
+        words: [renderVisibilityTable(rows)],
       }),
     ],
   );
 }
 
-/** Clients keep to one Region, so that of other Regions' writes there is nothing to count. */
-const hasSessions = (rows: readonly Row[]): boolean => rows.some(({ reads }) => reads !== "region");
+/** Each client stays in one Region, so session guarantees do not apply to other Regions' writes. */
+const hasSessions = (rows: readonly StalenessRow[]): boolean =>
+  rows.some(({ reads }) => reads !== "region");
 
-/** One row for each type of read: the answer, before the picture. */
-function answerTable(rows: readonly Row[], measures: Readonly<Record<string, Measure>>): Markup {
-  const behind = (head: string, from: number, until?: number): Column<Row> => ({
+/** Renders the summary table above the chart, with one row per type of read. */
+function renderSummaryTable(
+  rows: readonly StalenessRow[],
+  measures: Readonly<Record<string, Measure>>,
+): Markup {
+  const behind = (head: string, from: number, until?: number): HtmlColumn<StalenessRow> => ({
     head,
     number: true,
     cell: (row) =>
       shareText(row.behind.slice(from, until).reduce((sum, count) => sum + count, 0) / row.items),
   });
-  const broken = (head: string, name: string): Column<Row> => ({
+  const violationColumn = (head: string, name: string): HtmlColumn<StalenessRow> => ({
     head,
     number: true,
     cell: ({ reads }) => {
@@ -56,50 +70,54 @@ function answerTable(rows: readonly Row[], measures: Readonly<Record<string, Mea
       return measure === undefined ? "–" : countText(measure.value);
     },
   });
-  const inSessions = [
-    broken("Own write missed", "ReadYourWritesBroken"),
-    broken("Stepped back", "MonotonicReadsBroken"),
-    broken("Not causal", "CausalBroken"),
+  const sessionColumns = [
+    violationColumn("Own write missed", "ReadYourWritesBroken"),
+    violationColumn("Not monotonic", "MonotonicReadsBroken"),
+    violationColumn("Not causal", "CausalBroken"),
   ];
-  return table({
+  return renderHtmlTable({
     columns: [
-      { head: "Reads", cell: ({ reads }: Row) => markup`<b>${readKeys[reads].text}</b>` },
+      { head: "Reads", cell: ({ reads }: StalenessRow) => markup`<b>${readKeys[reads].text}</b>` },
       { head: "Items read", number: true, cell: ({ items }) => countText(items) },
-      { head: "99 % show a write", number: true, cell: ({ points }) => sinceText(points) },
-      behind("None behind", 0, 1),
+      {
+        head: "99% see the write",
+        number: true,
+        cell: ({ points }) => formatVisibilityTime(points),
+      },
+      behind("Up to date", 0, 1),
       behind("1 behind", 1, 2),
       behind("2 to 4", 2, 5),
       behind("5 or more", 5),
-      ...(hasSessions(rows) ? inSessions : []),
+      ...(hasSessions(rows) ? sessionColumns : []),
     ],
     rows,
   });
 }
 
-function sinceText(points: readonly VisiblePoint[]): string {
-  const from = shownFrom(points, 0.99);
-  if (from === undefined) return "not in this run";
-  return from === 0 ? "at once" : `after ${lengthText(from)}`;
+function formatVisibilityTime(points: readonly VisiblePoint[]): string {
+  const from = findVisibilityTime(points, 0.99);
+  if (from === undefined) return "not reached";
+  return from === 0 ? "immediately" : `after ${lengthText(from)}`;
 }
 
-/** Every interval of time that some line has a point in. */
-function visibilityTable(rows: readonly Row[]): Markup {
+/** Renders one row for each time interval in which any curve has a point. */
+function renderVisibilityTable(rows: readonly StalenessRow[]): Markup {
   const starts = [...new Set(rows.flatMap(({ visibility }) => visibility.map(([after]) => after)))];
-  const cellOf = ({ visibility }: Row, start: number): string => {
+  const formatCell = ({ visibility }: StalenessRow, start: number): string => {
     const found = visibility.find(([after]) => after === start);
     if (found === undefined) return "";
     const [, items, current] = found;
     return `${shareText(current / items)} of ${countText(items)}`;
   };
-  return table({
-    caption: "Reads that show a write or a newer one, by the time since it was acknowledged",
+  return renderHtmlTable({
+    caption: "Reads that return a write or a newer one, by time since its acknowledgment",
     columns: [
       { head: "From", cell: (start: number) => lengthText(start) },
       ...rows.map(
-        (row): Column<number> => ({
+        (row): HtmlColumn<number> => ({
           head: readKeys[row.reads].text,
           number: true,
-          cell: (start) => cellOf(row, start),
+          cell: (start) => formatCell(row, start),
         }),
       ),
     ],

@@ -1,23 +1,28 @@
-import { type Markup, markup, type Part } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
 
-export interface Column<Row> {
-  readonly head: Part;
-  /** Numbers stand right, in columns. */
+export interface HtmlColumn<Row> {
+  readonly head: MarkupPart;
+  /** True for a numeric column, which is right-aligned. */
   readonly number?: boolean;
-  readonly cell: (row: Row) => Part;
+  readonly cell: (row: Row) => MarkupPart;
 }
 
-export interface Table<Row> {
+export interface HtmlTable<Row> {
   readonly caption?: string;
-  readonly columns: readonly Column<Row>[];
+  readonly columns: readonly HtmlColumn<Row>[];
   readonly rows: readonly Row[];
-  /** Further attributes of the table element. */
+  /** Additional attributes of the table element. */
   readonly attributes?: Markup;
 }
 
-/** A plain table; a cell is text, escaped, or markup. */
-export function table<Row>({ caption, columns, rows, attributes }: Table<Row>): Markup {
-  const style = ({ number }: Column<Row>): Markup | false =>
+/** Renders an HTML table. A cell is either markup or text, which is escaped. */
+export function renderHtmlTable<Row>({
+  caption,
+  columns,
+  rows,
+  attributes,
+}: HtmlTable<Row>): Markup {
+  const style = ({ number }: HtmlColumn<Row>): Markup | false =>
     number === true && markup` class="number"`;
   const heads = columns.map(
     (column) => markup`<th scope="col"${style(column)}>${column.head}</th>`,

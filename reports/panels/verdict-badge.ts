@@ -3,12 +3,12 @@ import { type Markup, markup } from "../escape.ts";
 
 const glyphs: Readonly<Record<Verdict, string>> = { holds: "✔", unknown: "?", broken: "✖" };
 
-/** The verdict as shape, word and colour at once. */
-export const badge = (verdict: Verdict, word: string = verdict): Markup =>
+/** Renders a verdict as a glyph, a word and a color. */
+export const renderVerdictBadge = (verdict: Verdict, word: string = verdict): Markup =>
   markup`<span class="badge ${verdict}"><span aria-hidden="true">${glyphs[verdict]}</span>${word}</span>`;
 
-export const glyphOf = (verdict: Verdict): string => glyphs[verdict];
+export const getVerdictGlyph = (verdict: Verdict): string => glyphs[verdict];
 
-/** With a capital, as headings begin. */
-export const capitalised = (verdict: string): string =>
+/** Capitalizes the first letter, for use in a heading. */
+export const capitalizeFirst = (verdict: string): string =>
   verdict.charAt(0).toUpperCase() + verdict.slice(1);

@@ -1,7 +1,7 @@
 import type { CaseResult, Measure, PropertyResult, SettingUsed } from "../../properties/result.ts";
 
-/** A property that holds, unless the sample says otherwise. */
-export function property(
+/** Creates a check result that holds unless `rest` overrides it. */
+export function createSampleCheck(
   name: string,
   kind: PropertyResult["kind"],
   statement: string,
@@ -39,7 +39,7 @@ export const settings: readonly SettingUsed[] = [
   setting(
     "leaderLease",
     "2s",
-    "How long a leader may act on one renewal.",
+    "How long a lease is valid after one renewal.",
     "§6.2: a couple of seconds",
   ),
   setting(
@@ -48,26 +48,26 @@ export const settings: readonly SettingUsed[] = [
     "How often a leader renews its lease.",
     "assumption: a quarter of the lease",
   ),
-  setting("heartbeat", "250ms", "How often a leader is heard from.", "assumption"),
+  setting("heartbeat", "250ms", "How often a leader sends a heartbeat.", "assumption"),
   setting(
     "silence",
     "1.4s",
-    "How long a follower waits before it doubts its leader.",
+    "How long a follower waits before it suspects that its leader has failed.",
     "assumption",
     false,
   ),
   {
-    ...setting("firstLeader", "a", "Zone whose replica leads at the start.", "the scenario", false),
+    ...setting("firstLeader", "a", "The zone of the initial leader.", "the scenario", false),
     unit: "zone",
   },
   {
     ...setting("quorum", "2", "Disks that must hold a record before it is acknowledged.", "§6.1"),
     unit: "count",
   },
-  setting("askTimeout", "100ms", "How long a follower waits for its peers' opinion.", "assumption"),
+  setting("askTimeout", "100ms", "How long a follower waits for pre-vote responses.", "assumption"),
 ];
 
-/** Everything a case needs, with nothing in it. */
+/** A case result with all required fields and no data. */
 export const emptyCase: CaseResult = {
   name: "dynamodb",
   system: "dynamodb",

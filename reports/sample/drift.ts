@@ -1,38 +1,45 @@
+/**
+ * Sample cases in which a leader's clock drifts, within and beyond the bound that its lease
+ * assumes.
+ */
+
 import type { CaseRecording, StatusInterval } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { count, emptyCase, micros, property } from "./case.ts";
-import { dice, skewed } from "./dice.ts";
-import { historyWriter, type RequestId } from "./history-writer.ts";
-import { staleWindow } from "./stale-window.ts";
-import { stay } from "./told.ts";
+import { count, createSampleCheck, emptyCase, micros } from "./case.ts";
+import { createHistoryWriter, type RequestId } from "./history-writer.ts";
+import { createSampleRandom, drawSkewed } from "./sample-random.ts";
+import { createSampleStatus } from "./sample-statuses.ts";
+import { createStaleWindow } from "./stale-window.ts";
 
 const clients = 6;
 const loadEnds = 16_000_000;
 const end = 20_000_000;
 
-interface Story {
+interface SampleHistory {
   readonly operations: readonly Operation[];
-  /** The write that was acknowledged, and the read that did not see it. */
+  /** The acknowledged write and the read that missed it. */
   readonly shown: readonly RequestId[];
-  /** A legal order of what came before. */
+  /** A valid linearization of the earlier operations. */
   readonly order: readonly RequestId[];
 }
 
-/** Six clients on eight keys; at 12.48 s, if `stale`, a deposed leader answers one of them. */
-function story(stale: boolean): Story {
-  const history = historyWriter(clients);
-  const throwDie = dice(23);
-  for (let invoked = 4_000; invoked < loadEnds; invoked += 4_000 + throwDie(9_000)) {
-    const client = throwDie(clients);
-    const kind = throwDie(2) === 0 ? "put" : "get";
+/**
+ * Six clients use a few keys. If `stale` is set, a deposed leader serves a stale read at 12.48 s.
+ */
+function createHistory(stale: boolean): SampleHistory {
+  const history = createHistoryWriter(clients);
+  const random = createSampleRandom(23);
+  for (let invoked = 4_000; invoked < loadEnds; invoked += 4_000 + random(9_000)) {
+    const client = random(clients);
+    const kind = random(2) === 0 ? "put" : "get";
     const argument = kind === "put" ? `v${Math.floor(invoked / 1_000)}` : undefined;
-    const completed = invoked + 1_200 + skewed(throwDie, 5_000);
+    const completed = invoked + 1_200 + drawSkewed(random, 5_000);
     const consistency = kind === "get" ? "strong" : undefined;
-    const key = `k${throwDie(6)}`;
+    const key = `k${random(6)}`;
     const result = argument ?? "v12";
     history.add({
       client,
-      process: name(client),
+      process: getClientName(client),
       kind,
       key,
       argument,
@@ -43,21 +50,21 @@ function story(stale: boolean): Story {
       result,
     });
   }
-  return { ...ending(history, stale), operations: history.operations() };
+  return { ...addFinalOperations(history, stale), operations: history.operations() };
 }
 
-const name = (client: number): string => `client-${client < 3 ? "b" : "a"}-${client % 3}`;
+const getClientName = (client: number): string => `client-${client < 3 ? "b" : "a"}-${client % 3}`;
 
-/** Five operations on one key whose order can be read off the picture. */
-function ending(
-  history: ReturnType<typeof historyWriter>,
+/** Adds five operations on one key whose order is easy to see in the chart. */
+function addFinalOperations(
+  history: ReturnType<typeof createHistoryWriter>,
   stale: boolean,
-): Omit<Story, "operations"> {
+): Omit<SampleHistory, "operations"> {
   const key = "k7";
   const put = (client: number, argument: string, invoked: number, completed: number): RequestId =>
     history.add({
       client,
-      process: name(client),
+      process: getClientName(client),
       kind: "put",
       key,
       argument,
@@ -69,7 +76,7 @@ function ending(
   const get = (client: number, result: string, invoked: number, completed: number): RequestId =>
     history.add({
       client,
-      process: name(client),
+      process: getClientName(client),
       kind: "get",
       consistency: "strong",
       key,
@@ -87,24 +94,24 @@ function ending(
 }
 
 const statuses: readonly StatusInterval[] = [
-  stay("storage-a", 0, 12_700_000, "leader", 1),
-  stay("storage-a", 12_700_000, end, "follower", 2),
-  stay("storage-b", 0, 11_500_000, "follower", 1),
-  stay("storage-b", 11_500_000, 12_430_000, "waiting", 2),
-  stay("storage-b", 12_430_000, end, "leader", 2),
-  stay("storage-c", 0, 11_500_000, "follower", 1),
-  stay("storage-c", 11_500_000, end, "follower", 2),
+  createSampleStatus("storage-a", 0, 12_700_000, "leader", 1),
+  createSampleStatus("storage-a", 12_700_000, end, "follower", 2),
+  createSampleStatus("storage-b", 0, 11_500_000, "follower", 1),
+  createSampleStatus("storage-b", 11_500_000, 12_430_000, "waiting", 2),
+  createSampleStatus("storage-b", 12_430_000, end, "leader", 2),
+  createSampleStatus("storage-c", 0, 11_500_000, "follower", 1),
+  createSampleStatus("storage-c", 11_500_000, end, "follower", 2),
 ];
 
-function driftCase(
-  drawn: Story,
+function createDriftCase(
+  sample: SampleHistory,
   drift: string,
   rest: Partial<CaseRecording["result"]>,
 ): CaseRecording {
   return {
-    operations: drawn.operations,
+    operations: sample.operations,
     postures: statuses,
-    windows: [staleWindow(drawn.shown.length > 0)],
+    windows: [createStaleWindow(sample.shown.length > 0)],
     loadEnds,
     result: {
       ...emptyCase,
@@ -112,7 +119,7 @@ function driftCase(
       virtualTime: end,
       measures: {
         longestOutage: micros(96_500),
-        acknowledged: count(drawn.operations.filter(({ kind }) => kind === "put").length),
+        acknowledged: count(sample.operations.filter(({ kind }) => kind === "put").length),
         lost: count(0),
         elections: count(1),
       },
@@ -125,51 +132,53 @@ function driftCase(
   };
 }
 
-const check = "Strong reads and writes of each key have a legal order.";
+const linearizableStatement = "The strong reads and writes of each key are linearizable.";
 
-/** The drift that leases are made for. */
-export function steadyCase(): CaseRecording {
-  const drawn = story(false);
-  const checked = drawn.operations.length;
-  const reason = "a legal order was found for each of 7 keys";
-  return driftCase(drawn, "200 ppm slow", {
+/** A case with clock drift that the lease tolerates. */
+export function createSteadyCase(): CaseRecording {
+  const sample = createHistory(false);
+  const checked = sample.operations.length;
+  const reason = "a valid linearization was found for each of 7 keys";
+  return createDriftCase(sample, "200 ppm slow", {
     name: "drift within the bound",
-    sentence: "With a clock 200 ppm slow every strong read returned the latest value.",
-    properties: [property("linearizable", "history", check, { checked, reason })],
+    sentence: "With a clock 200 ppm slow, every strong read returned the latest value.",
+    properties: [
+      createSampleCheck("linearizable", "history", linearizableStatement, { checked, reason }),
+    ],
   });
 }
 
-/** A drift beyond it, and the read that gives it away. */
-export function staleCase(expected: "holds" | "broken"): CaseRecording {
-  const drawn = story(true);
-  return driftCase(drawn, "100,000 ppm slow", {
+/** A case with excessive clock drift and the stale read that it causes. */
+export function createStaleCase(expected: "holds" | "broken"): CaseRecording {
+  const sample = createHistory(true);
+  return createDriftCase(sample, "100,000 ppm slow", {
     name: "drift beyond the bound",
     verdict: expected === "broken" ? "holds" : "broken",
     sentence:
-      "With a clock a tenth too slow the deposed leader answered a strong read at 12.480 s with v11, after v12 was acknowledged.",
+      "With a clock 10% slow, the deposed leader returned v11 for a strong read at 12.480 s, after v12 was acknowledged.",
     properties: [
-      property("linearizable", "history", check, {
-        checked: drawn.operations.length,
+      createSampleCheck("linearizable", "history", linearizableStatement, {
+        checked: sample.operations.length,
         verdict: "broken",
         expected,
         because:
           expected === "broken"
-            ? "the old leader believes in its lease longer than the new one waits"
+            ? "the old leader considers its lease valid for longer than the new leader waits"
             : undefined,
         reason:
-          "on k7, client-a-0 read v11 although v12 had been acknowledged 14.3 ms before it asked",
+          "on k7, client-a-0 read v11 although v12 had been acknowledged 14.3 ms before the read began",
         at: 12_480_000,
-        operations: drawn.shown,
-        order: drawn.order,
+        operations: sample.shown,
+        order: sample.order,
       }),
-      property("lease-exclusion", "invariant", "No two replicas hold the lease at once.", {
+      createSampleCheck("lease-exclusion", "invariant", "No two replicas hold the lease at once.", {
         checked: 40_112,
         verdict: "broken",
         expected,
         reason: "storage-a and storage-b both hold the lease, in ballots 1.a and 2.b",
         at: 12_430_000,
       }),
-      property("reached election-won", "sometimes", 'The run comes to "election-won".', {
+      createSampleCheck("reached election-won", "sometimes", 'The run reaches "election-won".', {
         reason: "reached once, first at 11.500 s",
       }),
     ],

@@ -1,11 +1,11 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 
-/** Numbers one attempt. */
+/** Identifies one attempt. */
 export type RequestId = Operation["request"];
 
-/** What a sample says of an operation; the rest follows or is ordinary. */
-export type Entry = Pick<Operation, "kind" | "key" | "outcome"> &
+/** The fields that a sample specifies for an operation. The rest are derived or have defaults. */
+export type SampleOperation = Pick<Operation, "kind" | "key" | "outcome"> &
   Partial<
     Pick<Operation, "argument" | "result" | "version" | "error" | "attempt" | "retryOf" | "phase">
   > & {
@@ -17,21 +17,21 @@ export type Entry = Pick<Operation, "kind" | "key" | "outcome"> &
   };
 
 export interface HistoryWriter {
-  readonly add: (entry: Entry) => RequestId;
-  /** In the order of invocation. */
+  readonly add: (entry: SampleOperation) => RequestId;
+  /** Returns the operations in order of invocation. */
   readonly operations: () => readonly Operation[];
 }
 
-/** Numbers requests as clients do: `count * clients + client`. */
-export function historyWriter(clients: number): HistoryWriter {
+/** Numbers requests in the same way as real clients: `count * clients + client`. */
+export function createHistoryWriter(clients: number): HistoryWriter {
   const counts = new Array<number>(clients).fill(0);
-  const written: Operation[] = [];
+  const operations: Operation[] = [];
   return {
     add(entry) {
       const count = counts[entry.client] ?? 0;
       counts[entry.client] = count + 1;
       const request = (count * clients + entry.client) as RequestId;
-      written.push({
+      operations.push({
         consistency: undefined,
         argument: undefined,
         condition: undefined,
@@ -50,6 +50,8 @@ export function historyWriter(clients: number): HistoryWriter {
       return request;
     },
     operations: () =>
-      [...written].sort((one, other) => one.invoked - other.invoked || one.request - other.request),
+      [...operations].sort(
+        (one, other) => one.invoked - other.invoked || one.request - other.request,
+      ),
   };
 }

@@ -1,8 +1,16 @@
 import type { Operation } from "../../sim/client/history.ts";
-import { type Dice, dice, skewed } from "./dice.ts";
-import { type Entry, type HistoryWriter, historyWriter, type RequestId } from "./history-writer.ts";
+import {
+  createHistoryWriter,
+  type HistoryWriter,
+  type RequestId,
+  type SampleOperation,
+} from "./history-writer.ts";
+import { createSampleRandom, drawSkewed, type SampleRandom } from "./sample-random.ts";
 
-/** When the sample's leader is lost, noticed, replaced and back, µs. */
+/**
+ * The times in µs at which the sample's leader fails, is detected as failed, is replaced, and
+ * returns.
+ */
 export const outage = {
   begins: 10_000_000,
   noticed: 11_450_000,
@@ -13,9 +21,9 @@ export const outage = {
 export const loadEnds = 60_000_000;
 
 const clients = 20;
-const timeOut = 1_000_000;
+const timeout = 1_000_000;
 
-interface Asked {
+interface SampleRequest {
   readonly client: number;
   readonly kind: "get" | "put";
   readonly consistency: Operation["consistency"];
@@ -23,17 +31,20 @@ interface Asked {
   readonly argument: string | undefined;
 }
 
-type Answer = Pick<Entry, "outcome" | "completed" | "error">;
+type SampleResponse = Pick<SampleOperation, "outcome" | "completed" | "error">;
 
-/** Twenty clients in two zones, half of what they ask writes; every attempt is one operation. */
-export function outageHistory(seed: number, perSecond: number): readonly Operation[] {
-  const throwDie = dice(seed);
-  const history = historyWriter(clients);
+/**
+ * Creates a history of 20 clients in two zones. Half of the requests are writes, and each attempt
+ * is one operation.
+ */
+export function createOutageHistory(seed: number, perSecond: number): readonly Operation[] {
+  const random = createSampleRandom(seed);
+  const history = createHistoryWriter(clients);
   const count = (loadEnds / 1_000_000) * perSecond;
   for (let index = 0; index < count; index++) {
     const mean = 1_000_000 / perSecond;
-    const invoked = Math.floor(index * mean + throwDie(Math.floor(mean)));
-    attempt(history, throwDie, someRequest(throwDie, index), invoked, 0, undefined);
+    const invoked = Math.floor(index * mean + random(Math.floor(mean)));
+    addAttempts(history, random, createRandomRequest(random, index), invoked, 0, undefined);
   }
   for (let key = 0; key < 40; key++) {
     const invoked = loadEnds + 8_000_000 + key * 5_000;
@@ -43,9 +54,9 @@ export function outageHistory(seed: number, perSecond: number): readonly Operati
       consistency: "strong",
       key: `k${key}`,
     } as const;
-    const asked = { ...get, argument: undefined };
+    const sampleRequest = { ...get, argument: undefined };
     history.add({
-      ...fields(asked),
+      ...toOperationFields(sampleRequest),
       invoked,
       completed: invoked + 1_800,
       outcome: "ok",
@@ -55,63 +66,69 @@ export function outageHistory(seed: number, perSecond: number): readonly Operati
   return history.operations();
 }
 
-function someRequest(throwDie: Dice, index: number): Asked {
-  const part = throwDie(100);
+function createRandomRequest(random: SampleRandom, index: number): SampleRequest {
+  const part = random(100);
   const kind = part < 50 ? "put" : "get";
   return {
-    client: throwDie(clients),
+    client: random(clients),
     kind,
     consistency: kind === "put" ? undefined : part < 80 ? "strong" : "eventual",
-    key: `k${skewed(throwDie, 100)}`,
+    key: `k${drawSkewed(random, 100)}`,
     argument: kind === "put" ? `v${index}` : undefined,
   };
 }
 
-function fields({ client, kind, consistency, key, argument }: Asked) {
+function toOperationFields({ client, kind, consistency, key, argument }: SampleRequest) {
   const process = `client-${client < 10 ? "b" : "c"}-${client % 10}`;
   return { client, process, kind, consistency, key, argument };
 }
 
-function attempt(
+function addAttempts(
   history: HistoryWriter,
-  throwDie: Dice,
-  asked: Asked,
+  random: SampleRandom,
+  sampleRequest: SampleRequest,
   invoked: number,
   number: number,
   first: RequestId | undefined,
 ): void {
   if (invoked >= loadEnds) return;
-  const answer = answerTo(throwDie, asked, invoked);
+  const response = simulateResponse(random, sampleRequest, invoked);
   const result =
-    answer.outcome === "ok" ? (asked.argument ?? `v${Math.floor(invoked / 4_000)}`) : undefined;
+    response.outcome === "ok"
+      ? (sampleRequest.argument ?? `v${Math.floor(invoked / 4_000)}`)
+      : undefined;
   const request = history.add({
-    ...fields(asked),
-    ...answer,
+    ...toOperationFields(sampleRequest),
+    ...response,
     result,
     invoked,
     attempt: number,
     retryOf: first,
   });
-  if (answer.outcome === "ok" || number === 3) return;
-  const pause = 20_000 + throwDie(60_000 << number);
-  const next = (answer.completed ?? invoked + timeOut) + pause;
-  attempt(history, throwDie, asked, next, number + 1, first ?? request);
+  if (response.outcome === "ok" || number === 3) return;
+  const pause = 20_000 + random(60_000 << number);
+  const next = (response.completed ?? invoked + timeout) + pause;
+  addAttempts(history, random, sampleRequest, next, number + 1, first ?? request);
 }
 
-function answerTo(throwDie: Dice, { kind, consistency }: Asked, invoked: number): Answer {
+function simulateResponse(
+  random: SampleRandom,
+  { kind, consistency }: SampleRequest,
+  invoked: number,
+): SampleResponse {
   const base = kind === "put" ? 2_300 : consistency === "strong" ? 1_300 : 900;
-  const spike = throwDie(400) === 0 ? throwDie(14_000) : 0;
-  const backlog = sinceRecovery(invoked) < 900_000 ? skewed(throwDie, 60_000) : 0;
-  const latency = base + skewed(throwDie, base * 3) + spike + backlog;
-  const ok: Answer = { outcome: "ok", completed: invoked + latency, error: undefined };
+  const spike = random(400) === 0 ? random(14_000) : 0;
+  const backlog = sinceRecovery(invoked) < 900_000 ? drawSkewed(random, 60_000) : 0;
+  const latency = base + drawSkewed(random, base * 3) + spike + backlog;
+  const ok: SampleResponse = { outcome: "ok", completed: invoked + latency, error: undefined };
   const [begins, over] = [outage.begins - latency, outage.over];
   if (invoked < begins || invoked >= over) return ok;
-  if (consistency === "eventual" && (invoked > outage.noticed || throwDie(3) > 0)) return ok;
+  if (consistency === "eventual" && (invoked > outage.noticed || random(3) > 0)) return ok;
   if (invoked > outage.noticed) {
-    return { outcome: "fail", completed: invoked + 600 + throwDie(900), error: "no-leader" };
+    return { outcome: "fail", completed: invoked + 600 + random(900), error: "no-leader" };
   }
-  const silent = throwDie(60) === 0;
-  return { outcome: "info", completed: silent ? undefined : invoked + timeOut, error: "time-out" };
+  const silent = random(60) === 0;
+  return { outcome: "info", completed: silent ? undefined : invoked + timeout, error: "time-out" };
 }
 
 const sinceRecovery = (instant: number): number =>

@@ -1,5 +1,5 @@
 import type { DrawnMark, DrawnMessage, Window } from "../../properties/result.ts";
-import { groupOf } from "./told.ts";
+import { findMessageGroup } from "./sample-statuses.ts";
 
 interface Hop {
   readonly at: number;
@@ -19,8 +19,11 @@ const hop = (
   fate: DrawnMessage["fate"] = "delivered",
 ): Hop => ({ at, took, from, to, text, fate });
 
-/** A write through the new leader, then a read at the old one, in a few milliseconds. */
-export function staleWindow(stale: boolean): Window {
+/**
+ * Creates a window with a write through the new leader, followed within milliseconds by a read at
+ * the old leader.
+ */
+export function createStaleWindow(stale: boolean): Window {
   const [b, a, router, client] = ["storage-b", "storage-a", "router-a", "client-a-0"];
   const hops: readonly Hop[] = [
     hop(12_455_200, 600, "client-b-1", b, "put r75 k7=v12"),
@@ -45,7 +48,7 @@ export function staleWindow(stale: boolean): Window {
   return {
     from: 12_450_000,
     until: 12_480_800,
-    why: "the write that was acknowledged, and the read that did not see it",
+    why: "the acknowledged write and the read that missed it",
     roles: ["client-b-1", b, "storage-c", a, router, client],
     messages: hops.map(({ at, took, from, to, text, fate = "delivered" }, index) => ({
       sentAt: at,
@@ -53,7 +56,7 @@ export function staleWindow(stale: boolean): Window {
       from,
       to,
       kind: text.split(" ")[0] ?? "",
-      ...groupOf(text.split(" ")[0] ?? ""),
+      ...findMessageGroup(text.split(" ")[0] ?? ""),
       text,
       fate,
       event: fate === "delivered" || fate === "copy" ? 70_100 + index : undefined,

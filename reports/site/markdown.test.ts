@@ -1,30 +1,32 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
-import { articleOf } from "./markdown.ts";
+import { renderArticle } from "./markdown.ts";
 
 const drawn = (text: string): string =>
-  articleOf(text, (target) => (target.startsWith("/") ? undefined : target)).content.markup.trim();
+  renderArticle(text, (target) =>
+    target.startsWith("/") ? undefined : target,
+  ).content.markup.trim();
 
-test("headings have the anchors that links name", (t) => {
-  const { title, content } = articleOf("# Latency: `p99` and refusals", () => undefined);
+test("headings have the anchors that links refer to", (t) => {
+  const { title, content } = renderArticle("# Latency: `p99` and refusals", () => undefined);
   t.is(title, "Latency: p99 and refusals");
   t.regex(content.markup, /^<h1 id="latency-p99-and-refusals">/);
 });
 
-test("a link that leads nowhere from the page is its words alone", (t) => {
+test("a link with no target on the site is rendered as plain text", (t) => {
   t.is(drawn("see [`x`](y.md#z)"), '<p>see <a href="y.md#z"><code>x</code></a></p>');
   t.is(drawn("see [x](/y) and [z](z.md)"), '<p>see x and <a href="z.md">z</a></p>');
 });
 
-test("markup in a document is text", (t) => {
+test("HTML in a document is escaped", (t) => {
   t.is(drawn("a <b> `<i>`"), "<p>a &lt;b&gt; <code>&lt;i&gt;</code></p>");
   t.false(drawn("[x](javascript:alert)").includes("href"));
 });
 
-test("nothing of our own pages is left as it was typed", (t) => {
+test("our own pages contain no unrendered Markdown", (t) => {
   const docs = new URL("../../docs/", import.meta.url);
   for (const file of readdirSync(docs).filter((name) => name.endsWith(".md"))) {
-    const { title, content } = articleOf(readFileSync(new URL(file, docs), "utf8"), () => "x");
+    const { title, content } = renderArticle(readFileSync(new URL(file, docs), "utf8"), () => "x");
     t.not(title, "", file);
     const words = content.markup
       .replaceAll(/<(pre|code)\b.*?<\/\1>/gs, "")

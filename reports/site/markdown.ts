@@ -1,4 +1,4 @@
-/** A page of the documentation as HTML. Markup within it stays text. */
+/** A documentation page rendered as HTML. Raw HTML in the Markdown source is escaped. */
 
 import MarkdownIt from "markdown-it";
 import { type Markup, trusted } from "../escape.ts";
@@ -8,17 +8,22 @@ export interface Article {
   readonly content: Markup;
 }
 
-const reader = new MarkdownIt();
+const markdownParser = new MarkdownIt();
 
-/** @param linkTo where a link leads from the page; undefined: nowhere, its words stay */
-export function articleOf(text: string, linkTo: (target: string) => string | undefined): Article {
-  const tokens = reader.parse(text, {});
+/** @param linkTo resolves a link target, or returns undefined to render only the link's text */
+export function renderArticle(
+  text: string,
+  linkTo: (target: string) => string | undefined,
+): Article {
+  const tokens = markdownParser.parse(text, {});
   let title = "";
-  for (const [place, token] of tokens.entries()) {
+  for (const [index, token] of tokens.entries()) {
     if (token.type === "heading_open") {
-      const words = (tokens[place + 1]?.children ?? []).map(({ content }) => content).join("");
-      if (token.tag === "h1") title ||= words;
-      token.attrSet("id", anchorOf(words));
+      const headingText = (tokens[index + 1]?.children ?? [])
+        .map(({ content }) => content)
+        .join("");
+      if (token.tag === "h1") title ||= headingText;
+      token.attrSet("id", toAnchor(headingText));
     }
     let isLink = false;
     for (const span of token.children ?? []) {
@@ -30,19 +35,24 @@ export function articleOf(text: string, linkTo: (target: string) => string | und
       if (!isLink && span.type.startsWith("link_")) span.hidden = true;
     }
   }
-  const html = reader.renderer.render(tokens, reader.options, {});
-  return { title, content: trusted(inFrames(html)) };
+  const html = markdownParser.renderer.render(tokens, markdownParser.options, {});
+  return { title, content: trusted(makeScrollable(html)) };
 }
 
-/** What may be wider than a phone scrolls by itself. */
-const inFrames = (html: string): string =>
+/**
+ * Makes tables and code blocks scroll horizontally, because they can be wider than a phone screen.
+ */
+const makeScrollable = (html: string): string =>
   html
     .replaceAll("<table>", '<div class="wide"><table>')
     .replaceAll("</table>", "</table></div>")
     .replaceAll("<pre>", '<pre class="wide">');
 
-/** As links name it: "Latency and refusals" is #latency-and-refusals. */
-const anchorOf = (text: string): string =>
+/**
+ * Converts a heading to its anchor. For example, "Latency and throttling" becomes
+ * #latency-and-throttling.
+ */
+const toAnchor = (text: string): string =>
   text
     .toLowerCase()
     .replace(/[^\p{L}\p{N} _-]/gu, "")

@@ -1,23 +1,23 @@
-/** Pages around the reports: what there is, and where to go on. */
+/** Renders the website's navigation pages: scenarios, claims, injected bugs and documentation. */
 
 import { countOf } from "../../properties/number-text.ts";
 import type { RunResult } from "../../properties/result.ts";
-import { type Markup, markup, type Part, trusted } from "../escape.ts";
-import { plainPage } from "../html-page.ts";
-import { table } from "../panels/table.ts";
-import { badge } from "../panels/verdict-badge.ts";
-import { articleOf } from "./markdown.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
+import { renderHtmlTable } from "../panels/table.ts";
+import { renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderArticle } from "./markdown.ts";
 
-/** A scenario's page, and what the others say of it. */
+/** The summary of a scenario's report that other pages display. */
 export interface SitePage extends Pick<RunResult, "question" | "verdict" | "sentence" | "seed"> {
   readonly name: string;
-  /** "Fail-over and leader election". */
+  /** The topic heading, such as "Failover and leader election". */
   readonly topic: string;
-  /** There is a page that compares several databases by it. */
+  /** True if a page compares several databases on this scenario. */
   readonly isCompared: boolean;
 }
 
-/** A bug on a switch, and what has to catch it. */
+/** An injectable bug and the check that must catch it. */
 export interface SiteBug {
   readonly system: string;
   readonly name: string;
@@ -29,140 +29,150 @@ export interface SiteClaim {
   readonly id: string;
   readonly group: string;
   readonly statement: string;
-  /** Names of scenarios that show it. */
+  /** The names of the scenarios that demonstrate the claim. */
   readonly scenarios: readonly string[];
 }
 
 export interface Site {
   readonly pages: readonly SitePage[];
   readonly claims: readonly SiteClaim[];
-  /** Whether there is a page that simulates by itself. */
+  /** True if the site includes the in-browser playground. */
   readonly hasPlayground: boolean;
 }
 
-/** A page of the documentation: "my-table" and its Markdown. */
+/** A documentation page: its name, such as "my-table", and its Markdown source. */
 export interface SiteArticle {
   readonly name: string;
   readonly text: string;
 }
 
-/** Of the page that compares databases by this scenario. */
-export const comparisonFile = (name: string): string => fileOf(`compare-${name}`);
+/** Returns the file name of the page that compares databases on this scenario. */
+export const getComparisonFileName = (name: string): string => toFileName(`compare-${name}`);
 
-const fileOf = (name: string): string => `${encodeURIComponent(name)}.html`;
+const toFileName = (name: string): string => `${encodeURIComponent(name)}.html`;
 
-/** @param up from the page's folder to that of the site */
-const navigation = ({ hasPlayground }: Pick<Site, "hasPlayground">, up = ""): Markup =>
+/** @param up the relative path from the page's folder to the site root */
+const renderNavigation = ({ hasPlayground }: Pick<Site, "hasPlayground">, up = ""): Markup =>
   markup`<p class="eyebrow"><a href="${up}index.html">Scenarios</a> · <a href="${up}claims.html">Claims</a> · <a href="${up}bugs.html">Injected bugs</a> · <a href="${up}docs/index.html">Documentation</a>${hasPlayground && markup` · <a href="${up}playground.html">Playground</a>`}</p>`;
 
-const grouped = <Item>(
+const groupByName = <Item>(
   items: readonly Item[],
-  nameOf: (item: Item) => string,
+  getName: (item: Item) => string,
 ): readonly (readonly [string, readonly Item[]])[] =>
-  [...new Set(items.map(nameOf))].map((name) => [
+  [...new Set(items.map(getName))].map((name) => [
     name,
-    items.filter((item) => nameOf(item) === name),
+    items.filter((item) => getName(item) === name),
   ]);
 
-export function indexPage(site: Site): string {
-  const topics = grouped(site.pages, ({ topic }) => topic).map(
+export function renderSiteIndex(site: Site): string {
+  const topics = groupByName(site.pages, ({ topic }) => topic).map(
     ([topic, pages]) =>
-      markup`<section><h2>${topic}</h2><div class="wide">${table({
+      markup`<section><h2>${topic}</h2><div class="wide">${renderHtmlTable({
         columns: [
           { head: "Question", cell: questionCell },
           {
             head: "Verdict",
             cell: ({ verdict }) =>
-              markup`<span class="${verdict}">${badge(verdict, verdict)}</span>`,
+              markup`<span class="${verdict}">${renderVerdictBadge(verdict, verdict)}</span>`,
           },
-          { head: "What came out", cell: ({ sentence }) => sentence },
+          { head: "Result", cell: ({ sentence }) => sentence },
         ],
         rows: pages,
       })}</div></section>`,
   );
-  return page("Quorate: what happens inside DynamoDB", [
-    navigation(site),
+  return renderPage("Quorate: what happens inside DynamoDB", [
+    renderNavigation(site),
     markup`<h1>What happens inside DynamoDB, and inside the databases it is compared with</h1>
-<p class="lede">${countOf(site.pages.length, "scenario")}, each a question, simulated and judged. Every page begins with a film of what matters most in the run, and names the command that repeats it.</p>`,
+<p class="lede">${countOf(site.pages.length, "scenario")}, each of which answers a question with a checked simulation. Every page starts with an animation of the key moment in the run and gives the command that reproduces it.</p>`,
     topics,
   ]);
 }
 
 const questionCell = ({ name, question, isCompared }: SitePage): Markup =>
-  markup`<a href="${fileOf(name)}">${question}</a><span class="under">${name}${isCompared && markup` · <a href="${comparisonFile(name)}">several databases side by side</a>`}</span>`;
+  markup`<a href="${toFileName(name)}">${question}</a><span class="under">${name}${isCompared && markup` · <a href="${getComparisonFileName(name)}">several databases side by side</a>`}</span>`;
 
-export function bugsPage(bugs: readonly SiteBug[], site: Pick<Site, "hasPlayground">): string {
-  const systems = grouped(bugs, ({ system }) => system).map(
-    ([system, own]) =>
-      markup`<section><h2>${system}</h2><div class="wide">${table({
+export function renderBugsPage(
+  bugs: readonly SiteBug[],
+  site: Pick<Site, "hasPlayground">,
+): string {
+  const systems = groupByName(bugs, ({ system }) => system).map(
+    ([system, systemBugs]) =>
+      markup`<section><h2>${system}</h2><div class="wide">${renderHtmlTable({
         columns: [
           { head: "Bug", cell: ({ name }) => markup`<code>${name}</code>` },
-          { head: "What the protocol does wrong", cell: ({ statement }) => statement },
+          { head: "Incorrect behavior", cell: ({ statement }) => statement },
           { head: "Caught by", cell: ({ caughtBy }) => caughtBy },
         ],
-        rows: own,
+        rows: systemBugs,
       })}</div></section>`,
   );
-  return page("Injected bugs", [
-    navigation(site),
-    markup`<h1>Bugs on switches, and the checks that catch them</h1>
-<p class="lede">A check that has never failed is untested. <code>npx quorate bugs --bug NAME</code> shows how soon each of these is caught.</p>`,
+  return renderPage("Injected bugs", [
+    renderNavigation(site),
+    markup`<h1>Injected bugs and the checks that catch them</h1>
+<p class="lede">A check that has never failed is untested. <code>npx quorate bugs --bug NAME</code> shows how quickly each bug is caught.</p>`,
     systems,
   ]);
 }
 
-export function claimsPage(site: Site): string {
-  const known = new Map(site.pages.map((each) => [each.name, each]));
-  const groups = grouped(site.claims, ({ group }) => group).map(
+export function renderClaimsPage(site: Site): string {
+  const pagesByName = new Map(site.pages.map((each) => [each.name, each]));
+  const groups = groupByName(site.claims, ({ group }) => group).map(
     ([group, claims]) =>
-      markup`<section><h2>${group}</h2><div class="wide">${table({
+      markup`<section><h2>${group}</h2><div class="wide">${renderHtmlTable({
         columns: [
           { head: "", cell: ({ id }) => id },
           { head: "Claim", cell: ({ statement }) => statement },
-          { head: "Shown by", cell: ({ scenarios }) => shownBy(scenarios, known) },
+          {
+            head: "Demonstrated by",
+            cell: ({ scenarios }) => renderScenarioLinks(scenarios, pagesByName),
+          },
         ],
         rows: claims,
       })}</div></section>`,
   );
-  return page("Claims", [
-    navigation(site),
-    markup`<h1>What engineers say about these databases, and what shows it</h1>`,
+  return renderPage("Claims", [
+    renderNavigation(site),
+    markup`<h1>Common claims about these databases, and the scenarios that test them</h1>`,
     groups,
   ]);
 }
 
-function shownBy(names: readonly string[], known: ReadonlyMap<string, SitePage>): Part {
-  if (names.length === 0) return "not shown";
+function renderScenarioLinks(
+  names: readonly string[],
+  pagesByName: ReadonlyMap<string, SitePage>,
+): MarkupPart {
+  if (names.length === 0) return "no scenario";
   return names.map((name, index) => {
-    const found = known.get(name);
-    const link = found === undefined ? name : markup`<a href="${fileOf(name)}">${name}</a>`;
+    const found = pagesByName.get(name);
+    const link = found === undefined ? name : markup`<a href="${toFileName(name)}">${name}</a>`;
     return markup`${index > 0 && ", "}${link}${found !== undefined && found.verdict !== "holds" && ` (${found.verdict})`}`;
   });
 }
 
 const articleStyle = `<style>main{max-width:860px}h1{margin:8px 0 16px}h2{margin:40px 0 8px}h3{margin:24px 0 8px}p{margin:12px 0}pre{background:var(--raised);padding:14px 18px;border-radius:4px;font-size:13px;line-height:1.45}pre code{font-size:1em}li{margin:4px 0}</style>`;
 
-/** Pages of the folder docs/, by their file names, with one that lists them. */
-export function articlePages(
+/** Renders the pages of docs/ and an index of them, keyed by file name. */
+export function renderArticlePages(
   articles: readonly SiteArticle[],
   site: Pick<Site, "hasPlayground">,
 ): ReadonlyMap<string, string> {
   const names = new Set(articles.map(({ name }) => name));
   const linkTo = (target: string): string | undefined => {
     const [, name = "", anchor = ""] = /^([\w-]+)\.md(#.*)?$/.exec(target) ?? [];
-    if (names.has(name)) return fileOf(name) + anchor;
+    if (names.has(name)) return toFileName(name) + anchor;
     return /^(https:|#)/.test(target) ? target : undefined;
   };
-  const drawn = articles.map(({ name, text }) => ({ name, ...articleOf(text, linkTo) }));
-  const listed = markup`<h1>Documentation</h1><ul>${drawn.map(({ name, title }) => markup`<li><a href="${fileOf(name)}">${title}</a></li>`)}</ul>`;
+  const rendered = articles.map(({ name, text }) => ({ name, ...renderArticle(text, linkTo) }));
+  const listed = markup`<h1>Documentation</h1><ul>${rendered.map(({ name, title }) => markup`<li><a href="${toFileName(name)}">${title}</a></li>`)}</ul>`;
   return new Map(
-    [...drawn, { name: "index", title: "Documentation", content: listed }].map(
+    [...rendered, { name: "index", title: "Documentation", content: listed }].map(
       ({ name, title, content }) => [
-        fileOf(name),
-        page(title, [trusted(articleStyle), navigation(site, "../"), content]),
+        toFileName(name),
+        renderPage(title, [trusted(articleStyle), renderNavigation(site, "../"), content]),
       ],
     ),
   );
 }
 
-const page = (title: string, content: readonly Part[]): string => plainPage(title, content).markup;
+const renderPage = (title: string, content: readonly MarkupPart[]): string =>
+  renderPlainPage(title, content).markup;

@@ -1,7 +1,7 @@
 import test from "ava";
-import { storedPage } from "./stored-page.ts";
+import { renderStoredPage } from "./stored-page.ts";
 
-test("names are text, and a list of very many runs says how many it leaves out", (t) => {
+test("names are escaped, and a very long list reports how many runs it omits", (t) => {
   const entry = {
     kind: "run",
     name: "<i>one</i>",
@@ -10,7 +10,7 @@ test("names are text, and a list of very many runs says how many it leaves out",
     verdict: "holds",
   } as const;
   const entries = Array(20_000).fill({ ...entry, sentence: "It holds. ".repeat(30) });
-  const page = storedPage({ name: "store", entries });
+  const page = renderStoredPage({ name: "store", entries });
   t.true(page.length < 2_000_000, `${page.length}`);
   t.false(page.includes("<i>"));
   t.regex(page, /1\d,\d{3} older ones not listed/);

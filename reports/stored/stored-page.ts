@@ -1,25 +1,25 @@
-/** A list of what is stored in a folder, which links the pages there. */
+/** Renders an index page that links the stored runs in a folder. */
 
 import { countOf, countText } from "../../properties/number-text.ts";
-import { type Markup, markup, type Part, trusted } from "../escape.ts";
-import { plainPage } from "../html-page.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
 import { listScript } from "../page-scripts.generated.ts";
-import { table } from "../panels/table.ts";
-import { badge } from "../panels/verdict-badge.ts";
+import { renderHtmlTable } from "../panels/table.ts";
+import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import type { StoredEntry, StoredView } from "./stored-view.ts";
 
-/** What tells such a page from somebody's own file of the same name. */
-export const storedPageSign = '<header data-page="stored">';
+/** Distinguishes a generated index from a user's own file with the same name. */
+export const storedPageMarker = '<header data-page="stored">';
 
-/** Characters of all rows together, so that the page stays below 2 MB. */
+/** The maximum number of characters in all rows, which keeps the page below 2 MB. */
 const budget = 1_500_000;
 
-/** How many of the first rows there is room for. */
-function roomFor(entries: readonly StoredEntry[]): number {
-  let left = budget;
+/** Returns how many leading entries fit in the size budget. */
+function countEntriesThatFit(entries: readonly StoredEntry[]): number {
+  let remaining = budget;
   const first = entries.findIndex(({ name, options, sentence = "", page = "" }) => {
-    left -= 250 + name.length + options.length + sentence.length + page.length;
-    return left < 0;
+    remaining -= 250 + name.length + options.length + sentence.length + page.length;
+    return remaining < 0;
   });
   return first < 0 ? entries.length : first;
 }
@@ -33,55 +33,56 @@ th[aria-sort=ascending] button::after{content:" ↑"}th[aria-sort=descending] bu
 
 const headings = { sweep: "Sweeps", run: "Runs", comparison: "Comparisons" } as const;
 
-export function storedPage({ name, entries }: StoredView): string {
-  const shown = entries.slice(0, roomFor(entries));
+export function renderStoredPage({ name, entries }: StoredView): string {
+  const shown = entries.slice(0, countEntriesThatFit(entries));
   const sections = (["sweep", "run", "comparison"] as const).map((kind) => {
     const rows = shown.filter((entry) => entry.kind === kind);
-    return rows.length > 0 && section(headings[kind], rows);
+    return rows.length > 0 && renderSection(headings[kind], rows);
   });
-  const more = entries.length - shown.length;
-  return plainPage(
+  const omitted = entries.length - shown.length;
+  return renderPlainPage(
     `Stored in ${name}`,
-    markup`${trusted(storedPageSign)}<style>${trusted(style)}</style>
-<h1>${summaryOf(entries)}</h1>
-<p class="lede">Stored in <code>${name}</code>. <code>npx quorate stored</code> makes this page; runs that are stored later are added to it.</p>
+    markup`${trusted(storedPageMarker)}<style>${trusted(style)}</style>
+<h1>${formatSummary(entries)}</h1>
+<p class="lede">Stored in <code>${name}</code>. <code>npx quorate stored</code> generates this page. Runs stored later are added to it.</p>
 </header><p class="find" hidden><label for="find">Find</label><input id="find" type="search"><output id="found" for="find"></output></p>
-${sections}${more > 0 && markup`<p class="note">${countOf(more, "older one")} not listed: <code>npx quorate stored</code> with a folder within this one lists what is there.</p>`}
+${sections}${omitted > 0 && markup`<p class="note">${countOf(omitted, "older result")} not listed. Run <code>npx quorate stored</code> on a subfolder to list its contents.</p>`}
 <script>${trusted(listScript.text)}</script>`,
     `'${listScript.digest}'`,
   ).markup;
 }
 
-/** "41 runs and 3 sweeps: 40 hold, 3 broke, 1 is unknown" */
-function summaryOf(entries: readonly StoredEntry[]): string {
-  const countThat = (isWanted: (entry: StoredEntry) => boolean) => entries.filter(isWanted).length;
+/** Formats a summary such as "41 runs and 3 sweeps: 3 failed, 1 unknown, 40 passed". */
+function formatSummary(entries: readonly StoredEntry[]): string {
+  const countMatching = (matches: (entry: StoredEntry) => boolean) =>
+    entries.filter(matches).length;
   const kinds = (["run", "sweep", "comparison"] as const)
-    .map((kind) => [kind, countThat((entry) => entry.kind === kind)] as const)
+    .map((kind) => [kind, countMatching((entry) => entry.kind === kind)] as const)
     .filter(([, count]) => count > 0)
     .map(([kind, count]) => countOf(count, kind));
   const verdicts = (
     [
-      ["broken", "broke"],
+      ["broken", "failed"],
       ["unknown", "unknown"],
-      ["holds", "held"],
+      ["holds", "passed"],
     ] as const
   )
-    .map(([verdict, word]) => [countThat((entry) => entry.verdict === verdict), word] as const)
+    .map(([verdict, word]) => [countMatching((entry) => entry.verdict === verdict), word] as const)
     .filter(([count]) => count > 0)
     .map(([count, word]) => `${countText(count)} ${word}`);
   return `${kinds.join(" and ")}${verdicts.length > 0 ? `: ${verdicts.join(", ")}` : ""}`;
 }
 
-const section = (heading: string, rows: readonly StoredEntry[]): Markup =>
-  markup`<section><h2>${heading}</h2><div class="wide" tabindex="0">${table({
+const renderSection = (heading: string, rows: readonly StoredEntry[]): Markup =>
+  markup`<section><h2>${heading}</h2><div class="wide" tabindex="0">${renderHtmlTable({
     attributes: markup` class="stored"`,
     columns: [
       { head: "Scenario", cell: nameCell },
       { head: "Seed", cell: ({ seeds }) => seeds },
-      { head: "Verdict", cell: ({ verdict }) => verdict && badge(verdict) },
-      { head: "What came out", cell: ({ sentence }) => sentence },
+      { head: "Verdict", cell: ({ verdict }) => verdict && renderVerdictBadge(verdict) },
+      { head: "Result", cell: ({ sentence }) => sentence },
       ...(rows.some(({ date }) => date !== undefined)
-        ? [{ head: "When, UTC", cell: ({ date }: StoredEntry): Part => date }]
+        ? [{ head: "Date (UTC)", cell: ({ date }: StoredEntry): MarkupPart => date }]
         : []),
     ],
     rows,

@@ -1,27 +1,27 @@
-/** What lies in a folder of stored runs, as plain data. */
+/** The contents of a folder of stored runs, as plain data. */
 
 import type { Verdict } from "../../properties/property.ts";
 
 export interface StoredEntry {
   readonly kind: "sweep" | "run" | "comparison";
-  /** A run's scenario, or a sweep's, if it has one; else "9 scenarios". */
+  /** The scenario name, or a count such as "9 scenarios" for a sweep over several. */
   readonly name: string;
-  /** "7", or "1 to 100". */
+  /** For example, "7" or "1 to 100". */
   readonly seeds: string;
-  /** What else was asked for, as on a command line. */
+  /** The other options, in command-line form. */
   readonly options: string;
-  /** Absent: the folder does not say. */
+  /** Missing if the folder does not record a verdict. */
   readonly verdict?: Verdict;
   readonly sentence?: string;
-  /** "2026-12-23 23:10:34", in UTC; absent: it was not stored. */
+  /** A UTC time such as "2026-12-23 23:10:34". Missing if no date was stored. */
   readonly date?: string;
-  /** Address of its page, seen from the list; absent: there is none. */
+  /** The URL of the entry's page, relative to the index. Missing if it has no page. */
   readonly page?: string;
 }
 
 export interface StoredView {
-  /** Of the folder. */
+  /** The name of the folder. */
   readonly name: string;
-  /** In the order in which they are listed. */
+  /** In display order. */
   readonly entries: readonly StoredEntry[];
 }

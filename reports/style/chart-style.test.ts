@@ -4,11 +4,11 @@ import { chartStyle } from "./chart-style.ts";
 import { pageStyle } from "./page-style.ts";
 import { theme } from "./theme.ts";
 
-test("the style of the stored pictures is the style of the report", (t) => {
+test("the golden charts use the same style sheet as the report", (t) => {
   matchesGoldenStyle(t);
 });
 
-test("every colour that a style asks for has a light and a dark value", (t) => {
+test("every color that a style uses has a light and a dark value", (t) => {
   const [light = "", dark = ""] = theme.split("@media");
   const local = new Set(["sans", "mono", "ballot", "stroke", "tone", "tone-soft", "tone-tint"]);
   for (const [, name = ""] of (pageStyle + chartStyle).matchAll(/var\(--([a-z0-9-]+)\)/g)) {

@@ -1,10 +1,10 @@
-/** How charts look. They name what a shape means, never its colour. */
+/** The style sheet for charts. Class names describe what a shape means, not its color. */
 
 const families = ["kill", "pause", "cut", "packet", "disk", "clock", "other"] as const;
-const ballotColours = ["b0", "b1", "b2", "b3", "b4", "b5"] as const;
+const ballotColors = ["b0", "b1", "b2", "b3", "b4", "b5"] as const;
 const messageGroups = ["request", "replication", "membership", "background"] as const;
 
-const each = (names: readonly string[], rule: (name: string) => string): string =>
+const joinRules = (names: readonly string[], rule: (name: string) => string): string =>
   names.map(rule).join("");
 
 export const chartStyle = `
@@ -19,8 +19,8 @@ svg text{paint-order:stroke}
 .diagonal{fill:url(#diagonal)}.vertical{fill:url(#vertical)}.dots{fill:url(#dots)}
 .ok.fill{fill:var(--ok-fill)}.unknown.fill{fill:var(--unknown)}.failed.fill{fill:var(--failed)}
 .fault .tint{opacity:.17}.fault .edge{fill:none;opacity:.75}.fault .band{opacity:.62}.band-name,.in-band{fill:var(--soft)}.in-band{fill:var(--ink)}
-${each(families, (name) => `.${name} .tint,.${name} .band{fill:var(--${name})}.${name} .edge{stroke:var(--${name})}`)}
-.ballot{--ballot:var(--faint)}${each(ballotColours, (name) => `.ballot.${name}{--ballot:var(--${name})}`)}
+${joinRules(families, (name) => `.${name} .tint,.${name} .band{fill:var(--${name})}.${name} .edge{stroke:var(--${name})}`)}
+.ballot{--ballot:var(--faint)}${joinRules(ballotColors, (name) => `.ballot.${name}{--ballot:var(--${name})}`)}
 .ballot .solid{fill:var(--ballot)}.ballot .hollow{fill:var(--paper);stroke:var(--ballot);stroke-width:1.4}.ballot .doubtful{stroke-dasharray:3 2}.gone{stroke:var(--faint);stroke-width:1.5;stroke-dasharray:1.5 4}
 .ballot .still{fill:var(--faint)}.ballot .dashed{fill:none;stroke:var(--ballot);stroke-dasharray:3 3}
 .ballot .hole{fill:var(--paper)}.ballot .cross{stroke:var(--ink);stroke-width:1.6;fill:none}.on-solid{fill:var(--paper);font-weight:600}
@@ -43,7 +43,7 @@ ${each(families, (name) => `.${name} .tint,.${name} .band{fill:var(--${name})}.$
 .ring{fill:none;stroke:var(--failed);stroke-width:2.4}.ring-name circle{fill:var(--failed)}.op .ring-name text{stroke:none;fill:var(--paper);font:600 11px var(--sans)}
 .order path{fill:none;stroke:var(--ink);stroke-dasharray:2 2}.order circle{fill:var(--ink)}.order text{fill:var(--paper);font-size:9px}.order{pointer-events:none}
 .life{stroke:var(--hair);stroke-width:1.5;fill:none}.role-name{font-weight:600;font-size:12px}
-.message{--stroke:var(--soft)}${each(messageGroups, (name) => `.message.${name}{--stroke:var(--${name})}`)}
+.message{--stroke:var(--soft)}${joinRules(messageGroups, (name) => `.message.${name}{--stroke:var(--${name})}`)}
 .message .shaft{stroke:var(--stroke);fill:none;stroke-width:1.2}.message .head{fill:var(--stroke)}.message text{fill:var(--ink);font-size:10px;stroke:var(--paper);stroke-width:3px}
 .message.membership .shaft{stroke-dasharray:7 2}.message.background .shaft{stroke-dasharray:2 2}.message.request .shaft{stroke-width:1.9}.message.in-flight .shaft{opacity:.6}
 .message .cross{stroke:var(--failed);stroke-width:2.2;fill:none}.message.dropped text{fill:var(--soft)}

@@ -1,4 +1,7 @@
-/** How the page is set: five sizes of type, hair lines rather than boxes, figures in columns. */
+/**
+ * The style sheet for pages. It uses five font sizes, hairlines instead of boxes, and tabular
+ * numerals.
+ */
 
 export const pageStyle = `
 :root{--sans:system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica Neue",Arial,sans-serif;--mono:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",monospace}

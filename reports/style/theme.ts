@@ -1,6 +1,6 @@
 /**
- * Colours, by what they mean. Blue, orange and pink for ok, unknown and failed keep apart for
- * colour-blind readers too; ballots have six colours that are none of these.
+ * Semantic colors. Blue, orange and pink (ok, unknown and failed) remain distinguishable for
+ * color-blind readers. Ballots use six other colors.
  */
 
 const light = `
@@ -21,6 +21,6 @@ const dark = `
 --kill:#a86f80;--pause:#8874b8;--cut:#a38747;--packet:#83a044;--disk:#8e8270;--clock:#4f9c84;--other:#6d7682;
 --background:#8b95a3;--replication:#2ca698;--membership:#9a7ed6;--request:#6ca8f0;`;
 
-/** Light on paper, whatever the screen prefers. */
+/** Printing always uses the light theme. */
 export const theme = `:root{color-scheme:light dark;${light}}
 @media screen and (prefers-color-scheme:dark){:root{${dark}}}`;

@@ -1,67 +1,69 @@
-/** The runs of a scenario as the cells of a grid: one for each seed, or, of very many, for several. */
+/**
+ * Groups a scenario's runs into grid cells. A cell is one seed, or several seeds in a large sweep.
+ */
 
 import type { SeedResult, SeedRun, SweepView } from "./sweep-view.ts";
 
-/** What was judged of some seeds in a row; coloured by the worst. */
+/** The results of a range of consecutive seeds. The cell is colored by the worst result. */
 export interface GridSquare {
   readonly first: number;
   readonly last: number;
   readonly runs: number;
-  /** Undefined: none of them was judged. */
+  /** Undefined if none of the seeds was run. */
   readonly result: SeedResult | undefined;
-  /** How many have that result, and the first of them. */
+  /** The number of runs with that result. `run` is the first of them. */
   readonly count: number;
   readonly run: SeedRun | undefined;
 }
 
 export interface GridShape {
   readonly columns: number;
-  /** Seeds in a cell. */
+  /** The number of seeds per cell. */
   readonly seeds: number;
 }
 
-/** More would be too small to see, and make the page slow. */
-const mostCells = 10_000;
+/** More cells would be too small to see and would slow down the page. */
+const maxCells = 10_000;
 
-/** The same for all scenarios, so that a column is the same seeds in each. */
-export function gridShape({ scenarios, seeds }: SweepView): GridShape {
+/** Chooses one shape for all scenarios, so that a column covers the same seeds in each. */
+export function chooseGridShape({ scenarios, seeds }: SweepView): GridShape {
   const count = seeds.last - seeds.first + 1;
   const columns = count <= 500 && scenarios.length === 1 ? 50 : 100;
-  const rows = Math.max(1, Math.floor(mostCells / columns / scenarios.length));
+  const rows = Math.max(1, Math.floor(maxCells / columns / scenarios.length));
   return { columns, seeds: roundUp(count / (columns * rows)) };
 }
 
-/** 1, 2, 5, 10, 20 and so on. */
-function roundUp(least: number): number {
+/** Rounds up to the next number in the series 1, 2, 5, 10, 20 and so on. */
+function roundUp(min: number): number {
   for (let unit = 1; ; unit *= 10) {
-    const step = [1, 2, 5].find((times) => times * unit >= least);
+    const step = [1, 2, 5].find((times) => times * unit >= min);
     if (step !== undefined) return step * unit;
   }
 }
 
-const results: readonly SeedResult[] = ["crash", "broken", "unknown", "holds"];
+const resultsWorstFirst: readonly SeedResult[] = ["crash", "broken", "unknown", "holds"];
 
-export function gridSquares(
+export function groupIntoGridSquares(
   runs: readonly SeedRun[],
   { first, last }: SweepView["seeds"],
   { seeds }: GridShape,
 ): readonly GridSquare[] {
-  const among: SeedRun[][] = Array.from(
+  const runsByCell: SeedRun[][] = Array.from(
     { length: Math.ceil((last - first + 1) / seeds) },
     () => [],
   );
-  for (const run of runs) among[Math.floor((run.seed - first) / seeds)]?.push(run);
-  return among.map((own, index) => {
-    const result = results.find((each) => own.some((run) => run.result === each));
-    const such = own.filter((run) => run.result === result);
+  for (const run of runs) runsByCell[Math.floor((run.seed - first) / seeds)]?.push(run);
+  return runsByCell.map((cellRuns, index) => {
+    const result = resultsWorstFirst.find((each) => cellRuns.some((run) => run.result === each));
+    const worstRuns = cellRuns.filter((run) => run.result === result);
     const from = first + index * seeds;
     return {
       first: from,
       last: Math.min(last, from + seeds - 1),
-      runs: own.length,
+      runs: cellRuns.length,
       result,
-      count: such.length,
-      run: such[0],
+      count: worstRuns.length,
+      run: worstRuns[0],
     };
   });
 }

@@ -1,6 +1,8 @@
+/** Draws the results of a sweep as a grid of seeds. */
+
 import { countText } from "../../properties/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
-import { legend } from "../drawing/legend.ts";
+import { renderLegend } from "../drawing/legend.ts";
 import { fitText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { GridShape, GridSquare } from "./grid-squares.ts";
@@ -11,22 +13,22 @@ export interface GridRows {
   readonly cells: readonly GridSquare[];
 }
 
-/** Where a cell is, for the script too. */
-export interface GridPlace {
+/** The geometry of the grid. The browser script uses it too. */
+export interface GridLayout {
   readonly left: number;
   readonly step: number;
   readonly columns: number;
-  /** The upper edge of each scenario's first row. */
+  /** The top edge of each scenario's first row. */
   readonly tops: readonly number[];
 }
 
-/** Large enough for a finger, where there are few. */
-const mostStep = 21;
+/** The maximum cell pitch, which is large enough for a touch target. */
+const maxStep = 21;
 const axisHeight = 20;
 
-export function gridPlace(scenarios: readonly GridRows[], { columns }: GridShape): GridPlace {
+export function layOutGrid(scenarios: readonly GridRows[], { columns }: GridShape): GridLayout {
   const left = scenarios.length === 1 ? 64 : 236;
-  const step = Math.min(mostStep, (chartWidth - left) / columns);
+  const step = Math.min(maxStep, (chartWidth - left) / columns);
   const tops: number[] = [];
   let top = axisHeight;
   for (const { cells } of scenarios) {
@@ -37,27 +39,32 @@ export function gridPlace(scenarios: readonly GridRows[], { columns }: GridShape
   return { left, step, columns, tops: [...tops, top] };
 }
 
-/** A square for each cell: those of one result in a row are one dashed line, which keeps pages small. */
-export function seedGrid(scenarios: readonly GridRows[], shape: GridShape): Markup {
-  const place = gridPlace(scenarios, shape);
-  const height = place.tops.at(-1)! + 4;
+/**
+ * Draws a square for each cell. Adjacent cells with the same result become one dashed line, which
+ * keeps the page small.
+ */
+export function drawSeedGrid(scenarios: readonly GridRows[], shape: GridShape): Markup {
+  const layout = layOutGrid(scenarios, shape);
+  const height = layout.tops.at(-1)! + 4;
   const drawn = (["holds", "unknown", "broken", "crash", "none"] as const).map((result) => {
-    const lines = scenarios.flatMap(({ cells }, index) => linesOf(cells, result, place, index));
+    const lines = scenarios.flatMap(({ cells }, index) =>
+      buildPathSegments(cells, result, layout, index),
+    );
     return lines.length === 0
       ? ""
       : markup`<path class="seeds ${result}" d="${lines.join("")}"/>${patterned.has(result) && markup`<path class="seeds over-${result}" d="${lines.join("")}"/>`}`;
   });
-  const size = place.step - 1.5;
+  const size = layout.step - 1.5;
   return markup`<svg id="grid" viewBox="0 0 ${chartWidth} ${height}" role="img" aria-label="Seeds by result; the form below says the same in words" style="--cell:${String(size)};--gap:1.5">
-${axis(scenarios, shape, place)}${drawn}<rect id="ring" class="ring" width="${size + 3}" height="${size + 3}" visibility="hidden"/></svg>`;
+${drawAxis(scenarios, shape, layout)}${drawn}<rect id="ring" class="ring" width="${size + 3}" height="${size + 3}" visibility="hidden"/></svg>`;
 }
 
 const patterned: ReadonlySet<string> = new Set(["unknown", "broken", "crash"]);
 
-function linesOf(
+function buildPathSegments(
   cells: readonly GridSquare[],
   wanted: SeedResult | "none",
-  { left, step, columns, tops }: GridPlace,
+  { left, step, columns, tops }: GridLayout,
   scenario: number,
 ): readonly string[] {
   const lines: string[] = [];
@@ -74,26 +81,28 @@ function linesOf(
     if (isWanted) {
       const y = tops[scenario]! + (Math.floor(from / columns) + 0.5) * step;
       const x = left + (from % columns) * step;
-      // Without the gap behind the last one.
-      lines.push(`M${shortText(x)} ${shortText(y)}h${shortText((until - from) * step - 1.5)}`);
+      // Omit the gap after the last cell.
+      lines.push(
+        `M${formatCoordinate(x)} ${formatCoordinate(y)}h${formatCoordinate((until - from) * step - 1.5)}`,
+      );
     }
     from = until;
   }
   return lines;
 }
 
-const shortText = (coordinate: number): string => String(Math.round(coordinate * 100) / 100);
+const formatCoordinate = (coordinate: number): string => String(Math.round(coordinate * 100) / 100);
 
-function axis(
+function drawAxis(
   scenarios: readonly GridRows[],
   { columns, seeds }: GridShape,
-  { left, step, tops }: GridPlace,
+  { left, step, tops }: GridLayout,
 ): Markup {
   const [{ cells } = { cells: [] }] = scenarios;
   const first = cells[0]?.first ?? 0;
   const rows = Math.ceil(cells.length / columns);
   const every = columns / 10;
-  // Where rows have names of their own, a column has the same seeds in each scenario.
+  // When rows are labeled by scenario, each column covers the same seeds in every scenario.
   const heads = Array.from({ length: 10 }, (_, index) => index * every)
     .filter((column) => column < cells.length && (rows === 1 || scenarios.length > 1))
     .map(
@@ -116,25 +125,25 @@ function axis(
 `;
 }
 
-const texts: Readonly<Record<SeedResult | "none", string>> = {
-  holds: "every check held",
-  unknown: "a check could not be judged",
-  broken: "a check broke",
+const resultLabels: Readonly<Record<SeedResult | "none", string>> = {
+  holds: "all checks passed",
+  unknown: "a check was inconclusive",
+  broken: "a check failed",
   crash: "quorate itself crashed",
-  none: "not judged",
+  none: "not run",
 };
 
-/** The results that there are. */
-export function gridLegend(scenarios: readonly GridRows[]): Markup {
+/** Renders a legend of the results that occur in the grid. */
+export function renderGridLegend(scenarios: readonly GridRows[]): Markup {
   const found = new Set(
     scenarios.flatMap(({ cells }) => cells.map(({ result }) => result ?? "none")),
   );
-  return legend(
+  return renderLegend(
     (["holds", "unknown", "broken", "crash", "none"] as const)
       .filter((result) => found.has(result))
       .map((result) => ({
         shape: markup`<g style="--cell:14;--gap:1.5"><path class="seeds ${result}" d="M6 8h14"/>${patterned.has(result) && markup`<path class="seeds over-${result}" d="M6 8h14"/>`}</g>`,
-        text: texts[result],
+        text: resultLabels[result],
       })),
   );
 }

@@ -1,10 +1,10 @@
 import test from "ava";
-import { barriers, openBrowser, openPage } from "../browser.test-helper.ts";
-import { sweepAnswer } from "./sweep-answer.ts";
-import { sweepPage } from "./sweep-page.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { renderSweepPage } from "./sweep-page.ts";
+import { summarizeSweep } from "./sweep-summary.ts";
 import type { SeedResult, SweepView } from "./sweep-view.ts";
 
-/** One letter a seed, one text a scenario: h for "holds". */
+/** Takes one string per scenario with one letter per seed, such as h for "holds". */
 function sweepOf(...scenarios: readonly string[]): SweepView {
   const results: Readonly<Record<string, SeedResult>> = {
     h: "holds",
@@ -58,22 +58,22 @@ for (const [letters, answer] of [
   ],
 ] as const) {
   test(`${letters.join(" and ")}: ${answer}`, (t) => {
-    t.is(sweepAnswer(sweepOf(...letters)), answer);
+    t.is(summarizeSweep(sweepOf(...letters)), answer);
   });
 }
 
-test("pages of very many seeds stay small: a square is several of them then", (t) => {
+test("a page with very many seeds stays small by grouping several seeds per square", (t) => {
   const alternating = "hb".repeat(100_000);
   for (const scenarios of [[alternating], Array(120).fill("hbhu".repeat(500))]) {
-    const page = sweepPage(sweepOf(...scenarios));
+    const page = renderSweepPage(sweepOf(...scenarios));
     t.true(page.length < 1_000_000, `${page.length}`);
   }
 });
 
-test("a seed chosen in the grid or by its number shows its command [needs chromium]", async (t) => {
+test("selecting a seed in the grid or by number shows its command [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
-  const text = sweepPage(sweepOf(`${"h".repeat(60)}b${"h".repeat(9)}-`, "h".repeat(71)));
-  const mixed = await openPage(t, browser, sweepPage(sweepOf("hub")));
+  const text = renderSweepPage(sweepOf(`${"h".repeat(60)}b${"h".repeat(9)}-`, "h".repeat(71)));
+  const mixed = await openPage(t, browser, renderSweepPage(sweepOf("hub")));
   t.regex((await mixed.page.locator("#said").textContent()) ?? "", /seed 3 broke/);
   const { page, errors, requests } = await openPage(t, browser, text);
   const command = () => page.locator("#replay").textContent();
@@ -98,14 +98,14 @@ for (const [name, look] of [
   ["dark", { colorScheme: "dark" }],
   ["a phone", { colorScheme: "light", viewport: { width: 390, height: 844 } }],
 ] as const) {
-  test(`everybody can read the page of a sweep: ${name} [needs chromium]`, async (t) => {
+  test(`the sweep page is accessible: ${name} [needs chromium]`, async (t) => {
     const browser = await openBrowser(t);
     const view = sweepOf("hhbu", "chh-");
     const coverage = { growth: [5, 5, 9], moves: 4, groups: 3, marks: 2, plateau: 0 };
     const more = { marksNeverLeft: ["split-begun"], sometimes: [] };
-    const text = sweepPage({ ...view, coverage: { ...coverage, ...more } });
+    const text = renderSweepPage({ ...view, coverage: { ...coverage, ...more } });
     const { page, errors } = await openPage(t, browser, text, look);
-    t.deepEqual(await barriers(page), []);
+    t.deepEqual(await findAccessibilityViolations(page), []);
     t.deepEqual(errors, []);
     const sideways = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
     t.is(await page.evaluate(sideways), 0);

@@ -1,21 +1,21 @@
-/** Many runs as one page: what held and what broke, a grid of seeds, and each kind of failure. */
+/** Renders a sweep as one page: a summary, a grid of seeds, and each kind of failure. */
 
 import { describeSearchEvidence } from "../../properties/evidence.ts";
 import { countOf, countText, instantText } from "../../properties/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
-import { escapeScript, join, type Markup, markup, type Part, trusted } from "../escape.ts";
-import { plainPage } from "../html-page.ts";
+import { escapeScript, join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
+import { renderPlainPage } from "../html-page.ts";
 import { sweepScript } from "../page-scripts.generated.ts";
-import { evidenceList } from "../panels/evidence-list.ts";
-import { badge, capitalised, glyphOf } from "../panels/verdict-badge.ts";
-import { coverageSection } from "./coverage-section.ts";
-import { type GridSquare, gridShape, gridSquares } from "./grid-squares.ts";
-import { type GridRows, gridLegend, gridPlace, seedGrid } from "./seed-grid.ts";
-import { sweepAnswer, sweepCause } from "./sweep-answer.ts";
+import { renderEvidenceList } from "../panels/evidence-list.ts";
+import { capitalizeFirst, getVerdictGlyph, renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderCoverageSection } from "./coverage-section.ts";
+import { chooseGridShape, type GridSquare, groupIntoGridSquares } from "./grid-squares.ts";
+import { drawSeedGrid, type GridRows, layOutGrid, renderGridLegend } from "./seed-grid.ts";
+import { describeSweepConfidence, summarizeSweep } from "./sweep-summary.ts";
 import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-view.ts";
 
-/** What tells such a page from somebody's own file of the same name. */
-export const sweepPageSign = '<header data-page="sweep">';
+/** Distinguishes a generated page from a user's own file with the same name. */
+export const sweepPageMarker = '<header data-page="sweep">';
 
 const style = `
 .seeds{fill:none;stroke-width:var(--cell);stroke-dasharray:var(--cell) var(--gap)}#grid{cursor:pointer}
@@ -26,58 +26,58 @@ const style = `
 .failure{margin-top:28px;padding-left:18px;border-left:4px solid var(--tone)}.failure h3{overflow-wrap:anywhere}.failure p{margin-top:6px;overflow-wrap:anywhere}.failure ol{margin:8px 0 0;padding-left:24px;font-size:13px;overflow-wrap:anywhere}
 `;
 
-export function sweepPage(view: SweepView): string {
+export function renderSweepPage(view: SweepView): string {
   const { scenarios, seeds, verdict, version, command } = view;
   const name = scenarios.length === 1 ? scenarios[0]!.name : countOf(scenarios.length, "scenario");
   const span =
     seeds.first === seeds.last
       ? `seed ${seeds.first}`
       : `seeds ${seeds.first} to ${countText(seeds.last)}`;
-  return plainPage(
-    `${glyphOf(verdict)} ${name}, ${span}: quorate sweep`,
-    markup`${trusted(sweepPageSign)}<style>${trusted(style)}</style>
+  return renderPlainPage(
+    `${getVerdictGlyph(verdict)} ${name}, ${span}: quorate sweep`,
+    markup`${trusted(sweepPageMarker)}<style>${trusted(style)}</style>
 <p class="eyebrow">${version} · sweep</p>
 <h1>${name} on ${span}</h1>
-<div class="verdict ${verdict}">${badge(verdict, capitalised(verdict))}<div><p class="answer">${sweepAnswer(view)}</p><p class="cause">${sweepCause(view)}</p></div></div>
-</header>${patternSheet}${gridSection(view)}${failureSection(view)}${evidenceSection(view)}${view.coverage && coverageSection(view.coverage, view.runs)}
+<div class="verdict ${verdict}">${renderVerdictBadge(verdict, capitalizeFirst(verdict))}<div><p class="answer">${summarizeSweep(view)}</p><p class="cause">${describeSweepConfidence(view)}</p></div></div>
+</header>${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
-<p class="small soft source">In the folder that this page was written to: <a href="results.jsonl">results.jsonl</a> has a line for every run. The same version, seeds and settings give this page again, byte for byte.</p></section>
+<p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run. The same version, seeds and settings reproduce this page byte for byte.</p></section>
 <script>${trusted(sweepScript.text)}</script>`,
     `'${sweepScript.digest}'`,
   ).markup;
 }
 
-const evidenceSection = ({ evidence }: SweepView): Markup | undefined =>
+const renderEvidenceSection = ({ evidence }: SweepView): Markup | undefined =>
   evidence &&
-  markup`<section id="evidence"><h2>What was tested</h2>${evidenceList(describeSearchEvidence(evidence))}</section>`;
+  markup`<section id="evidence"><h2>What was tested</h2>${renderEvidenceList(describeSearchEvidence(evidence))}</section>`;
 
-function gridSection(view: SweepView): Markup {
+function renderGridSection(view: SweepView): Markup {
   const { scenarios, seeds, failures } = view;
-  const shape = gridShape(view);
+  const shape = chooseGridShape(view);
   const rows: readonly GridRows[] = scenarios.map(({ name, runs }) => ({
     name,
-    cells: gridSquares(runs, seeds, shape),
+    cells: groupIntoGridSquares(runs, seeds, shape),
   }));
   const data = {
     scenarios: scenarios.map(({ name, replay }, index) => ({
       name,
       replay,
-      ...squareData(rows[index]!.cells),
+      ...encodeCells(rows[index]!.cells),
     })),
-    failures: failures.map(checkText),
+    failures: failures.map(formatCheckName),
     seeds: [seeds.first, seeds.last],
     per: shape.seeds,
-    place: gridPlace(rows, shape),
+    place: layOutGrid(rows, shape),
   };
-  const of =
+  const caption =
     shape.seeds === 1
-      ? "A square is a seed"
-      : `A square is ${shape.seeds} seeds, coloured by the worst`;
+      ? "Each square is one seed"
+      : `Each square is ${shape.seeds} seeds, colored by the worst result`;
   const [first] = scenarios;
   const start = first?.runs.find(({ result }) => result !== "holds") ?? first?.runs[0];
   const command = first === undefined ? "" : first.replay.join(String(start?.seed ?? seeds.first));
-  return markup`<section id="seeds"><h2>Every seed</h2><p class="lede">${of}; choose one for the command that runs it again.</p>
-${gridLegend(rows)}<div class="wide" tabindex="0">${seedGrid(rows, shape)}</div>
+  return markup`<section id="seeds"><h2>Every seed</h2><p class="lede">${caption}. Select a square to see the command that reproduces it.</p>
+${renderGridLegend(rows)}<div class="wide" tabindex="0">${drawSeedGrid(rows, shape)}</div>
 <form id="choice" hidden><label${scenarios.length === 1 && markup` hidden`}>Scenario<select name="scenario">${scenarios.map(({ name }, index) => markup`<option value="${String(index)}">${name}</option>`)}</select></label><label>Seed<input type="number" name="seed" min="${String(seeds.first)}" max="${String(seeds.last)}"></label><button type="button" id="earlier">Earlier failure</button><button type="button" id="later">Next failure</button></form>
 <p id="said" role="status"></p>
 <p class="replay"><code id="replay">${command}</code><button type="button" data-copy="replay" hidden>Copy</button><a id="page" hidden>Its report</a></p>
@@ -87,8 +87,11 @@ ${gridLegend(rows)}<div class="wide" tabindex="0">${seedGrid(rows, shape)}</div>
 
 const letters = { holds: "h", broken: "b", unknown: "u", crash: "c" } as const;
 
-/** A letter for each cell, and more of those that are no single run that holds. */
-function squareData(cells: readonly GridSquare[]) {
+/**
+ * Encodes one letter per cell, plus details for cells that failed, are incomplete or have a stored
+ * report.
+ */
+function encodeCells(cells: readonly GridSquare[]) {
   const more = cells.flatMap(({ first, last, runs, result, count, run }, index) => {
     const isPlain = result === "holds" && runs === last - first + 1 && run?.page === undefined;
     if (run === undefined || isPlain) return [];
@@ -100,28 +103,28 @@ function squareData(cells: readonly GridSquare[]) {
   };
 }
 
-const checkText = ({ property, case: inCase }: Omit<FailedCheck, "scenario">): string =>
+const formatCheckName = ({ property, case: inCase }: Omit<FailedCheck, "scenario">): string =>
   inCase === "" ? property : `${property} (${inCase})`;
 
-/** Hundreds of kinds are one cause, most likely; the results have them all. */
-const mostKinds = 40;
+/** Hundreds of failure kinds most likely share one cause. The results file lists them all. */
+const maxFailureKinds = 40;
 
-function failureSection({ failures, idle, scenarios }: SweepView): Markup | undefined {
+function renderFailureSection({ failures, idle, scenarios }: SweepView): Markup | undefined {
   if (failures.length + idle.length === 0) return undefined;
   const isOne = scenarios.length === 1;
-  const more = failures.length - mostKinds;
-  return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">The same check in the same case is likely to be one mistake.</p>
-${failures.slice(0, mostKinds).map((failure, index) => failureArticle(failure, index, isOne))}${more > 0 && markup`<p class="note">${countOf(more, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
+  const more = failures.length - maxFailureKinds;
+  return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
+${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, isOne))}${more > 0 && markup`<p class="note">${countOf(more, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
   ({ scenario, ...check }) =>
-    markup`<article class="failure unknown"><h3>${badge("unknown", "did not fail")} ${!isOne && `${scenario}: `}${checkText(check)}</h3><p>A control run is to break it on some seed, or the check shows nothing; it held on all of them.</p></article>
+    markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isOne && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
 `,
 )}</section>
 `;
 }
 
-const said = { broken: "broke", unknown: "not judged", crash: "crashed" } as const;
+const resultLabels = { broken: "failed", unknown: "inconclusive", crash: "crashed" } as const;
 
-function failureArticle(failure: FailureKind, index: number, isOne: boolean): Markup {
+function renderFailure(failure: FailureKind, index: number, isOne: boolean): Markup {
   const { result, scenario, runs, smallestSeed, soonest, shrunk } = failure;
   const tone = result === "unknown" ? "unknown" : "broken";
   const link = (seed: number): Markup => {
@@ -129,15 +132,15 @@ function failureArticle(failure: FailureKind, index: number, isOne: boolean): Ma
     return markup`<a href="#${query.toString()}">${String(seed)}</a>`;
   };
   const id = `replay-${index + 1}`;
-  return markup`<article class="failure ${tone}"><h3>${badge(tone, said[result])} ${!isOne && `${scenario}: `}${checkText(failure)}</h3>
-<p>On ${countOf(runs, "seed")}, the smallest ${link(smallestSeed)}. Soonest on seed ${link(soonest.seed)}${result !== "crash" && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
-<p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && shrunkPart(shrunk)}</article>
+  return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isOne && `${scenario}: `}${formatCheckName(failure)}</h3>
+<p>Occurred on ${countOf(runs, "seed")} (lowest: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
+<p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && renderShrunkRun(shrunk)}</article>
 `;
 }
 
-function shrunkPart({ file, replay, operations, faults }: ShrunkView): Markup {
-  const lines: readonly Part[] = [...operations, ...faults].slice(0, 60);
+function renderShrunkRun({ file, replay, operations, faults }: ShrunkView): Markup {
+  const lines: readonly MarkupPart[] = [...operations, ...faults].slice(0, 60);
   return markup`
-<p>It takes no more than ${countOf(operations.length, "operation")} and ${countOf(faults.length, "fault")} to fail: <code>${replay}</code> (<a href="${file}">the file</a>)</p>
+<p>The minimal failing run has ${countOf(operations.length, "operation")} and ${countOf(faults.length, "fault")}: <code>${replay}</code> (<a href="${file}">the file</a>)</p>
 <ol>${join(lines.map((line) => markup`<li>${line}</li>`))}</ol>`;
 }

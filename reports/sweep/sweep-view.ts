@@ -1,4 +1,4 @@
-/** What a page of a sweep is drawn from, as plain data. */
+/** The input of the sweep page, as plain data. */
 
 import type { SearchEvidence } from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
@@ -6,58 +6,60 @@ import type { Verdict } from "../../properties/property.ts";
 export type SeedResult = Verdict | "crash";
 
 export interface SweepView {
-  /** "quorate 0.1.0". */
+  /** For example, "quorate 0.1.0". */
   readonly version: string;
-  /** The line that judges the same runs again. */
+  /** The command that repeats the sweep. */
   readonly command: string;
   readonly seeds: { readonly first: number; readonly last: number };
   readonly verdict: Verdict;
   readonly runs: number;
   readonly planned: number;
-  /** "fewer than 0.3 %": of all seeds, those that fail a check, with 95 % confidence. */
+  /**
+   * The 95% confidence bound on the share of seeds that fail a check, such as "fewer than 0.3 %".
+   */
   readonly share: string;
   readonly scenarios: readonly SweptScenario[];
   readonly failures: readonly FailureKind[];
-  /** Checks that control runs were to break, and broke on no seed. */
+  /** Checks that were expected to fail in a control run but passed on every seed. */
   readonly idle: readonly FailedCheck[];
   readonly evidence?: SearchEvidence;
-  /** Absent: it was not measured. */
+  /** Missing if coverage was not measured. */
   readonly coverage?: CoverageView;
 }
 
 export interface SweptScenario {
   readonly name: string;
-  /** The line that runs a seed of it again: what stands before the seed, and behind it. */
+  /** The replay command, split into the text before and after the seed. */
   readonly replay: readonly [before: string, after: string];
-  /** In the order of their seeds. */
+  /** Sorted by seed. */
   readonly runs: readonly SeedRun[];
 }
 
 export interface SeedRun {
   readonly seed: number;
   readonly result: SeedResult;
-  /** Places in the sweep's list of failures. */
+  /** Indexes into the sweep's list of failures. */
   readonly failures: readonly number[];
-  /** Address of its report, where one is stored. */
+  /** The URL of the run's report, if one was stored. */
   readonly page?: string;
 }
 
-/** A check of a scenario's case; of a crash its error, in no case. */
+/** A check in one case of a scenario. For a crash, `property` is the error and `case` is empty. */
 export interface FailedCheck {
   readonly scenario: string;
   readonly case: string;
   readonly property: string;
 }
 
-/** Failures that are likely to have one cause. */
+/** A group of failures that probably have the same cause. */
 export interface FailureKind extends FailedCheck {
   readonly result: Exclude<SeedResult, "holds">;
   readonly runs: number;
   readonly smallestSeed: number;
-  /** The run in which it went wrong soonest. */
+  /** The run that failed earliest in simulated time. */
   readonly soonest: {
     readonly seed: number;
-    /** Virtual time, µs. */
+    /** Simulated time in µs. */
     readonly at: number;
     readonly reason: string;
     readonly replay: string;
@@ -65,9 +67,9 @@ export interface FailureKind extends FailedCheck {
   readonly shrunk?: ShrunkView;
 }
 
-/** The least that it takes to fail. */
+/** The minimal run that still fails. */
 export interface ShrunkView {
-  /** Address of the file, and the line that runs it. */
+  /** The URL of the run's file. `replay` is the command that runs it. */
   readonly file: string;
   readonly replay: string;
   readonly operations: readonly string[];
@@ -75,12 +77,12 @@ export interface ShrunkView {
 }
 
 export interface CoverageView {
-  /** Different features after each run, in the order of the sweep. */
+  /** The cumulative number of distinct coverage features after each run, in sweep order. */
   readonly growth: readonly number[];
   readonly moves: number;
   readonly groups: number;
   readonly marks: number;
-  /** So many runs, the last ones, reached nothing new. */
+  /** The number of final runs that added no coverage. */
   readonly plateau: number;
   readonly marksNeverLeft: readonly string[];
   readonly sometimes: readonly (FailedCheck & { readonly runs: number; readonly met: number })[];

@@ -1,6 +1,6 @@
 /**
- * One version number stands for one behavior. `golden/last-release.json` has the fingerprints of the
- * last release; `UPDATE_RELEASE=1` rewrites it when a version is released.
+ * Each version number identifies one behavior. `golden/last-release.json` holds the fingerprints of
+ * the last release. `UPDATE_RELEASE=1` rewrites it when a version is released.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { scenarioNames } from "./scenario-names.test-helper.ts";
 
 interface Baseline {
   readonly version: string;
-  /** By scenario: the fingerprints of its golden seeds. */
+  /** The fingerprints of each scenario's golden seeds. */
   readonly fingerprints: Readonly<Record<string, string>>;
 }
 
@@ -38,7 +38,7 @@ const findUnversionedChanges = (released: Baseline, current: Baseline): readonly
         (name) => released.fingerprints[name] !== current.fingerprints[name],
       );
 
-test("changed fingerprints have a version above that of the last release", (t) => {
+test("changed fingerprints require a version above the last release", (t) => {
   const current = readGoldenBaseline();
   const released: Baseline = JSON.parse(read(releasePath));
   t.deepEqual(

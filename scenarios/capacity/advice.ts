@@ -1,52 +1,67 @@
-/** Tries each cure on the same load with the same seed, and tells what came of it and what it costs. */
+/**
+ * Reruns a workload with each possible fix and the same seed, and reports the result and cost of
+ * each.
+ */
 
 import type { RegionalPrices } from "../../properties/bills.ts";
-import { monthlyBill, usualPrices } from "../../properties/dynamodb/billing/monthly-bill.ts";
+import { defaultPrices, monthlyBill } from "../../properties/dynamodb/billing/monthly-bill.ts";
 import type { CaseRecording } from "../../properties/result.ts";
 import myTable from "../catalog/general/my-table.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
-import { underToldLoad } from "../engine/overrides/workload-overrides.ts";
+import { applyWorkloadOverrides } from "../engine/overrides/workload-overrides.ts";
 import { runScenario } from "../engine/run.ts";
-import { withQuantities } from "../inputs/workload/table-quantities.ts";
-import { type LoadTexts, readTold } from "../inputs/workload/told-load.ts";
-import { type Cure, curesFor, type Suffered, savingsFor, type Told } from "./cures.ts";
+import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";
+import {
+  parseWorkloadFlags,
+  type WorkloadFlagValues,
+} from "../inputs/workload/workload-flag-parser.ts";
+import {
+  type FixContext,
+  listCostSavings,
+  listFixes,
+  type ThrottlingFix,
+  type ThrottlingSummary,
+} from "./fixes.ts";
 
-/** What a load came to with one table. */
-export interface Outcome {
+/** The result of running the workload with one table configuration. */
+export interface TrialOutcome {
   readonly requests: number;
   readonly served: number;
-  /** ms that 99 % of callers waited at most, retries included; absent: nobody was served. */
+  /** The p99 latency in ms, including retries. Undefined if no request was served. */
   readonly waited: number | undefined;
-  /** $ a month that goes on like it, in the capacity mode of its table; absent: nothing was used. */
+  /**
+   * The monthly cost in dollars if the workload continued, in the table's capacity mode. Undefined
+   * if there was no usage.
+   */
   readonly month: number | undefined;
 }
 
 /** A possible fix, and the outcome of the workload with it. */
-export interface TestedFix extends Outcome {
+export interface TestedFix extends TrialOutcome {
   readonly what: string;
   /** The flags that the fix sets. */
-  readonly flags: LoadTexts;
+  readonly flags: WorkloadFlagValues;
   /** All workload and capacity flags of the run with the fix. */
-  readonly load: LoadTexts;
+  readonly load: WorkloadFlagValues;
 }
 
 export interface CapacityAdvice<Fix = TestedFix> {
-  readonly asItIs: Outcome;
-  /** Those that serve more, or as much for less, the best first. */
+  readonly asItIs: TrialOutcome;
+  /** Fixes that serve more requests, or as many at a lower cost. The best is first. */
   readonly cures: readonly Fix[];
-  /** Tried as well, and no better. */
+  /** Fixes that were tried but brought no improvement. */
   readonly others: readonly Fix[];
 }
 
-interface Trial extends Outcome {
-  readonly suffered: Suffered;
+interface Trial extends TrialOutcome {
+  readonly suffered: ThrottlingSummary;
 }
 
 export interface AdviceOptions {
   /** Default: an on-demand table without indexes. */
   readonly table?: Partial<DescribedTable> | undefined;
   /** The workload and capacity flags of `quorate advise`, in camel case: `{ rate: "30/s", wcu: "5" }`. */
-  readonly load?: LoadTexts | undefined;
+  readonly load?: WorkloadFlagValues | undefined;
   /** Default: 1. */
   readonly seed?: number;
   /** Default: the prices of us-east-1. */
@@ -61,7 +76,7 @@ export interface TrialRunner {
   readonly isDrawn: boolean;
   /** The run without a fix, if it has already been simulated. */
   readonly before?: CaseRecording | undefined;
-  run(load: LoadTexts): CaseRecording;
+  run(load: WorkloadFlagValues): CaseRecording;
 }
 
 /**
@@ -74,9 +89,10 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
   return testFixes(options, {
     isDrawn: true,
     run(load) {
-      const told = readTold(load);
-      const own = myTable.about!(withQuantities(table, told.table));
-      const scenario = Object.keys(told.load).length === 0 ? own : underToldLoad(own, told.load);
+      const told = parseWorkloadFlags(load);
+      const own = myTable.about!(applyTableOverrides(table, told.table));
+      const scenario =
+        Object.keys(told.load).length === 0 ? own : applyWorkloadOverrides(own, told.load);
       const settings = { seed, changes: {}, mode: "fast", record: false, usage: true } as const;
       return runScenario(scenario, settings).recording.cases[0]!;
     },
@@ -88,50 +104,54 @@ export function testFixes(
   options: Omit<AdviceOptions, "seed">,
   { isDrawn, before, run }: TrialRunner,
 ): CapacityAdvice {
-  const { table, load = {}, prices = usualPrices, onTrial } = options;
-  const told = toldBy(table, load, isDrawn);
-  const first = trialOf(before ?? run(load), told, prices);
+  const { table, load = {}, prices = defaultPrices, onTrial } = options;
+  const told = createFixContext(table, load, isDrawn);
+  const first = summarizeTrial(before ?? run(load), told, prices);
   const { suffered, ...asItIs } = first;
   const isWell = first.served === first.requests;
-  const cures = isWell ? savingsFor(suffered, told) : curesFor(suffered, told);
+  const cures = isWell ? listCostSavings(suffered, told) : listFixes(suffered, told);
   const tried = cures.map((cure): TestedFix => {
     onTrial?.(cure.what);
-    const changed = withCure(load, cure);
-    const { suffered: _, ...outcome } = trialOf(
+    const changed = applyFix(load, cure);
+    const { suffered: _, ...outcome } = summarizeTrial(
       run(changed),
-      toldBy(table, changed, isDrawn),
+      createFixContext(table, changed, isDrawn),
       prices,
     );
     return { what: cure.what, flags: cure.flags, load: changed, ...outcome };
   });
-  const helps = (one: Outcome): boolean =>
+  const helps = (one: TrialOutcome): boolean =>
     one.served > first.served * 1.001 ||
     (one.served >= first.served && (one.month ?? 0) < (first.month ?? 0) * 0.99);
   return {
     asItIs,
-    cures: tried.filter(helps).sort(better),
+    cures: tried.filter(helps).sort(compareOutcomes),
     others: tried.filter((one) => !helps(one)),
   };
 }
 
-const better = (one: Outcome, other: Outcome): number =>
+const compareOutcomes = (one: TrialOutcome, other: TrialOutcome): number =>
   Math.round(1_000 * (other.served / other.requests - one.served / one.requests)) ||
   (one.month ?? 0) - (other.month ?? 0);
 
-function withCure(load: LoadTexts, { flags, without }: Cure): LoadTexts {
+function applyFix(load: WorkloadFlagValues, { flags, without }: ThrottlingFix): WorkloadFlagValues {
   const kept = Object.entries(load).filter(([name]) => !without.includes(name));
   return { ...Object.fromEntries(kept), ...flags };
 }
 
-function toldBy(described: AdviceOptions["table"], load: LoadTexts, isDrawn: boolean): Told {
+function createFixContext(
+  described: AdviceOptions["table"],
+  load: WorkloadFlagValues,
+  isDrawn: boolean,
+): FixContext {
   const bare = { name: "my-table", capacity: { mode: "on-demand" }, indexes: [] } as const;
-  const table = withQuantities({ ...bare, ...described }, readTold(load).table);
+  const table = applyTableOverrides({ ...bare, ...described }, parseWorkloadFlags(load).table);
   return { table, load, isDrawn };
 }
 
-function trialOf(
+function summarizeTrial(
   { result: { measures }, usage }: CaseRecording,
-  { table }: Told,
+  { table }: FixContext,
   { list }: RegionalPrices,
 ): Trial {
   const requests = measures.requests?.value ?? 0;
@@ -148,7 +168,7 @@ function trialOf(
     waited: waits.length === 0 ? undefined : Math.max(...waits),
     month: bill?.month[way],
     suffered: {
-      refused: refusedIn(measures),
+      refused: countThrottlesByReason(measures),
       needs: new Map(
         (usage?.busiest ?? []).map(({ of, read, write }) => [
           of,
@@ -159,7 +179,9 @@ function trialOf(
   };
 }
 
-const refusedIn = (measures: CaseRecording["result"]["measures"]): Suffered["refused"] =>
+const countThrottlesByReason = (
+  measures: CaseRecording["result"]["measures"],
+): ThrottlingSummary["refused"] =>
   new Map(
     Object.entries(measures).flatMap(([name, { value }]) => {
       const [, reason] = /^refused((?:Table|Index)\w+)$/.exec(name) ?? [];

@@ -1,6 +1,6 @@
 import test from "ava";
 import { findScenario } from "../../cli/catalog/catalog.ts";
-import { desk } from "../../cli/commands.test-helper.ts";
+import { createTestCli } from "../../cli/commands.test-helper.ts";
 import { scenarioNames } from "../baselines/scenario-names.test-helper.ts";
 import { scenarioAliases } from "./aliases.ts";
 
@@ -18,7 +18,7 @@ test("a released name works without the word run, and gives the same fingerprint
   const run = async (name: string) =>
     JSON.parse(
       (
-        await desk(t)
+        await createTestCli(t)
           .with({ scenarios })
           .type(name, "--seed", "1", "--for", "1s", "--no-report", "--json")
       ).out,

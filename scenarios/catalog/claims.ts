@@ -1,9 +1,9 @@
 /**
- * What engineers say about DynamoDB and about the systems it is compared with, a sentence each. A
- * scenario names the claims that it shows; `quorate run --claims` judges them.
+ * Common claims about DynamoDB and the systems it is compared with, one sentence each. A scenario
+ * lists the claims that it demonstrates, and `quorate run --claims` checks them.
  */
 
-/** A claim's first letter, and what all claims of that letter are about. */
+/** Maps the first letter of a claim ID to the subject of that group of claims. */
 export const claimGroups: Readonly<Record<string, string>> = {
   W: "write path",
   R: "read path",
@@ -17,65 +17,65 @@ export const claimGroups: Readonly<Record<string, string>> = {
   O: "operations",
 };
 
-/** By id; a group's claims stand together, in the order of their numbers. */
+/** Claims by ID, grouped by letter and sorted by number. */
 export const claims: Readonly<Record<string, string>> = {
-  W1: "A request's partition key leads it by load balancer and router to the leader that owns its hash.",
-  W2: "With a replica in each of three zones, a lost zone costs one fail-over and no acknowledged write.",
+  W1: "A request travels through a load balancer and a router to the leader that owns the hash of its partition key.",
+  W2: "With one replica in each of three zones, a zone outage causes one failover and loses no acknowledged write.",
   W3: "No two replicas ever serve writes and strong reads of one partition at the same time.",
-  W4: "A write waits for the second of three logs, so the slowest replica does not slow it down.",
-  W5: "A partition splits before it holds more than 10 GB, and serves while it does.",
-  W6: "Auto-increment ids pass one coordinator and heat one partition; random ids spread.",
-  W7: "Callers choose the consistency of a read, and cannot choose how many replicas answer.",
+  W4: "A write waits for two of three replicas, so the slowest replica does not delay it.",
+  W5: "A partition splits before it exceeds 10 GB and keeps serving requests during the split.",
+  W6: "Auto-increment IDs go through one coordinator and create a hot partition, while random IDs spread the load.",
+  W7: "Callers can choose the consistency of a read, but not the number of replicas that respond.",
 
-  R1: "By default a read costs half, goes to any of three replicas, and may find an older value.",
-  R2: "On an ordinary day the last replica is about two milliseconds behind.",
-  R3: "Strong reads come from the leader and are linearizable, through fail-overs as well.",
+  R1: "A default read costs half as much, goes to any of three replicas, and may return a stale value.",
+  R2: "Under normal conditions, the slowest replica lags by about two milliseconds.",
+  R3: "Strong reads are served by the leader and are linearizable, even during failovers.",
 
-  K1: "The partition key is matched exactly; items that share it are sorted, and ranged over, by sort key.",
-  K2: "Ids that sort by time make a customer's orders of a period one query.",
-  K3: "A global index has keys and partitions of its own, is fed afterwards, and slows no write.",
-  K4: "An index is further behind its table than a replica is behind its leader.",
-  K5: "A table refuses writes once one of its indexes is too far behind.",
-  K6: "A write pays for itself and for every index entry that it changes.",
-  K7: "A local index spread over a cluster must ask every partition, and waits for the slowest.",
-  K8: "A relational index points at its row: never behind, but each find costs a second look-up.",
+  K1: "A query matches the partition key exactly. Items that share it are sorted by sort key, which supports range conditions.",
+  K2: "With time-sortable IDs, one query returns a customer's orders for a period.",
+  K3: "A GSI has its own keys and partitions, is updated asynchronously, and does not slow down writes.",
+  K4: "A GSI lags further behind its table than a replica lags behind its leader.",
+  K5: "A table throttles writes when one of its GSIs falls too far behind.",
+  K6: "A write consumes capacity for the item and for every index entry that it changes.",
+  K7: "A query on a local index in a partitioned cluster must contact every partition and wait for the slowest.",
+  K8: "A relational index points to its row. It is never stale, but each match needs a second lookup.",
 
-  H1: "A partition refuses what exceeds 3,000 read or 1,000 write units a second; the rest stays fast.",
-  H2: "One tenant's hot partition does not hurt the neighbours on its storage node.",
-  H3: "A burst may spend the capacity left unused in the last 300 seconds.",
-  H4: "A skewed load can use all of a table's capacity until some partition meets its own limit.",
-  H5: "Splitting a hot partition where its traffic is helps, but not one hot item or a moving front.",
-  H6: "Tables large or small, busy or idle, answer equally fast.",
-  H7: "The bill is arithmetic: units of 4 KB read and 1 KB written, in proportion to traffic.",
+  H1: "A partition throttles traffic above 3,000 RCU or 1,000 WCU per second, and admitted requests stay fast.",
+  H2: "One tenant's hot partition does not affect other tenants on the same storage node.",
+  H3: "A burst can use capacity that was left unused in the last 300 seconds.",
+  H4: "A skewed workload can use all of a table's capacity until a partition reaches its own limit.",
+  H5: "Splitting a hot partition by traffic helps, except for a single hot item or a sequentially increasing key.",
+  H6: "Latency is the same for large and small tables, whether busy or idle.",
+  H7: "The bill is predictable: it is proportional to traffic, in units of 4 KB read and 1 KB written.",
 
-  D1: "Every Dynamo node takes writes even in a cut; in DynamoDB the minority side refuses them.",
-  D2: "Dynamo keeps versions for the application to merge, and deleted cart items can come back.",
-  D3: "All machines of Dynamo do the same work; those of DynamoDB have different roles.",
-  D4: "Dynamo stores values by key; DynamoDB adds sort keys, indexes, conditions, transactions, streams.",
+  D1: "Every Dynamo node accepts writes during a network partition, while DynamoDB rejects them on the minority side.",
+  D2: "Dynamo keeps conflicting versions for the application to merge, so deleted cart items can reappear.",
+  D3: "All Dynamo nodes do the same work, while DynamoDB nodes have specialized roles.",
+  D4: "Dynamo stores values by key. DynamoDB adds sort keys, indexes, conditions, transactions and streams.",
 
-  U1: "One leader orders all writes of a key, as they arrive.",
-  U2: "Conditional writes lose no update; last-writer-wins does; lightweight transactions pay latency.",
-  U3: "With conditions or a transaction money moves exactly once, whatever is retried.",
-  U4: "Reads from replicas and indexes may step back in time, strong reads never do.",
+  U1: "A single leader orders all writes to a key by arrival.",
+  U2: "Conditional writes prevent lost updates and last-writer-wins does not. Lightweight transactions prevent them at higher latency.",
+  U3: "With conditional writes or a transaction, money is transferred exactly once despite retries.",
+  U4: "Reads from replicas and indexes may go back in time, but strong reads never do.",
 
-  F1: "When a leader dies, its successor has every committed write.",
-  F2: "A lost leader stops a partition's writes for seconds; a leaderless store hardly notices.",
-  F3: "A follower that asks the others before it stands for leader avoids needless elections.",
-  F4: "In a cut DynamoDB refuses the minority; Cassandra and Dynamo answer both sides and disagree.",
-  F5: "Small partitions heal soon: a log replica in seconds, 10 GB in minutes, big nodes in hours.",
-  F6: "Even without a cut, latency is bought with consistency: a quorum's writes, any replica's reads.",
+  F1: "When a leader fails, its successor has every committed write.",
+  F2: "Losing a leader stops a partition's writes for seconds, while a leaderless store is barely affected.",
+  F3: "A pre-vote, in which a follower polls the others before starting an election, avoids unnecessary elections.",
+  F4: "In a network partition, DynamoDB rejects the minority side, while Cassandra and Dynamo serve both sides and diverge.",
+  F5: "Small partitions recover quickly: a log replica takes seconds, 10 GB takes minutes, and a large node takes hours.",
+  F6: "Even without a network partition, latency trades off against consistency: writes need a quorum, but reads can use any replica.",
 
-  T1: "A transaction happens as a whole or not at all, wherever its coordinators die.",
-  T2: "A write transaction takes about four writes' time, a read transaction about two reads'.",
-  T3: "Transactions that meet are cancelled instead of waiting, more of them as load grows.",
-  T4: "A relational transaction can hold locks while a person thinks, and throughput suffers.",
+  T1: "A transaction is atomic no matter when its coordinators fail.",
+  T2: "A write transaction takes about as long as four writes, and a read transaction about as long as two reads.",
+  T3: "Conflicting transactions are canceled instead of waiting, and cancellations increase with load.",
+  T4: "A relational transaction can hold locks during user think time, which reduces throughput.",
 
-  S1: "Each change is in the stream once and in its item's order, across fail-overs and splits.",
-  S2: "Consumers that crash and replay still arrive at the table's own totals.",
-  S3: "Consumers of a stream cost the write path nothing; a shard's third reader is throttled.",
+  S1: "Each change appears in the stream exactly once and in per-item order, across failovers and splits.",
+  S2: "Stream consumers that crash and replay records still compute the same totals as the table.",
+  S3: "Stream consumers do not slow down writes, and a third reader of a shard is throttled.",
 
-  O1: "A deployment hands leaderships over, so that nobody waits for a lease to run out.",
-  O2: "Routers that refresh what they have cached make an empty cache no storm.",
-  O3: "Growing membership lists and retries made the storm of 2015; constant work prevents it.",
-  O4: "A check not repeated at the act emptied a DNS record in 2025; compare-and-set prevents it.",
+  O1: "A deployment hands over leadership, so no request waits for a lease to expire.",
+  O2: "Routers that refresh cached routes in the background keep a cold cache from causing a request storm.",
+  O3: "Growing membership lists and retries caused the 2015 retry storm. A constant-work design prevents it.",
+  O4: "A stale check before an update emptied a DNS record in 2025. Compare-and-set prevents it.",
 };

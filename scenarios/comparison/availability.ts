@@ -1,27 +1,34 @@
-/** Who was served before, during and after a network cut, by the side that its client was on. */
+/**
+ * Measures availability before, during and after a network partition, for each side of the
+ * partition.
+ */
 
 import type { Measure, Measures } from "../../properties/property.ts";
 import { isWrite } from "../../sim/client/history.ts";
-import { type Cut, sideOf } from "./cuts.ts";
-import { type Asked, isServed } from "./requests.ts";
+import { isServed, type LogicalRequest } from "./requests.ts";
+import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
 
-export interface Watched {
-  readonly cuts: readonly Cut[];
+export interface AvailabilityContext {
+  readonly cuts: readonly ZonePartition[];
   readonly faults: readonly { readonly from: number; readonly until: number }[];
-  /** By a client's address. */
+  /** Maps a client address to its zone. */
   readonly zoneOf: ReadonlyMap<string, string>;
-  /** A request that is answered later counts as not served, µs. */
+  /** A request that takes longer than this counts as not served, in µs. */
   readonly deadline: number;
 }
 
 /**
- * Shares of requests. Those asked so shortly before a cut ends that it may be over by their deadline
- * count neither as during nor as after. What nobody asked for is left out.
+ * Computes the fraction of requests served in each period. A request sent less than one deadline
+ * before a partition ends counts as neither during nor after it. Categories with no requests are
+ * omitted.
  */
-export function availability(requests: readonly Asked[], watched: Watched): Measures {
-  const { cuts, faults, zoneOf, deadline } = watched;
-  const tally = newTally();
-  const healed = Math.max(0, ...faults.map(({ until }) => until));
+export function computeAvailability(
+  requests: readonly LogicalRequest[],
+  context: AvailabilityContext,
+): Measures {
+  const { cuts, faults, zoneOf, deadline } = context;
+  const tally = createTally();
+  const healedAt = Math.max(0, ...faults.map(({ until }) => until));
   const lastCut = cuts.findLast(({ majority }) => majority !== undefined);
   for (const asked of requests) {
     const { invoked, process } = asked.first;
@@ -30,25 +37,26 @@ export function availability(requests: readonly Asked[], watched: Watched): Meas
     tally.add("availability", served);
     if (faults.length === 0) continue;
     if (lastCut === undefined) {
-      if (invoked >= healed) tally.add("availabilityAfterFaults", served);
+      if (invoked >= healedAt) tally.add("availabilityAfterFaults", served);
       else if (faults.some((fault) => isWithin(fault, invoked, deadline))) {
         tally.add("availabilityDuringFaults", served);
       }
       continue;
     }
-    const lastSide = sideOf(lastCut, zone);
-    if (invoked >= healed && lastSide !== undefined) tally.add(`${nameOf[lastSide]}After`, served);
+    const lastSide = findPartitionSide(lastCut, zone);
+    if (invoked >= healedAt && lastSide !== undefined)
+      tally.add(`${metricNames[lastSide]}After`, served);
     const cut = cuts.find((each) => isWithin(each, invoked, deadline));
-    const side = cut && sideOf(cut, zone);
+    const side = cut && findPartitionSide(cut, zone);
     if (side === undefined) continue;
-    tally.add(nameOf[side], served);
-    tally.add(`${isWrite(asked.first) ? "write" : "read"}${inCapitals[side]}`, served);
+    tally.add(metricNames[side], served);
+    tally.add(`${isWrite(asked.first) ? "write" : "read"}${metricSuffixes[side]}`, served);
   }
   return tally.shares();
 }
 
-const nameOf = { minority: "availabilityMinority", majority: "availabilityMajority" };
-const inCapitals = { minority: "AvailabilityMinority", majority: "AvailabilityMajority" };
+const metricNames = { minority: "availabilityMinority", majority: "availabilityMajority" };
+const metricSuffixes = { minority: "AvailabilityMinority", majority: "AvailabilityMajority" };
 
 const isWithin = (
   { from, until }: { readonly from: number; readonly until: number },
@@ -56,7 +64,7 @@ const isWithin = (
   deadline: number,
 ): boolean => invoked >= from && invoked < until - deadline;
 
-function newTally() {
+function createTally() {
   const counts = new Map<string, { served: number; asked: number }>();
   return {
     add(name: string, isServed: boolean): void {

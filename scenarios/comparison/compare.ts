@@ -1,29 +1,35 @@
-/** One scenario's requests and faults on several systems, one after the other. Pure, as a run is. */
+/**
+ * Runs one scenario's requests and faults on several systems in turn. Like a single run, it is a
+ * pure function.
+ */
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { type Progress, runScenario } from "../engine/run.ts";
-import { bandsOf } from "../engine/runner/bands.ts";
+import { toFaultBands } from "../engine/runner/fault-bands.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
-import { atLevel, type Level } from "./at-level.ts";
-import { sameFaults } from "./same-faults.ts";
-import { ownCase, type SharedWorld, sharedWorld } from "./shared-world.ts";
-import { watched, watchRun } from "./watch.ts";
-import { whatCameOut } from "./what-came-out.ts";
+import { type ConsistencyLevel, withConsistencyLevel } from "./consistency-level.ts";
+import { translateFaults } from "./fault-translation.ts";
+import { createRunMonitor, withRunMonitor } from "./run-monitor.ts";
+import { buildSharedWorld, findCaseForSystem, type SharedWorld } from "./shared-world.ts";
+import { summarizeSystemRun } from "./system-summary.ts";
 
-/** Who takes part. */
+/** A system that takes part in a comparison. */
 export interface Contender {
-  /** "cassandra:ONE" */
+  /** The display name, such as "cassandra:ONE". */
   readonly name: string;
-  /** With its usual settings; where the scenario has a case of it, that one's are used. */
+  /**
+   * The system with default settings. If the scenario has a case for this system, that case's
+   * settings are used instead.
+   */
   readonly system: SystemUnderTest;
-  /** Consistency of all requests. Absent: as the scenario asks. */
-  readonly level?: Level;
-  /** Settings of the system as texts, where these decide its consistency. */
+  /** Consistency level of all requests. Defaults to the scenario's. */
+  readonly level?: ConsistencyLevel;
+  /** Setting overrides as strings, for systems whose consistency is set by configuration. */
   readonly changes?: Readonly<Record<string, string>>;
 }
 
@@ -32,18 +38,18 @@ export interface CompareOptions {
   onProgress?(contender: string, done: Progress): void;
 }
 
-/** How many stretches of a run a page draws. */
-const windows = 100;
+/** Number of time windows in the report's timeline. */
+const windowCount = 100;
 
-/** Throws a RangeError, whose message is a sentence, for what cannot be laid out. */
+/** @throws RangeError with a user-facing message if the scenario cannot be deployed on a system */
 export function compare(
   scenario: Scenario,
   contenders: readonly Contender[],
   { seed, onProgress }: CompareOptions,
 ): Comparison {
-  const world = sharedWorld(scenario, seed);
+  const world = buildSharedWorld(scenario, seed);
   const { faults, phases, clientSettings } = world.assembled;
-  const window = Math.ceil(phases.loadEnds / windows);
+  const window = Math.ceil(phases.loadEnds / windowCount);
   return {
     tool,
     version,
@@ -51,33 +57,35 @@ export function compare(
     question: scenario.question,
     seed,
     requests: { count: world.script.operations.length, hash: world.hash },
-    faults: bandsOf(faults, phases.loadEnds),
+    faults: toFaultBands(faults, phases.loadEnds),
     loadEnds: phases.loadEnds,
     deadline: clientSettings.timeout / 1_000,
     window,
     systems: contenders.map((contender) =>
-      runOne({ ...world, window }, contender, seed, (done) => onProgress?.(contender.name, done)),
+      runContender({ ...world, window }, contender, seed, (done) =>
+        onProgress?.(contender.name, done),
+      ),
     ),
   };
 }
 
-function runOne(
+function runContender(
   world: SharedWorld & { readonly window: number },
-  { name, system: usual, level, changes = {} }: Contender,
+  { name, system: defaultSystem, level, changes = {} }: Contender,
   seed: number,
   onProgress: (done: Progress) => void,
 ): ComparedSystem {
-  const own = ownCase(world.scenario, usual.name);
-  const system = (own?.system ?? usual).with(changes) as SystemUnderTest;
-  const script = level === undefined ? world.script : atLevel(world.script, level);
-  const laidOut = (chosen: SystemUnderTest, faults: readonly FaultSpec[]): Scenario =>
+  const matchingCase = findCaseForSystem(world.scenario, defaultSystem.name);
+  const system = (matchingCase?.system ?? defaultSystem).with(changes) as SystemUnderTest;
+  const script = level === undefined ? world.script : withConsistencyLevel(world.script, level);
+  const buildScenario = (chosen: SystemUnderTest, faults: readonly FaultSpec[]): Scenario =>
     scriptedScenario(world.scenario, { ...world.like, system: chosen }, { ...script, faults }, "");
-  const [calm] = prepare(laidOut(system, []), { seed, changes: {} });
-  const { deployment, placements } = calm!.assembled;
-  const { faults, lacks } = sameFaults(script.faults, world.assembled.deployment, deployment);
+  const [faultFree] = prepare(buildScenario(system, []), { seed, changes: {} });
+  const { deployment, placements } = faultFree!.assembled;
+  const { faults, lacks } = translateFaults(script.faults, world.assembled.deployment, deployment);
   const roles = [...new Set(placements.map(({ role }) => role))];
-  const watch = watchRun(system, roles);
-  const { recording } = runScenario(laidOut(watched(system, watch), faults), {
+  const watch = createRunMonitor(system, roles);
+  const { recording } = runScenario(buildScenario(withRunMonitor(system, watch), faults), {
     seed,
     changes: {},
     mode: "fast",
@@ -85,7 +93,7 @@ function runOne(
     onProgress,
   });
   return {
-    ...whatCameOut(name, world, watch.seen(), recording.result.cases[0]!),
+    ...summarizeSystemRun(name, world, watch.seen(), recording.result.cases[0]!),
     ...(lacks.length === 0 ? {} : { lacks }),
   };
 }

@@ -6,32 +6,35 @@ import { seconds } from "../../sim/kernel/time.ts";
 import leaderCrash from "../catalog/failover/leader-crash.ts";
 import moneyMovesOnce from "../catalog/transactions/money-moves-once.ts";
 import { listedSystems } from "../systems/databases.ts";
-import { whyNotCompared } from "./comparable.ts";
+import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
-import { divergentKeys, judgeLinearizable, staleReads } from "./consistency.ts";
-import { cutsOf, sideOf } from "./cuts.ts";
-import { intervalOf } from "./over-seeds.ts";
-import { sharedWorld } from "./shared-world.ts";
-import { withoutWrites } from "./without-writes.ts";
+import { checkLinearizable, countDivergentKeys, findStaleReads } from "./consistency.ts";
+import { computeConfidenceInterval } from "./seed-statistics.ts";
+import { buildSharedWorld } from "./shared-world.ts";
+import { measureWriteOutage } from "./write-outage.ts";
+import { findPartitionSide, findZonePartitions } from "./zone-partitions.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
-const apart = cutsOf(
+const apart = findZonePartitions(
   [cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3) })],
   zones,
 );
 
 test("the side with more than half of the machines is the majority", (t) => {
-  t.is(sideOf(apart[0]!, "a"), "minority");
-  t.is(sideOf(apart[0]!, "c"), "majority");
-  const [even] = cutsOf(
+  t.is(findPartitionSide(apart[0]!, "a"), "minority");
+  t.is(findPartitionSide(apart[0]!, "c"), "majority");
+  const [even] = findZonePartitions(
     [cut({ groups: [["a"], ["b"]], from: seconds(1), until: seconds(3) })],
     [
       { name: "a", machines: 1 },
       { name: "b", machines: 1 },
     ],
   );
-  t.is(sideOf(even!, "a"), undefined);
-  t.deepEqual(cutsOf([crash({ machine: "x", from: seconds(1), until: seconds(2) })], zones), []);
+  t.is(findPartitionSide(even!, "a"), undefined);
+  t.deepEqual(
+    findZonePartitions([crash({ machine: "x", from: seconds(1), until: seconds(2) })], zones),
+    [],
+  );
 });
 
 let requests = 0;
@@ -62,35 +65,35 @@ const zoneOf = new Map([
   ["in-c", "c"],
 ]);
 
-test("a key has diverged when both sides were told of writes during the cut", (t) => {
+test("a key is divergent if both sides of a partition acknowledged writes to it", (t) => {
   const mine = operation("in-a", "put", 1, [1.2, 1.3]);
-  t.is(divergentKeys([mine, operation("in-b", "put", 2, [1.5, 1.6])], apart, zoneOf), 1);
-  // Of one side alone, before the cut, or answered when it was over.
-  t.is(divergentKeys([mine, operation("in-a", "put", 2, [1.5, 1.6])], apart, zoneOf), 0);
-  t.is(divergentKeys([mine, operation("in-b", "put", 2, [0.5, 0.6])], apart, zoneOf), 0);
-  t.is(divergentKeys([mine, operation("in-b", "put", 2, [2.9, 3.1])], apart, zoneOf), 0);
-  t.is(divergentKeys([mine], [], zoneOf), undefined);
+  t.is(countDivergentKeys([mine, operation("in-b", "put", 2, [1.5, 1.6])], apart, zoneOf), 1);
+  // These writes are on one side only, before the partition, or acknowledged after it ended.
+  t.is(countDivergentKeys([mine, operation("in-a", "put", 2, [1.5, 1.6])], apart, zoneOf), 0);
+  t.is(countDivergentKeys([mine, operation("in-b", "put", 2, [0.5, 0.6])], apart, zoneOf), 0);
+  t.is(countDivergentKeys([mine, operation("in-b", "put", 2, [2.9, 3.1])], apart, zoneOf), 0);
+  t.is(countDivergentKeys([mine], [], zoneOf), undefined);
 });
 
-test("a write that was acknowledged and a later read that misses it are the two that are shown", (t) => {
+test("the counterexample shows an acknowledged write and a later read that misses it", (t) => {
   const [old, write] = [operation("in-a", "put", 1, [0, 1]), operation("in-a", "put", 2, [2, 3])];
   const read = operation("in-b", "get", 1, [4, 5]);
-  const stale = staleReads([old, write, read]);
+  const stale = findStaleReads([old, write, read]);
   t.deepEqual(stale, [read]);
-  const { verdict, operations } = judgeLinearizable([old, write, read], stale);
+  const { verdict, operations } = checkLinearizable([old, write, read], stale);
   t.is(verdict, "broken");
   t.deepEqual(
     operations.map(({ request }) => request),
     [write.request, read.request],
   );
   const current = operation("in-b", "get", 2, [4, 5]);
-  t.is(judgeLinearizable([old, write, current], []).verdict, "holds");
+  t.is(checkLinearizable([old, write, current], []).verdict, "holds");
 });
 
-test("a read of several versions is shown behind the write that its client was told of", (t) => {
+test("a read that returns several versions is shown after the last acknowledged write", (t) => {
   const write = operation("in-a", "put", 2, [2, 3]);
   const read = { ...operation("in-b", "get", undefined, [4, 5]), siblings: [1, 2] } as Operation;
-  const { verdict, operations } = judgeLinearizable([write, read], []);
+  const { verdict, operations } = checkLinearizable([write, read], []);
   t.is(verdict, "broken");
   t.deepEqual(
     operations.map(({ value }) => value),
@@ -98,24 +101,24 @@ test("a read of several versions is shown behind the write that its client was t
   );
 });
 
-test("where no write was acknowledged nothing is known of consistency", (t) => {
+test("the consistency verdict is unknown if no write was acknowledged", (t) => {
   const refused = { ...operation("in-a", "put", 1, [1, 2]), outcome: "fail" } as Operation;
   const read = operation("in-b", "get", undefined, [4, 5]);
-  t.is(judgeLinearizable([refused, read], []).verdict, "unknown");
+  t.is(checkLinearizable([refused, read], []).verdict, "unknown");
 });
 
-test("whoever reads before it writes waits to write while its read has no answer", (t) => {
+test("a read-modify-write does not write until its read has a response", (t) => {
   const write = operation("in-a", "put", 1, [1, 2]);
   const read = { ...operation("in-a", "get", undefined, [3, 8]), outcome: "info" } as Operation;
   const outage = (load: readonly Operation[], readsFirst: boolean) =>
-    withoutWrites(load, seconds(9), readsFirst).longestOutage?.value;
+    measureWriteOutage(load, seconds(9), readsFirst).longestOutage?.value;
   t.is(outage([write, read], true), 6_000);
   t.is(outage([write, read], false), 1_000);
   const unknown = { ...write, outcome: "fail", error: "unsupported" } as Operation;
   t.is(outage([unknown, read], true), undefined);
 });
 
-test("faults reach the counterparts of the machines that they name [long]", async (t) => {
+test("faults are applied to the equivalent machines of the other system [long]", async (t) => {
   const contenders = await Promise.all(
     listedSystems
       .filter(({ name }) => name === "dynamodb" || name === "dynamo")
@@ -131,27 +134,27 @@ test("faults reach the counterparts of the machines that they name [long]", asyn
   }
 });
 
-test("a transfer of several steps is written down as one request", (t) => {
-  const { operations } = sharedWorld(moneyMovesOnce, 1).script;
+test("a multi-step transfer is recorded as one request", (t) => {
+  const { operations } = buildSharedWorld(moneyMovesOnce, 1).script;
   const transfers = operations.filter(({ call }) => "move" in call && call.move !== undefined);
   t.true(transfers.length > 100);
   for (const { call } of transfers) t.like(call, { kind: "get", move: { side: "debit" } });
 });
 
-test("a scenario about tables of one database is none of the others' business", (t) => {
-  t.is(whyNotCompared(leaderCrash), undefined);
+test("a scenario that uses one database's table features cannot be compared", (t) => {
+  t.is(explainNotComparable(leaderCrash), undefined);
   const load = leaderCrash.workload!;
   t.regex(
-    whyNotCompared({ ...leaderCrash, workload: { ...load, table: "orders" } }) ?? "",
+    explainNotComparable({ ...leaderCrash, workload: { ...load, table: "orders" } }) ?? "",
     /^is about tables of dynamodb alone/,
   );
 });
 
-test("a mean of several seeds has an interval by Student's t", (t) => {
-  const { mean, low = 0, high = 0 } = intervalOf([1, 2, 3, 4, 5], "ms");
+test("a mean over several seeds has a Student's t confidence interval", (t) => {
+  const { mean, low = 0, high = 0 } = computeConfidenceInterval([1, 2, 3, 4, 5], "ms");
   t.is(mean, 3);
-  // 2.776 times the standard error, the square root of 2.5 / 5.
+  // 2.776 times the standard error, which is the square root of 2.5 / 5.
   t.true(Math.abs(high - 4.963) < 0.001);
   t.true(Math.abs(low - 1.037) < 0.001);
-  t.deepEqual(intervalOf([7], "ms"), { mean: 7, unit: "ms", seeds: 1 });
+  t.deepEqual(computeConfidenceInterval([7], "ms"), { mean: 7, unit: "ms", seeds: 1 });
 });

@@ -1,46 +1,61 @@
-/** Whether clients saw one store, whatever the system promises them. */
+/**
+ * Checks whether clients observed a single copy of the data, regardless of what the system
+ * guarantees.
+ */
 
-import type { ComparedOperation, Judged } from "../../properties/comparison-result.ts";
+import type {
+  ComparedOperation,
+  LinearizabilityResult,
+} from "../../properties/comparison-result.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
-import { writesByItem } from "../../properties/histories/possible-writes.ts";
-import { singly } from "../../properties/histories/singly.ts";
-import { freshnessOf } from "../../properties/staleness/by-value.ts";
+import { groupWritesByItem } from "../../properties/histories/possible-writes.ts";
+import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
+import { classifyFreshness } from "../../properties/staleness/freshness-by-value.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import type { Cut } from "./cuts.ts";
-import { hasWritten } from "./without-writes.ts";
+import { hasWritten } from "./write-outage.ts";
+import type { ZonePartition } from "./zone-partitions.ts";
 
-/** Answered reads that surely missed a write acknowledged before they began, in their order. */
-export function staleReads(load: readonly Operation[]): readonly Operation[] {
-  const byItem = writesByItem(singly(load));
+/**
+ * Returns, in order, the successful reads that definitely missed a write acknowledged before they
+ * started.
+ */
+export function findStaleReads(load: readonly Operation[]): readonly Operation[] {
+  const byItem = groupWritesByItem(splitTransactions(load));
   return load.filter(
-    (read) => isAnsweredRead(read) && freshnessOf(read, byItem.get(read.key) ?? []) === "stale",
+    (read) =>
+      isAnsweredRead(read) && classifyFreshness(read, byItem.get(read.key) ?? []) === "stale",
   );
 }
 
 /**
- * Of all requests, as if each had been promised linearizability.
+ * Checks all requests as if the system guaranteed linearizability for each of them.
  *
- * @param stale the first of them is proof enough
+ * @param stale the stale reads; the first one is a sufficient counterexample
  */
-export function judgeLinearizable(
+export function checkLinearizable(
   operations: readonly Operation[],
   [stale]: readonly Operation[],
-): Judged {
+): LinearizabilityResult {
   if (!hasWritten(operations)) {
     return { verdict: "unknown", reason: "no write was acknowledged", operations: [] };
   }
-  const found = linearizable.judge({ operations: operations.map(asStrong) });
-  const { verdict, reason } = found;
+  const result = linearizable.judge({ operations: operations.map(asStrong) });
+  const { verdict, reason } = result;
   if (verdict !== "broken") return { verdict, reason, operations: [] };
-  const shown =
+  const counterexample =
     stale === undefined
-      ? lastTwo(operations, found.operations ?? [])
-      : [...toldBefore(stale, operations), stale];
-  return { verdict, reason, operations: shown.map(inShort) };
+      ? pickLastConflict(operations, result.operations ?? [])
+      : [...findPrecedingWrite(stale, operations), stale];
+  return { verdict, reason, operations: counterexample.map(summarizeOperation) };
 }
 
-/** The newest write of which its client had been told before the read began; nothing: there is none. */
-const toldBefore = (read: Operation, operations: readonly Operation[]): readonly Operation[] =>
+/**
+ * Returns the latest write acknowledged before the read started, or an empty list if there is none.
+ */
+const findPrecedingWrite = (
+  read: Operation,
+  operations: readonly Operation[],
+): readonly Operation[] =>
   operations
     .filter(
       ({ key, kind, outcome, completed = Number.POSITIVE_INFINITY }) =>
@@ -50,14 +65,19 @@ const toldBefore = (read: Operation, operations: readonly Operation[]): readonly
     .slice(-1);
 
 /**
- * Where no single read is proof, the last two of those that contradict one another. A read that finds several
- * versions is named alone.
+ * Picks the last two of the conflicting operations when no single read is a counterexample. The
+ * checker reports a read of several versions by itself, so the preceding write is added.
  */
-function lastTwo(operations: readonly Operation[], named: readonly number[]): readonly Operation[] {
-  const shown = operations.filter(({ request }) => named.slice(-2).includes(request));
-  const [first] = shown;
-  if (shown.length !== 1 || first?.kind !== "get") return shown;
-  return [...toldBefore(first, operations), first];
+function pickLastConflict(
+  operations: readonly Operation[],
+  conflictingRequests: readonly number[],
+): readonly Operation[] {
+  const counterexample = operations.filter(({ request }) =>
+    conflictingRequests.slice(-2).includes(request),
+  );
+  const [first] = counterexample;
+  if (counterexample.length !== 1 || first?.kind !== "get") return counterexample;
+  return [...findPrecedingWrite(first, operations), first];
 }
 
 export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
@@ -68,7 +88,7 @@ const asStrong = (operation: Operation): Operation => {
   return { ...rest, consistency: operation.kind === "get" ? "strong" : undefined };
 };
 
-const inShort = (operation: Operation): ComparedOperation => {
+const summarizeOperation = (operation: Operation): ComparedOperation => {
   const { request, process, kind, key, argument, result, siblings, invoked, completed } = operation;
   const value = kind === "get" ? (siblings?.join(" beside ") ?? result) : (argument ?? result);
   return {
@@ -83,12 +103,13 @@ const inShort = (operation: Operation): ComparedOperation => {
 };
 
 /**
- * Items that diverged: while the network was cut, clients of several sides were told that their writes are done,
- * and no side could know of the other's. Undefined where there was no cut.
+ * Counts the keys that diverged: during a network partition, more than one side acknowledged a
+ * write to the key without being able to see the other side's write. Returns undefined if there was
+ * no partition.
  */
-export function divergentKeys(
+export function countDivergentKeys(
   load: readonly Operation[],
-  cuts: readonly Cut[],
+  cuts: readonly ZonePartition[],
   zoneOf: ReadonlyMap<string, string>,
 ): number | undefined {
   if (cuts.length === 0) return undefined;

@@ -1,26 +1,28 @@
-/** Requests as their callers mean them: what became of each, with all its retries. */
+/** Groups operations into logical requests, each of which includes all its retries. */
 
 import type { Operation } from "../../sim/client/history.ts";
 
-export interface Asked {
+/** The first and last attempt of a request. */
+export interface LogicalRequest {
   readonly first: Operation;
   readonly last: Operation;
 }
 
-/** In the order in which they were first asked for. */
-export function requestsIn(load: readonly Operation[]): readonly Asked[] {
+/** Returns the requests in the order of their first attempts. */
+export function groupIntoRequests(operations: readonly Operation[]): readonly LogicalRequest[] {
   const requests = new Map<number, { first: Operation; last: Operation }>();
-  for (const operation of load) {
-    const known = requests.get(operation.retryOf ?? operation.request);
-    if (known === undefined) requests.set(operation.request, { first: operation, last: operation });
-    else known.last = operation;
+  for (const operation of operations) {
+    const existing = requests.get(operation.retryOf ?? operation.request);
+    if (existing === undefined)
+      requests.set(operation.request, { first: operation, last: operation });
+    else existing.last = operation;
   }
   return [...requests.values()];
 }
 
-/** That a condition is false is an answer. */
-export const isServed = ({ first, last }: Asked, deadline: number): boolean =>
+/** A failed condition check counts as served. */
+export const isServed = ({ first, last }: LogicalRequest, deadline: number): boolean =>
   (last.outcome === "ok" || last.error === "condition-failed") &&
   (last.completed ?? Number.POSITIVE_INFINITY) - first.invoked <= deadline;
 
-export const isUnsupported = ({ last }: Asked): boolean => last.error === "unsupported";
+export const isUnsupported = ({ last }: LogicalRequest): boolean => last.error === "unsupported";

@@ -1,4 +1,4 @@
-/** What all systems of a comparison are given: machines, clients, every request, and every fault. */
+/** The input that all systems in a comparison share: machines, clients, requests and faults. */
 
 import type { Zone } from "../../sim/kernel/system.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
@@ -8,82 +8,89 @@ import type { Assembled } from "../engine/runner/assemble.ts";
 import { prepare } from "../engine/runner/prepare.ts";
 import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
 import type { Script, ScriptOperation } from "../engine/shrinking/script.ts";
-import { writeDown } from "../engine/shrinking/write-down.ts";
-import { type Cut, cutsOf } from "./cuts.ts";
+import { recordScript } from "../engine/shrinking/script-recorder.ts";
+import { findZonePartitions, type ZonePartition } from "./zone-partitions.ts";
 
 export interface SharedWorld {
-  /** As it is, but for machines. */
+  /** The original scenario, with adjusted machine counts. */
   readonly scenario: Scenario;
-  /** The case whose load and faults these are. */
+  /** The case that supplies the workload and faults. */
   readonly like: Case;
-  /** Laid out with the system of that case. */
+  /** The simulation, assembled with that case's system. */
   readonly assembled: Assembled;
   readonly script: Script;
-  /** Of all requests: who asks for what and when. */
+  /** A hash of all requests, including their clients and times. */
   readonly hash: string;
-  readonly cuts: readonly Cut[];
-  /** By a client's address. */
+  readonly cuts: readonly ZonePartition[];
+  /** Maps a client address to its zone. */
   readonly zoneOf: ReadonlyMap<string, string>;
 }
 
-/** With a single machine a zone that is cut off could keep no second copy, whatever its system allows. */
-const leastMachines = 2;
+/**
+ * With a single machine, an isolated zone could not hold a second replica, whatever the system
+ * allows.
+ */
+const minMachinesPerZone = 2;
 
 /**
- * Requests are written down once, as clients ask for them while nothing is wrong: with open arrivals
- * they do not depend on answers, and where clients wait for these, all systems are asked at one pace.
- * Throws a RangeError, whose message is a sentence, for a scenario that cannot be laid out.
+ * Records the requests once, from a run without faults. Open-loop arrivals do not depend on
+ * responses, and closed-loop clients then send at the same pace to every system.
+ *
+ * @throws RangeError with a user-facing message if the scenario cannot be deployed
  */
-export function sharedWorld(scenario: Scenario, seed: number): SharedWorld {
+export function buildSharedWorld(scenario: Scenario, seed: number): SharedWorld {
   const like = scenario.compared ?? scenario.cases.find(isSound) ?? scenario.cases[0]!;
   const { topology, settle = defaultSettle } = scenario;
-  const zones = topology.zones.map(withMachines);
-  const laidOut = { ...scenario, topology: { ...topology, zones } };
-  const [prepared] = prepare({ ...laidOut, cases: [like] }, { seed, changes: {} });
+  const zones = topology.zones.map(withMinMachines);
+  const resizedScenario = { ...scenario, topology: { ...topology, zones } };
+  const [prepared] = prepare({ ...resizedScenario, cases: [like] }, { seed, changes: {} });
   const { assembled } = prepared!;
   const { schedule, phases, clientGroups } = assembled;
-  const calm = { ...assembled, schedule: [], faults: [] };
-  const written = writeDown(calm, seed, zones, phases.loadEnds, settle);
-  const operations = written.operations.flatMap(oneByOne).map(numbered);
+  const faultFree = { ...assembled, schedule: [], faults: [] };
+  const recorded = recordScript(faultFree, seed, zones, phases.loadEnds, settle);
+  const operations = recorded.operations.flatMap(splitBatch).map(assignPutValue);
   return {
-    scenario: laidOut,
+    scenario: resizedScenario,
     like,
     assembled,
-    script: { ...written, operations, faults: schedule },
-    hash: hashOf(operations),
-    cuts: cutsOf(schedule, zones),
+    script: { ...recorded, operations, faults: schedule },
+    hash: hashOperations(operations),
+    cuts: findZonePartitions(schedule, zones),
     zoneOf: new Map(
       clientGroups.flatMap(({ clients }) => clients.map(({ address, zone }) => [address, zone])),
     ),
   };
 }
 
-const withMachines = (zone: Zone): Zone => ({
+const withMinMachines = (zone: Zone): Zone => ({
   ...zone,
-  machines: zone.machines === 0 ? 0 : Math.max(leastMachines, zone.machines),
+  machines: zone.machines === 0 ? 0 : Math.max(minMachinesPerZone, zone.machines),
 });
 
-/** Most databases know no batches. */
-const oneByOne = (operation: ScriptOperation): readonly ScriptOperation[] =>
+/** Splits a batch into single requests, because most databases do not support batches. */
+const splitBatch = (operation: ScriptOperation): readonly ScriptOperation[] =>
   operation.call.kind === "batch"
     ? operation.call.calls.map(({ call }) => ({ ...operation, call }))
     : [operation];
 
-/** A put's value is its place among the requests, from 1: the same for every system. */
-function numbered(operation: ScriptOperation, index: number): ScriptOperation {
+/**
+ * Sets a put's value to its 1-based position among the requests, so that it is the same for every
+ * system.
+ */
+function assignPutValue(operation: ScriptOperation, index: number): ScriptOperation {
   const { call } = operation;
-  const isOwn = call.kind !== "put" || call.value !== undefined || call.adds !== undefined;
-  return isOwn ? operation : { ...operation, call: { ...call, value: index + 1 } };
+  const needsNoValue = call.kind !== "put" || call.value !== undefined || call.adds !== undefined;
+  return needsNoValue ? operation : { ...operation, call: { ...call, value: index + 1 } };
 }
 
-function hashOf(operations: readonly ScriptOperation[]): string {
-  const print = new Fingerprint();
-  for (const operation of operations) print.addText(canonicalText(operation));
-  return print.hex();
+function hashOperations(operations: readonly ScriptOperation[]): string {
+  const fingerprint = new Fingerprint();
+  for (const operation of operations) fingerprint.addText(canonicalText(operation));
+  return fingerprint.hex();
 }
 
-/** The scenario's own system of this name, with the settings that it gives it. */
-export const ownCase = (scenario: Scenario, name: string): Case | undefined =>
+/** Finds the scenario's case for the named system, which carries the scenario's settings for it. */
+export const findCaseForSystem = (scenario: Scenario, name: string): Case | undefined =>
   [...(scenario.compared === undefined ? [] : [scenario.compared]), ...scenario.cases].find(
-    (chosen) => isSound(chosen) && chosen.system.name === name,
+    (candidate) => isSound(candidate) && candidate.system.name === name,
   );

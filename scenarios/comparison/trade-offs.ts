@@ -1,4 +1,6 @@
-/** What each database gives up in a network cut, and what while nothing is wrong: PACELC, measured. */
+/**
+ * Measures PACELC: what each database gives up during a network partition and in normal operation.
+ */
 
 import type { TradeOff, TradeOffs } from "../../properties/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
@@ -7,24 +9,26 @@ import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { type CompareOptions, type Contender, compare } from "./compare.ts";
-import { sharedWorld } from "./shared-world.ts";
+import { buildSharedWorld } from "./shared-world.ts";
 
-/** Longer than an election after a time-out of ten seconds. */
-const cutLasts = seconds(30);
+/** Long enough for an election that starts after a 10-second timeout. */
+const partitionDuration = seconds(30);
 
 /**
- * The same requests twice: as they come, with no fault, and spread over a minute, for half of which a zone is
- * cut off. Throws a RangeError, whose message is a sentence, for a scenario without a zone to cut off.
+ * Runs the same requests twice: once at their original pace without faults, and once spread over a
+ * minute with one zone isolated for half of it.
+ *
+ * @throws RangeError with a user-facing message if the scenario has no zone that can be isolated
  */
-export function tradeOffs(
+export function measureTradeOffs(
   scenario: Scenario,
   contenders: readonly Contender[],
   options: CompareOptions,
 ): TradeOffs {
-  const calm = withoutFaults(scenario);
-  const apart = oneZoneCutOff(scenario);
-  const otherwise = compare(calm, contenders, options);
-  const inCut = compare(spread(calm, options.seed, apart), contenders, options);
+  const faultFree = withoutFaults(scenario);
+  const partition = isolateOneZone(scenario);
+  const otherwise = compare(faultFree, contenders, options);
+  const inCut = compare(stretchScenario(faultFree, options.seed, partition), contenders, options);
   const { tool, version, seed, requests, deadline } = otherwise;
   return {
     tool,
@@ -55,35 +59,44 @@ const withoutFaults = ({
   ...scenario,
   faults: [],
   cases: [...(compared === undefined ? [] : [compared]), ...scenario.cases].map(
-    ({ faults: ___, ...chosen }) => chosen,
+    ({ faults: ___, ...scenarioCase }) => scenarioCase,
   ),
 });
 
-/** The first zone that has clients and copies, for the middle half of the time. */
-function oneZoneCutOff({ name, topology: { zones } }: Scenario): Cut {
-  const off = zones.find(({ machines, clients = 0 }) => machines > 0 && clients > 0);
-  const others = zones.filter((zone) => zone !== off).map((zone) => zone.name);
-  if (off === undefined || others.length < 2) {
-    throw new RangeError(`expected ${name} to have clients in one of at least three zones`);
+/**
+ * Isolates the first zone that has both clients and storage machines, during the middle half of the
+ * run.
+ */
+function isolateOneZone({ name, topology: { zones } }: Scenario): Cut {
+  const isolated = zones.find(({ machines, clients = 0 }) => machines > 0 && clients > 0);
+  const others = zones.filter((zone) => zone !== isolated).map((zone) => zone.name);
+  if (isolated === undefined || others.length < 2) {
+    throw new RangeError(
+      `scenario ${name} needs at least three zones, one of them with both clients and storage machines`,
+    );
   }
-  const from = (cutLasts / 2) as Duration;
-  return cut({ groups: [[off.name], others], from, until: (from + cutLasts) as Duration });
+  const from = (partitionDuration / 2) as Duration;
+  return cut({
+    groups: [[isolated.name], others],
+    from,
+    until: (from + partitionDuration) as Duration,
+  });
 }
 
-/** The scenario's requests, each as much later as the whole is longer. */
-function spread(scenario: Scenario, seed: number, apart: Cut): Scenario {
-  const { script, like } = sharedWorld(scenario, seed);
-  const length = (2 * cutLasts) as Duration;
+/** Stretches the scenario's request times to fill the longer run, and adds the partition. */
+function stretchScenario(scenario: Scenario, seed: number, partition: Cut): Scenario {
+  const { script, like } = buildSharedWorld(scenario, seed);
+  const length = (2 * partitionDuration) as Duration;
   const operations = script.operations.map((operation) => ({
     ...operation,
     at: Math.round((operation.at * length) / script.length),
   }));
-  const slow = scriptedScenario(
+  const stretched = scriptedScenario(
     scenario,
     like,
-    { ...script, operations, length, faults: [apart] },
+    { ...script, operations, length, faults: [partition] },
     "",
   );
-  const others = scenario.cases.filter((chosen) => chosen !== like);
-  return { ...slow, cases: [...slow.cases, ...others] };
+  const others = scenario.cases.filter((scenarioCase) => scenarioCase !== like);
+  return { ...stretched, cases: [...stretched.cases, ...others] };
 }

@@ -1,4 +1,4 @@
-/** A table as its owner describes it: what a file of theirs says, whatever the file is written in. */
+/** A user's description of a table, independent of the file format that it came from. */
 
 import type { Duration } from "../../sim/kernel/time.ts";
 
@@ -8,43 +8,50 @@ export interface DescribedTable {
   readonly sortKey?: string;
   readonly capacity: DescribedCapacity;
   readonly indexes: readonly DescribedIndex[];
-  /** What it holds when the load begins. */
+  /** Size of the table when the workload starts. */
   readonly bytes?: number;
   readonly stream?: StreamView;
-  /** What reads the stream, where its owner says more of it. */
+  /** Settings of the stream consumer, if the user gives any. */
   readonly reader?: DescribedReader;
-  /** The attribute that says when an item expires. */
+  /** The TTL attribute. */
   readonly expiry?: string;
-  /** Regions with a replica, the first of them where its clients are. Absent: it is in one. */
+  /**
+   * Regions that have a replica. Clients are in the first one. Omitted for a single-Region table.
+   */
   readonly regions?: readonly string[];
-  /** Its clients ask for transactions. */
+  /** Clients use transactions. */
   readonly transactions?: true;
-  /** What its owner changes while the load goes on, in the order of time. */
+  /** Capacity changes during the workload, sorted by time. */
   readonly updates?: readonly DescribedUpdate[];
-  /** Clients in every Region ask the replica there. Absent: only those in the first do. */
+  /**
+   * Clients in every Region use their local replica. By default only the first Region has clients.
+   */
   readonly everywhere?: true;
-  /** Strongly consistent over its Regions; of these the witness, if there is one, answers nobody. */
+  /** Enables multi-Region strong consistency. The optional witness Region serves no requests. */
   readonly strong?: { readonly witness?: string };
 }
 
-/** From `at` on, counted from the start of the load: on demand, or so many units a second. */
+/**
+ * A switch to on-demand mode or to the given RCU and WCU, at time `at` from the start of the
+ * workload.
+ */
 export type DescribedUpdate = { readonly at: Duration } & (
   | { readonly onDemand: true }
   | { readonly read: number; readonly write: number }
 );
 
-/** Units a second. */
+/** All values are capacity units per second. */
 export interface DescribedCapacity {
   readonly mode: "provisioned" | "on-demand";
-  /** Provisioned: what is bought. */
+  /** Provisioned RCU and WCU. */
   readonly read?: number;
   readonly write?: number;
-  /** Provisioned: auto scaling keeps it between these. */
+  /** Auto scaling limits, for provisioned mode. */
   readonly scaling?: { readonly read?: DescribedScaling; readonly write?: DescribedScaling };
-  /** What it takes at once, of tables that were warmed up or have been busy. */
+  /** Warm throughput: the rate that a pre-warmed or previously busy table can serve immediately. */
   readonly warmRead?: number;
   readonly warmWrite?: number;
-  /** On demand: the owner's own maximum. */
+  /** Maximum throughput, for on-demand mode. */
   readonly maxRead?: number;
   readonly maxWrite?: number;
 }
@@ -52,23 +59,23 @@ export interface DescribedCapacity {
 export interface DescribedScaling {
   readonly least: number;
   readonly most: number;
-  /** Share of the units that is to be used. Absent: 0.7. */
+  /** Target utilization, as a fraction. Defaults to 0.7. */
   readonly target?: number;
 }
 
 export interface DescribedIndex {
   readonly name: string;
   readonly kind: "global" | "local";
-  /** A local index has the table's. */
+  /** An LSI uses the table's partition key. */
   readonly partitionKey?: string;
   readonly sortKey?: string;
-  /** What entries hold beside keys: everything, nothing, or some attributes. */
+  /** The projected attributes: all, only the keys, or the keys plus the listed attributes. */
   readonly projection: "all" | "keys-only" | readonly string[];
-  /** A global index's own; its mode is the table's. */
+  /** A GSI's own capacity. Its mode is the same as the table's. */
   readonly capacity?: DescribedCapacity;
 }
 
-/** As of a Lambda function with an event source mapping. */
+/** Mirrors the settings of a Lambda event source mapping. */
 export interface DescribedReader {
   /** Records per batch. */
   readonly batch?: number;

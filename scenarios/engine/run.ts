@@ -1,40 +1,43 @@
 /**
- * Running a scenario: every case with the same seed, the same requests and the same faults, and
- * one verdict over all. Pure: no files, no clock; the same arguments give the same result.
+ * Runs every case of a scenario with the same seed, requests and faults, and gives one overall
+ * verdict. It is pure: it uses no files or clock, and the same arguments give the same result.
  */
 
-import { inOrder } from "../../properties/coverage/features.ts";
+import { sortFeatures } from "../../properties/coverage/features.ts";
 import type { Measures, Verdict } from "../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunRecording } from "../../properties/result.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
-import { answerOf } from "./runner/answer.ts";
+import { buildAnswer } from "./runner/answer.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
-import { configHash } from "./runner/config-hash.ts";
-import { worst } from "./runner/judge.ts";
-import { type Prepared, prepare } from "./runner/prepare.ts";
+import { worstVerdict } from "./runner/case-verdict.ts";
+import { computeConfigHash } from "./runner/config-hash.ts";
+import { type PreparedCase, prepare } from "./runner/prepare.ts";
 import { type CaseRun, runCase } from "./runner/run-case.ts";
 import { tool, version } from "./runner/version.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface RunOptions {
   readonly seed: number;
-  /** Settings as texts: "client.timeout" for the client's, any other name for the system's. */
+  /**
+   * Setting overrides as strings. Names such as "client.timeout" are client settings, and all
+   * others are system settings.
+   */
   readonly changes: Readonly<Record<string, string>>;
   readonly mode: "fast" | "check";
-  /** Keep what a report needs: operations, strips, windows, traces. */
+  /** Keeps the data that a report needs: operations, role timelines, event windows and traces. */
   readonly record: boolean;
-  /** In place of the scenario's own load. */
+  /** Replaces the scenario's workload. */
   readonly workload?: Workload;
   onProgress?(done: Progress): void;
-  /** Room outside memory for the history of a long run; absent: it is held in memory. */
+  /** External storage for the history of a long run. By default the history is kept in memory. */
   readonly scratch?: Scratch;
   readonly maxEvents?: number;
-  /** Take down what the protocol comes to: costs about a twentieth more. */
+  /** Records protocol coverage, which adds about 5% to the run time. */
   readonly coverage?: true;
-  /** Take down what is billed by use. */
+  /** Records billable usage. */
   readonly usage?: true;
   /** Also hash the private state of the roles, as a recorded run does, to detect nondeterminism. */
   readonly hashStates?: true;
@@ -49,18 +52,21 @@ export interface Progress {
 
 export interface RunOutput {
   readonly recording: RunRecording;
-  /** One a case, when recorded. */
+  /** One per case, if the run was recorded. */
   readonly traces: readonly Trace[];
   /** One per case. */
   readonly fingerprints: readonly CaseFingerprint[];
-  /** What all cases came to, each once, in order: see `properties/reaching`. Empty unless asked for. */
+  /**
+   * The distinct coverage points of all cases, sorted (see `properties/reaching`). Empty unless
+   * `coverage` is set.
+   */
   readonly reached: readonly string[];
 }
 
-/** Throws a RangeError whose message is a sentence, for settings that do not exist. */
+/** @throws RangeError with a user-facing message if a setting does not exist */
 export function runScenario(scenario: Scenario, options: RunOptions): RunOutput {
   const prepared = prepare(scenario, options);
-  const others = new Map<string, Measures>();
+  const earlierMetrics = new Map<string, Measures>();
   const runs = prepared.map(({ chosen, name, assembled }) => {
     const run = runCase(chosen, name, assembled, {
       seed: options.seed,
@@ -72,34 +78,34 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
       maxEvents: options.maxEvents,
       scratch: options.scratch,
       onlyOnce: true,
-      others,
+      others: earlierMetrics,
       onProgress: (virtualTime, until, events) =>
         options.onProgress?.({ caseName: name, virtualTime, until, events }),
     });
-    others.set(chosen.name ?? "", run.recording.result.measures);
+    earlierMetrics.set(chosen.name ?? "", run.recording.result.measures);
     return run;
   });
   const traces = runs.flatMap(({ trace }) => (trace === undefined ? [] : [trace]));
-  const reached = inOrder(runs.flatMap((run) => run.reached));
+  const reached = sortFeatures(runs.flatMap((run) => run.reached));
   const fingerprints = runs.map((run) => run.fingerprint);
   return {
-    recording: recordingOf(scenario, options, prepared, runs),
+    recording: buildRecording(scenario, options, prepared, runs),
     traces,
     fingerprints,
     reached,
   };
 }
 
-function recordingOf(
+function buildRecording(
   scenario: Scenario,
   { seed, changes }: RunOptions,
-  prepared: readonly Prepared[],
+  prepared: readonly PreparedCase[],
   runs: readonly CaseRun[],
 ): RunRecording {
   const results = runs.map(({ recording }) => recording.result);
-  const verdict = worst(results.map((result) => result.verdict));
-  const [sentence, cause] = (verdict === "holds" && answerOf(scenario, results)) || [
-    overall(verdict, results),
+  const verdict = worstVerdict(results.map((result) => result.verdict));
+  const [sentence, cause] = (verdict === "holds" && buildAnswer(scenario, results)) || [
+    summarizeCases(verdict, results),
   ];
   return {
     result: {
@@ -109,53 +115,59 @@ function recordingOf(
       question: scenario.question,
       source: scenario.source,
       seed,
-      configHash: configHash(scenario, prepared),
+      configHash: computeConfigHash(scenario, prepared),
       fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
       verdict,
       sentence,
       ...(cause === undefined ? {} : { cause }),
       events: results.reduce((sum, { events }) => sum + events, 0),
-      virtualTime: results.reduce((most, { virtualTime }) => Math.max(most, virtualTime), 0),
-      replay: replayCommand(scenario.name, seed, changes),
-      ...changesOf(changes),
-      ...figuresOf(scenario),
+      virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
+      replay: formatReplayCommand(scenario.name, seed, changes),
+      ...describeOverrides(changes),
+      ...listClaimMetrics(scenario),
       cases: results,
     },
     cases: runs.map(({ recording }) => recording),
   };
 }
 
-/** Bugs are settings too, but stand among those of each case, with what they do. */
-function changesOf(
+/**
+ * Lists the overridden settings. Injected bugs are excluded, because each case lists them with a
+ * description.
+ */
+function describeOverrides(
   changes: Readonly<Record<string, string>>,
 ): Pick<RunRecording["result"], "changes"> {
-  const sets = Object.entries(changes).filter(([name]) => name !== "bug");
-  const text = sets.map(([name, value]) => `${name}=${value}`).join(", ");
-  return sets.length === 0 ? {} : { changes: [{ name: "changed settings", text }] };
+  const overrides = Object.entries(changes).filter(([name]) => name !== "bug");
+  const text = overrides.map(([name, value]) => `${name}=${value}`).join(", ");
+  return overrides.length === 0 ? {} : { changes: [{ name: "changed settings", text }] };
 }
 
-/** All that its claims print, each once. */
-function figuresOf({ figures = {} }: Scenario): Pick<RunRecording["result"], "figures"> {
+/** Lists the distinct metric names that the scenario's claims print. */
+function listClaimMetrics({ figures = {} }: Scenario): Pick<RunRecording["result"], "figures"> {
   const names = [...new Set(Object.values(figures).flat())];
   return names.length === 0 ? {} : { figures: names };
 }
 
-const isShown = ({ expected, verdict }: PropertyResult): boolean =>
+const failedAsExpected = ({ expected, verdict }: PropertyResult): boolean =>
   expected === "broken" && verdict === "broken";
 
-/** One case speaks for itself; several are counted, or whichever decide speak, by name. */
-function overall(verdict: Verdict, results: readonly CaseResult[]): string {
+/**
+ * Builds the summary sentence. A single case uses its own sentence. Several cases are counted if
+ * all passed, and otherwise the cases that decide the verdict are listed by name.
+ */
+function summarizeCases(verdict: Verdict, results: readonly CaseResult[]): string {
   if (results.length === 1) return results[0]!.sentence;
-  if (verdict === "holds") return counted(results);
+  if (verdict === "holds") return formatCaseCounts(results);
   return results
     .filter((result) => result.verdict === verdict)
     .map(({ name, sentence }) => `${name}: ${sentence}`)
     .join(" ");
 }
 
-/** "5 cases hold, and 1 fails as expected." */
-function counted(results: readonly CaseResult[]): string {
-  const breaking = results.filter(({ properties }) => properties.some(isShown)).length;
+/** Example: "5 cases hold, and 1 fails as expected." */
+function formatCaseCounts(results: readonly CaseResult[]): string {
+  const breaking = results.filter(({ properties }) => properties.some(failedAsExpected)).length;
   const holding = results.length - breaking;
   if (breaking === 0) return `All ${holding} cases hold.`;
   if (holding === 0) return `All ${breaking} cases fail as expected.`;
@@ -163,13 +175,13 @@ function counted(results: readonly CaseResult[]): string {
   return `${hold}, and ${breaking} ${breaking === 1 ? "fails" : "fail"} as expected.`;
 }
 
-function replayCommand(
+function formatReplayCommand(
   scenario: string,
   seed: number,
   changes: Readonly<Record<string, string>>,
 ): string {
-  const sets = Object.entries(changes).map(([name, text]) => ` --set ${name}=${text}`);
-  return `npx quorate run ${scenario} --seed ${seed}${sets.join("")}`;
+  const overrides = Object.entries(changes).map(([name, text]) => ` --set ${name}=${text}`);
+  return `npx quorate run ${scenario} --seed ${seed}${overrides.join("")}`;
 }
 
 export { traceScenario } from "./runner/trace-printer.ts";

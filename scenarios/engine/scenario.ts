@@ -1,4 +1,7 @@
-/** A scenario is one value: a question, a world, a load, faults, and what should come out. */
+/**
+ * A scenario is a single value that holds a question, a topology, a workload, faults and the
+ * expected results.
+ */
 
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
@@ -13,11 +16,11 @@ import type { System, Zone } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DescribedTable } from "./described-table.ts";
-import type { Answer, Figures } from "./runner/answer.ts";
+import type { Figures, ScenarioAnswer } from "./runner/answer.ts";
 
 export interface Topology {
   readonly zones: readonly Zone[];
-  /** One way, one message. */
+  /** One-way delay of a message. */
   readonly withinZone: Distribution;
   readonly acrossZones: Distribution;
   readonly pairs?: Readonly<Record<string, Distribution>>;
@@ -25,7 +28,7 @@ export interface Topology {
   readonly bandwidth?: number;
 }
 
-/** What a property should do in one case. */
+/** The expected result of one check in one case. */
 export interface Expectation {
   readonly property: Property;
   readonly expected: "holds" | "broken";
@@ -33,20 +36,23 @@ export interface Expectation {
 }
 
 export interface Case {
-  /** Distinguishes cases of one system: "asking off". Empty: the system's name says it all. */
+  /**
+   * Distinguishes cases of the same system, such as "no recovery". If omitted, the case is named
+   * after the system.
+   */
   readonly name?: string;
   readonly system: System;
   readonly expect: readonly Expectation[];
-  /** In place of the scenario's own. */
+  /** Replaces the scenario's faults, as the next three fields replace the scenario's values. */
   readonly faults?: readonly FaultSpec[];
   readonly workload?: Workload;
   readonly tenants?: readonly Tenant[];
   readonly duration?: Duration;
-  /** Above the scenario's own. */
+  /** Overrides individual client settings of the scenario. */
   readonly client?: Partial<ClientSettings>;
-  /** Invariants expected to break in this case, by name. */
+  /** Maps the name of each invariant that is expected to fail in this case to the reason. */
   readonly breaksInvariants?: Readonly<Record<string, string>>;
-  /** Its load is not the scenario's own, so it may ask for nothing that some of the checks look at. */
+  /** The workload was replaced, so some checks may have no requests to examine. */
   readonly isUnderAnotherLoad?: true;
   /** Set by `modifyCase`: the faults, workload or length are not those that the case was written for. */
   readonly modified?: {
@@ -58,57 +64,70 @@ export interface Case {
   };
 }
 
-/** One of several users of the system, with clients and a load of its own. */
+/** One of several applications that use the system, each with its own clients and workload. */
 export interface Tenant {
-  /** In its clients' names, and in the names of its figures: "client-<tenant>-<zone>-<n>". */
+  /** Appears in the tenant's metric names and client names ("client-<tenant>-<zone>-<n>"). */
   readonly name: string;
   readonly workload: Workload;
-  /** Above the scenario's own. */
+  /** Overrides individual client settings of the scenario. */
   readonly client?: Partial<ClientSettings>;
-  /** How many clients it has in each zone. */
+  /** Number of clients in each zone. */
   readonly zones: Readonly<Record<string, number>>;
-  /** Its load begins and ends here, counted from the start of the run. Default: all of the load. */
+  /**
+   * When the tenant's workload starts and ends, measured from the start of the run. Defaults to the
+   * whole workload phase.
+   */
   readonly from?: Duration;
   readonly until?: Duration;
-  /** Steps of the rate of open arrivals, from the start of the run. */
+  /** Step changes of the open-loop arrival rate, measured from the start of the run. */
   readonly rates?: readonly RateStep[];
 }
 
 export interface Scenario {
-  /** The file's name. */
+  /** Must match the file name. */
   readonly name: string;
-  /** Under which heading `quorate list` shows it. */
+  /** The heading under which `quorate list` shows the scenario. */
   readonly topic?: Topic;
   readonly question: string;
-  /** Answers the question from what a run measured, if all came out as expected; and says why it is so. */
-  readonly answer?: (figures: Figures) => Answer;
+  /**
+   * Builds the answer and its explanation from the run's metrics. Used only if every expectation
+   * was met.
+   */
+  readonly answer?: (figures: Figures) => ScenarioAnswer;
   readonly source: string;
-  /** Ids of the claims it shows: "W2", "F1". */
+  /** IDs of the claims that the scenario demonstrates, such as "W2" or "F1". */
   readonly claims: readonly string[];
   /**
-   * By claim, or under "–" for none: names of measures. A claim's line prints those of the first case,
-   * the page those of each.
+   * Metric names by claim ID, or under "–" if there is no claim. A claim's summary line prints the
+   * first case's values, and the report prints every case's.
    */
   readonly figures?: Readonly<Record<string, readonly string[]>>;
   readonly topology: Topology;
-  /** What the clients of the topology ask for. */
+  /** The workload of the topology's clients. */
   readonly workload?: Workload;
-  /** Whoever else asks. Clients of the topology and tenants may be there together. */
+  /**
+   * Additional clients with their own workloads. They can be combined with the topology's clients.
+   */
   readonly tenants?: readonly Tenant[];
   readonly client?: Partial<ClientSettings>;
   readonly faults: readonly FaultSpec[];
-  /** Faults drawn from the seed on top of these: how much worse than usual (1). */
+  /** Adds random faults drawn from the seed. `intensity` scales them, and 1 is the normal level. */
   readonly swarm?: { readonly intensity: number } & Pick<
     ScheduleOptions,
     "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive"
   >;
-  /** Servers in an order of urgency drawn from the seed, which changes this many times less one. */
+  /**
+   * Gives the servers random scheduling priorities (PCT), which change `priorities - 1` times
+   * during the run.
+   */
   readonly priorities?: number;
   /** Set by a guided search: how many of `faults` it chose. They count as random faults. */
   readonly guidedFaults?: number;
-  /** The load lasts this long; then faults end, machines restart, and the world comes to rest. */
+  /**
+   * Length of the workload phase. Afterward, faults end, machines restart and the system settles.
+   */
   readonly duration: Duration;
-  /** Rest before the final reads. Default 10 s. */
+  /** Time to settle before the final reads. Default 10 s. */
   readonly settle?: Duration;
   /** The time allowed for the final reads. Default 5 s. */
   readonly finalReads?: Duration;
@@ -117,17 +136,20 @@ export interface Scenario {
   readonly seeds: { readonly first: number; readonly count: number };
   readonly cases: readonly Case[];
   /**
-   * What `quorate compare` asks of every database, with the system that is DynamoDB's part in it. What it expects
-   * of histories is judged of each. Absent: the first case that is meant to hold.
+   * The case that `quorate compare` runs on every database. Its `system` is the DynamoDB entry, and
+   * its history checks apply to all databases. Defaults to the first case that is expected to pass.
    */
   readonly compared?: Case;
-  /** The same question of a table that somebody describes. Absent: its tables are part of the question. */
+  /**
+   * Builds the same scenario for a user-described table. Omitted if the scenario needs its own
+   * tables.
+   */
   readonly about?: (table: Partial<DescribedTable>) => Scenario;
   /** Generates a different scenario for each seed. The other fields then describe only a sample. */
   readonly generate?: (seed: number, changes: Readonly<Record<string, string>>) => Scenario;
 }
 
-/** The scenario that this seed runs. */
+/** Returns the scenario that runs for this seed. */
 export const resolveScenario = (
   scenario: Scenario,
   { seed, changes }: { readonly seed: number; readonly changes: Readonly<Record<string, string>> },
@@ -156,26 +178,26 @@ export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scen
 /** Defines a scenario. By default it has no faults and uses seeds 1 to 100. */
 export const scenario = (value: ScenarioInput): Scenario => ({ ...defaults, ...value });
 
-/** Must hold on every seed. */
+/** Expects the check to pass on every seed. */
 export const holds = (property: Property): Expectation => ({
   property,
   expected: "holds",
   because: undefined,
 });
 
-/** Must break on at least one seed; `because` says why it does. */
+/** Expects the check to fail on at least one seed. `because` explains why. */
 export const breaks = (property: Property, because: string): Expectation => ({
   property,
   expected: "broken",
   because,
 });
 
-/** Some role must leave this mark at least `times`, on every seed. */
+/** Expects this coverage mark to be reached at least `times` times on every seed. */
 export const reached = (mark: string, times = 1): Expectation =>
   holds({
     kind: "sometimes",
     name: `reached ${mark}`,
-    statement: `The run comes to "${mark}" at least ${times === 1 ? "once" : `${times} times`}.`,
+    statement: `The run reaches the coverage mark "${mark}" at least ${times === 1 ? "once" : `${times} times`}.`,
     source: "guard against a run in which nothing happened",
     mark,
     times,

@@ -9,7 +9,7 @@ import {
 } from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
-import { worst } from "./runner/judge.ts";
+import { worstVerdict } from "./runner/case-verdict.ts";
 
 interface CaseCheck {
   readonly case: string;
@@ -44,12 +44,15 @@ export interface SearchVerdict {
   readonly emptyReason: string | undefined;
 }
 
-/** One seed's verdict where a control run need not break every time. */
+/**
+ * Returns the verdict of one seed. Expected failures are ignored, because a control run need not
+ * fail on every seed.
+ */
 export function seedVerdict({ cases }: Pick<RunResult, "cases">): Verdict {
   const promised = cases
     .flatMap(({ properties }) => properties)
     .filter(({ expected }) => expected === "holds");
-  return worst(promised.map(({ verdict }) => verdict));
+  return worstVerdict(promised.map(({ verdict }) => verdict));
 }
 
 export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {

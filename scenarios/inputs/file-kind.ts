@@ -1,78 +1,76 @@
-/** What kind of file somebody gave, where it is none that was expected. */
+/** The detected type of a file, used to explain why it is not the expected input. */
 
 export interface FileKind {
-  /** "a data model of NoSQL Workbench" */
+  /** A description such as "a NoSQL Workbench data model". */
   readonly is: string;
-  /** What would do instead, behind "expected". */
+  /** What to supply instead, phrased to follow "expected". */
   readonly instead: string;
-  /** The flag that takes it, if one does. */
+  /** The flag that accepts this type of file, if any. */
   readonly flag?: "--table" | "--workload";
 }
 
-const table = { flag: "--table", instead: "it behind --table" } as const;
-const metrics = { flag: "--workload", instead: "it behind --workload" } as const;
-const log = "a request log with time, operation and key, or CloudTrail's data events";
-const rate = `${log}; or its rate behind --rate, such as 25/s`;
+const table = { flag: "--table", instead: "it to be passed with --table" } as const;
+const metrics = { flag: "--workload", instead: "it to be passed with --workload" } as const;
+const log = "a request log with time, operation and key, or CloudTrail data events";
+const rate = `${log}; or pass the request rate with --rate, such as 25/s`;
 
-/** The most telling first: a template may hold anything further down. */
+/**
+ * The most specific patterns come first, because a template may contain text that matches later
+ * ones.
+ */
 const kinds: readonly (readonly [mark: RegExp, kind: FileKind])[] = [
   [
     /^\s*(?:resource|data|provider|terraform|module|variable|locals|output)\s*(?:"[^"]*"\s*){0,2}\{/m,
     {
-      is: "in Terraform's own language",
-      instead: "its plan behind --table, as `terraform show -json PLAN` prints it",
+      is: "Terraform source code (HCL)",
+      instead: "its plan, as printed by `terraform show -json PLAN`, passed with --table",
     },
   ],
   [/AWSTemplateFormatVersion|AWS::[A-Z]\w+::/, { is: "a CloudFormation template", ...table }],
-  [/"terraform_version"|"planned_values"/, { is: "a plan or state of Terraform", ...table }],
-  [/"DataModel"\s*:/, { is: "a data model of NoSQL Workbench", ...table }],
-  [/"KeySchema"\s*:/, { is: "the description of a table", ...table }],
+  [/"terraform_version"|"planned_values"/, { is: "a Terraform plan or state", ...table }],
+  [/"DataModel"\s*:/, { is: "a NoSQL Workbench data model", ...table }],
+  [/"KeySchema"\s*:/, { is: "a table description", ...table }],
   [
     /"AggregationStatistic"|"ApproximateAggregateValue"/,
     {
-      is: "a report of Contributor Insights, which has counts of keys and no requests",
-      instead: "the share of the hottest key behind --keys, such as hot:0.8:1000",
+      is: "a Contributor Insights report, which has key counts but no requests",
+      instead: "the hottest key's share of requests, passed with --keys, such as hot:0.8:1000",
     },
   ],
   [/"Datapoints"\s*:\s*\[|"MetricDataResults"\s*:/, { is: "CloudWatch metrics", ...metrics }],
-  [/"eventSource"\s*:|"Records"\s*:\s*\[/, { is: "a log of CloudTrail", ...metrics }],
+  [/"eventSource"\s*:|"Records"\s*:\s*\[/, { is: "a CloudTrail log", ...metrics }],
   [
     /"(?:PutRequest|DeleteRequest)"\s*:/,
-    { is: "the input of batch-write-item, which has no times", instead: log },
+    { is: "batch-write-item input, which has no timestamps", instead: log },
   ],
   [
     /^\s*\{\s*"Item"\s*:\s*\{/,
     {
-      is: "an export of a table's items, which are no requests",
-      instead: `${log}; or what is known of the load behind --rate and --item-bytes`,
+      is: "a table export, which contains items instead of requests",
+      instead: `${log}; or describe the workload with --rate and --item-bytes`,
     },
   ],
-  [
-    /^\[AWS \w+ \d{3} /m,
-    { is: "the log of an AWS SDK, which has no times of requests", instead: log },
-  ],
+  [/^\[AWS \w+ \d{3} /m, { is: "an AWS SDK log, which has no request timestamps", instead: log }],
   [
     /^(?:recordcount|operationcount|readproportion|updateproportion)\s*=/m,
     {
-      is: "a workload of YCSB",
-      instead: "preset:ycsb-a to preset:ycsb-f, or its figures behind --writes and --keys",
+      is: "a YCSB workload file",
+      instead:
+        "one of preset:ycsb-a to preset:ycsb-f, or its parameters passed with --writes and --keys",
     },
   ],
-  [
-    /^metric_name,timestamp,metric_value/,
-    { is: "the results of k6, which have no keys", instead: rate },
-  ],
+  [/^metric_name,timestamp,metric_value/, { is: "k6 output, which has no keys", instead: rate }],
   [
     /^"?Timestamp"?,"?User Count/,
-    { is: "the statistics of Locust, which have no keys", instead: rate },
+    { is: "a Locust statistics file, which has no keys", instead: rate },
   ],
-  [/^timeStamp,elapsed,label/, { is: "the results of JMeter, which have no keys", instead: rate }],
+  [/^timeStamp,elapsed,label/, { is: "JMeter output, which has no keys", instead: rate }],
   [
     /^\d{4}-\d\d-\d\d[ T][\d:.,]+\S*\s+(?:\[[^\]]*\]\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b/m,
-    { is: "the log of an application", instead: `${log}, in columns or as JSON` },
+    { is: "an application log", instead: `${log}, in columns or as JSON` },
   ],
 ];
 
-/** Undefined for a file that looks like none of these. */
-export const kindOf = (beginning: string): FileKind | undefined =>
-  kinds.find(([mark]) => mark.test(beginning))?.[1];
+/** Detects a file's type from its first characters. Returns undefined if no pattern matches. */
+export const detectFileKind = (beginning: string): FileKind | undefined =>
+  kinds.find(([pattern]) => pattern.test(beginning))?.[1];

@@ -5,10 +5,10 @@ export class InputError extends Error {
   override readonly name = "InputError";
 }
 
-export type Part = Readonly<Record<string, unknown>>;
+export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Undefined for a text that is no JSON. */
-export function jsonIn(content: string): unknown {
+/** Returns undefined if the text is not valid JSON. */
+export function tryParseJson(content: string): unknown {
   try {
     return JSON.parse(content);
   } catch {
@@ -19,7 +19,7 @@ export function jsonIn(content: string): unknown {
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-export const partsIn = (value: unknown): readonly Part[] =>
+export const asObjectArray = (value: unknown): readonly JsonObject[] =>
   Array.isArray(value) ? value.filter(isObject) : [];
 
-export const partOf = (value: unknown): Part => (isObject(value) ? value : {});
+export const asObject = (value: unknown): JsonObject => (isObject(value) ? value : {});

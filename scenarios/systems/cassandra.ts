@@ -1,7 +1,11 @@
-/** Cassandra 5.0, with what must hold of it. */
+/** Cassandra 5.0 with its checks and client driver. */
 
 import { cassandraChecks } from "../../properties/cassandra/checks.ts";
-import { driverOf, type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import {
+  getSystemDriver,
+  type SystemUnderTest,
+  underTest,
+} from "../../properties/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { cassandraDriver } from "../../sim/systems/cassandra/driver.ts";
 import {
@@ -12,32 +16,36 @@ import {
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import { cassandra as bare } from "../../sim/systems/cassandra/system.ts";
 
-export const cassandra = (changes: Partial<Config> = {}): SystemUnderTest => tied(bare(changes));
+export const cassandra = (changes: Partial<Config> = {}): SystemUnderTest =>
+  withChecksAndDriver(bare(changes));
 
-/** What clients may rely on depends on the settings. */
-const tied = (system: System): SystemUnderTest => ({
+/** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
+const withChecksAndDriver = (system: System): SystemUnderTest => ({
   ...underTest(system, cassandraChecks, cassandraDriver(system.settings)),
-  with: (changes) => tied(system.with(changes)),
+  with: (changes) => withChecksAndDriver(system.with(changes)),
 });
 
-/** All reads and writes at one consistency level: what a comparison calls "cassandra:QUORUM". */
+/**
+ * Uses one consistency level for all reads and writes. A comparison calls this "cassandra:QUORUM",
+ * for example.
+ */
 export const cassandraAt = (level: ReadLevel, changes: Partial<Config> = {}): SystemUnderTest =>
   cassandra({ writes: level, strongReads: level, eventualReads: level, ...changes });
 
 /**
- * The same system, judged as if its reads at this level were linearizable: it says that they are not, so that
- * nobody would look.
+ * Returns the same system with reads at this level declared linearizable. Cassandra does not
+ * guarantee that, so the linearizability check would otherwise skip them.
  */
 export function judgedAsLinearizable(
   system: SystemUnderTest,
   level: ReadLevel | SerialLevel = "QUORUM",
 ): SystemUnderTest {
-  const driver = driverOf(system);
+  const driver = getSystemDriver(system);
   const reads = { ...driver.reads, strong: "linearizable", [level]: "linearizable" } as const;
   return underTest(system, system.checks, { ...driver, reads });
 }
 
-/** Every such variant, by the name of its level. */
+/** One variant for each consistency level, by name. */
 export const cassandraVariants: Readonly<Record<ReadLevel, () => SystemUnderTest>> =
   Object.fromEntries(
     readLevels.map((level) => [level, () => cassandraAt(level)] as const),

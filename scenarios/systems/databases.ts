@@ -1,10 +1,10 @@
-/** Every system that can be compared. Each is loaded when it is asked for. */
+/** The registry of systems that can be compared. Each system is loaded on demand. */
 
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
 
-export interface AskedIndex {
+export interface QueriedIndex {
   readonly name: string;
-  /** The attribute that it is by. */
+  /** The attribute that is the index key. */
   readonly key: string;
   readonly table?: string;
 }
@@ -12,18 +12,21 @@ export interface AskedIndex {
 export interface ListedSystem {
   readonly name: string;
   /**
-   * Consistency levels that are compared where none is named, as `--systems NAME:LEVEL` has them. Absent: as the
-   * scenario asks.
+   * Consistency levels to compare when the user names none, in the syntax of `--systems
+   * NAME:LEVEL`. Defaults to the scenario's.
    */
   readonly levels?: readonly string[];
-  /** Those of the PACELC table. Absent: the same. */
+  /** Consistency levels for the PACELC table. Defaults to `levels`. */
   readonly allLevels?: readonly string[];
-  /** Levels that no request can choose: settings of the whole system. */
+  /** Levels that are system-wide settings and cannot be chosen per request. */
   readonly settings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Its published class in PACELC, and who says so. Absent: none that we know of. */
+  /** The published PACELC class and its source. Omitted if none is known. */
   readonly classified?: string;
-  /** @param indexes by which the scenario's clients ask, for systems that must be told */
-  load(indexes: readonly AskedIndex[]): Promise<SystemUnderTest>;
+  /**
+   * @param indexes the indexes that the scenario's clients query, for systems that must declare
+   * them
+   */
+  load(indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
 }
 
 const databases = [
@@ -50,7 +53,7 @@ const databases = [
     name: "mongodb",
     levels: ["w:1+local", "majority+linearizable"],
     allLevels: ["w:1+local", "majority", "majority+linearizable"],
-    classified: "PA/EC (Abadi 2012, of the defaults of then)",
+    classified: "PA/EC (Abadi 2012, for the defaults at that time)",
     load: () => import("./mongodb.ts").then(({ mongodb }) => mongodb()),
   },
   {

@@ -8,7 +8,7 @@ import { dns2025 as alone } from "../../sim/systems/dns-2025/system.ts";
 
 export { dnsMachine, enactorMachine } from "../../sim/systems/dns-2025/system.ts";
 
-/** Clients of the outage are DynamoDB's, which count capacity units. */
+/** The clients in this outage are DynamoDB clients, so they count capacity units. */
 const driver: Driver = {
   ...plainDriver,
   countsUnits: true,

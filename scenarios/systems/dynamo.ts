@@ -1,4 +1,4 @@
-/** Dynamo as published in 2007, with what must hold of it. */
+/** Dynamo as published in 2007, with its checks and client driver. */
 
 import { dynamoChecks } from "../../properties/dynamo/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";

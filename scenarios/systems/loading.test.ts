@@ -1,4 +1,7 @@
-/** Who runs one database does not load another: read from the code's own imports. */
+/**
+ * Running one database must not load another. This is checked by following the imports in the
+ * source.
+ */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import test from "ava";
@@ -6,7 +9,7 @@ import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 
 const scenarios = new URL("../", import.meta.url);
 
-/** All files that come with this one; `import type` brings none. */
+/** Returns all files that this one loads, transitively. `import type` loads nothing. */
 function loadedWith(file: URL, seen = new Set<string>()): ReadonlySet<string> {
   if (seen.has(file.href)) return seen;
   seen.add(file.href);
@@ -38,7 +41,7 @@ for (const name of readdirSync(new URL("systems/", scenarios)).filter((file) =>
   });
 }
 
-test("a scenario loads the systems of its cases alone [long]", async (t) => {
+test("a scenario loads only the systems of its cases [long]", async (t) => {
   let checked = 0;
   for (const [name, file] of scenarioFiles) {
     const ties = [...readFileSync(file, "utf8").matchAll(/"\.\.\/\.\.\/systems\/([^"/]+)\.ts"/g)];

@@ -1,4 +1,4 @@
-/** MongoDB 8.0, with what must hold of it. */
+/** MongoDB 8.0 with its checks and client driver. */
 
 import { mongodbChecks } from "../../properties/mongodb/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
@@ -6,10 +6,11 @@ import type { System } from "../../sim/kernel/system.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver.ts";
 import { mongodb as bare, type Options } from "../../sim/systems/mongodb/system.ts";
 
-export const mongodb = (options: Options = {}): SystemUnderTest => tied(bare(options));
+export const mongodb = (options: Options = {}): SystemUnderTest =>
+  withChecksAndDriver(bare(options));
 
-/** What clients may rely on depends on the settings. */
-const tied = (system: System): SystemUnderTest => ({
+/** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
+const withChecksAndDriver = (system: System): SystemUnderTest => ({
   ...underTest(system, mongodbChecks, mongodbDriver(system.settings)),
-  with: (changes) => tied(system.with(changes)),
+  with: (changes) => withChecksAndDriver(system.with(changes)),
 });

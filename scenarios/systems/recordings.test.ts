@@ -1,5 +1,5 @@
 import test from "ava";
-import { desk } from "../../cli/commands.test-helper.ts";
+import { createTestCli } from "../../cli/commands.test-helper.ts";
 import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 import { runScenario } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -14,7 +14,7 @@ for (const [system, name, message, status] of [
   ["metadata-2015", "metadata-storm-of-2015", /: answer \d+/, "serving"],
 ] as const) {
   test(`a trace of ${system} describes its messages`, async (t) => {
-    const { out } = await desk(t)
+    const { out } = await createTestCli(t)
       .with({ scenarios })
       .type("trace", name, "--seed", "1", "--until", "10s");
     t.true(message.test(out), out.slice(0, 1_000));

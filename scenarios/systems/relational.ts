@@ -1,4 +1,4 @@
-/** A relational database, as PostgreSQL or MySQL is one, with what must hold of it. */
+/** A relational database modeled on PostgreSQL and MySQL, with its checks and client driver. */
 
 import { relationalChecks } from "../../properties/relational/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
@@ -6,10 +6,11 @@ import type { System } from "../../sim/kernel/system.ts";
 import { relationalDriver } from "../../sim/systems/relational/driver.ts";
 import { relational as bare, type Options } from "../../sim/systems/relational/system.ts";
 
-export const relational = (options: Options = {}): SystemUnderTest => tied(bare(options));
+export const relational = (options: Options = {}): SystemUnderTest =>
+  withChecksAndDriver(bare(options));
 
-/** What clients may rely on depends on the settings. */
-const tied = (system: System): SystemUnderTest => ({
+/** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
+const withChecksAndDriver = (system: System): SystemUnderTest => ({
   ...underTest(system, relationalChecks, relationalDriver(system.settings)),
-  with: (changes) => tied(system.with(changes)),
+  with: (changes) => withChecksAndDriver(system.with(changes)),
 });

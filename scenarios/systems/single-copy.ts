@@ -1,4 +1,7 @@
-/** One machine with every item, once: the smallest system that passes the conformance test. */
+/**
+ * A single machine with one copy of every item. It is the smallest system that passes the
+ * conformance suite.
+ */
 
 import { singleCopyChecks } from "../../properties/single-copy/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";

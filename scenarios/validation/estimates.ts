@@ -1,6 +1,6 @@
 /**
- * Figures counted in a sample, each with the interval in which the true one lies with a probability of
- * 99 %. Where that interval is wide, the sample says little.
+ * Statistics estimated from a sample, each with a 99% confidence interval. A wide interval means
+ * that the sample is too small to be informative.
  */
 
 export interface Estimate {
@@ -9,68 +9,72 @@ export interface Estimate {
   readonly until: number;
 }
 
-/** Standard deviations of a normal distribution that 99 % of it lie within. */
-const deviations = 2.576;
+/** The z-score for a two-sided 99% interval. */
+const zScore = 2.576;
 
-/** Known without a sample: there is no doubt about it. */
-export const exactly = (value: number): Estimate => ({ value, from: value, until: value });
+/** An exact value, with an interval of zero width. */
+export const exactEstimate = (value: number): Estimate => ({ value, from: value, until: value });
 
-/** How many of `all`, as a share. Wilson's interval: right near 0 and 1, too. */
-export function shareOf(count: number, all: number): Estimate | undefined {
-  if (all === 0) return undefined;
-  const value = count / all;
-  const square = deviations * deviations;
-  const middle = (count + square / 2) / (all + square);
-  const half =
-    (deviations * Math.sqrt((count * (all - count)) / all + square / 4)) / (all + square);
-  return { value, from: Math.max(0, middle - half), until: Math.min(1, middle + half) };
+/** Estimates a proportion with the Wilson score interval, which is accurate near 0 and 1. */
+export function estimateProportion(count: number, total: number): Estimate | undefined {
+  if (total === 0) return undefined;
+  const value = count / total;
+  const square = zScore * zScore;
+  const middle = (count + square / 2) / (total + square);
+  const margin =
+    (zScore * Math.sqrt((count * (total - count)) / total + square / 4)) / (total + square);
+  return { value, from: Math.max(0, middle - margin), until: Math.min(1, middle + margin) };
 }
 
-/** The mean of values that do not depend on one another. */
-export function meanOf(values: Float64Array): Estimate | undefined {
-  const all = values.length;
-  if (all < 2) return undefined;
+/** Estimates the mean of independent values. */
+export function estimateMean(values: Float64Array): Estimate | undefined {
+  const total = values.length;
+  if (total < 2) return undefined;
   const value = average(values);
   const squares = values.reduce((sum, each) => sum + (each - value) * (each - value), 0);
-  const half = deviations * Math.sqrt(squares / (all - 1) / all);
-  return { value, from: value - half, until: value + half };
+  const margin = zScore * Math.sqrt(squares / (total - 1) / total);
+  return { value, from: value - margin, until: value + margin };
 }
 
-/** What this share of the values stays at or below. */
-export function quantileOf(values: Float64Array, share: number): Estimate | undefined {
-  const all = values.length;
-  if (all === 0) return undefined;
+/** Estimates the quantile at the given fraction, with an interval from order statistics. */
+export function estimateQuantile(values: Float64Array, share: number): Estimate | undefined {
+  const total = values.length;
+  if (total === 0) return undefined;
   const sorted = values.toSorted((one, other) => one - other);
-  const rank = share * all;
-  const half = deviations * Math.sqrt(rank * (1 - share));
-  // Without a value beyond the upper rank nobody knows how far it may lie.
-  if (Math.ceil(rank + half) > all) return undefined;
-  const at = (place: number): number => sorted[Math.max(0, Math.ceil(place) - 1)]!;
-  return { value: at(rank), from: at(rank - half), until: at(rank + half) };
+  const rank = share * total;
+  const margin = zScore * Math.sqrt(rank * (1 - share));
+  // Without a sample beyond the upper rank, the interval has no upper bound.
+  if (Math.ceil(rank + margin) > total) return undefined;
+  const valueAtRank = (position: number): number => sorted[Math.max(0, Math.ceil(position) - 1)]!;
+  return {
+    value: valueAtRank(rank),
+    from: valueAtRank(rank - margin),
+    until: valueAtRank(rank + margin),
+  };
 }
 
-const batches = 20;
-/** The same as `deviations` for so few batches (Student's distribution). */
-const deviationsOfBatches = 2.861;
+const batchCount = 20;
+/** The Student's t equivalent of `zScore` for 20 batches. */
+const batchTScore = 2.861;
 
 /**
- * A figure of values that depend on those before them, as jobs in a queue do: by how much it differs among
- * twenty stretches of them.
+ * Estimates a statistic of autocorrelated values, such as queue waits, by the method of batch means
+ * with 20 batches.
  */
-export function inBatches(
+export function estimateByBatches(
   values: Float64Array,
-  figure: (values: Float64Array) => number,
+  statistic: (values: Float64Array) => number,
 ): Estimate | undefined {
-  const size = Math.floor(values.length / batches);
+  const size = Math.floor(values.length / batchCount);
   if (size < 2) return undefined;
-  const each = Float64Array.from({ length: batches }, (_, index) =>
-    figure(values.subarray(index * size, (index + 1) * size)),
+  const each = Float64Array.from({ length: batchCount }, (_, index) =>
+    statistic(values.subarray(index * size, (index + 1) * size)),
   );
   const mean = average(each);
   const squares = each.reduce((sum, one) => sum + (one - mean) * (one - mean), 0);
-  const half = deviationsOfBatches * Math.sqrt(squares / (batches - 1) / batches);
-  const value = figure(values);
-  return { value, from: value - half, until: value + half };
+  const margin = batchTScore * Math.sqrt(squares / (batchCount - 1) / batchCount);
+  const value = statistic(values);
+  return { value, from: value - margin, until: value + margin };
 }
 
 export const average = (values: Float64Array): number =>

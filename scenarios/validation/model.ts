@@ -1,43 +1,46 @@
-/** What can be held against published figures: something that runs, and what is measured in it. */
+/**
+ * A validation model is a simulation together with metrics that can be compared with published
+ * values.
+ */
 
 import type { Setting, Settings, Values } from "../../sim/parts/setting.ts";
 import type { Estimate } from "./estimates.ts";
 
-/** More take minutes, and memory for each. */
-export const mostSamples = 10_000_000;
+/** More samples would take minutes and too much memory. */
+export const maxSamples = 10_000_000;
 
-export interface Sample {
-  /** How often it is tried: writes, elections, jobs. */
+export interface SampleOptions {
+  /** Number of trials, such as writes, elections or jobs. */
   readonly samples: number;
   readonly seed: number;
 }
 
-export interface Measure<Config, Run> {
-  /** "the share of reads that see the write" */
+export interface ModelMetric<Config, Run> {
+  /** A description such as "the fraction of reads that see the write". */
   readonly about: string;
   readonly unit: string;
-  /** Undefined: the run has nothing to tell it by. */
+  /** Returns undefined if the run has no data for the metric. */
   readonly of: (run: Run, config: Config) => Estimate | undefined;
 }
 
 export interface Model<Table extends Settings, Run> {
   readonly name: string;
   readonly about: string;
-  /** For rows that do not say how many. */
+  /** The default for rows that do not specify `samples`. */
   readonly usualSamples: number;
   readonly settings: Table;
-  /** Settings that only measures look at: rows that differ in no other share one run. */
+  /** Settings that affect only the metrics. Rows that differ only in these share one run. */
   readonly measured: readonly (keyof Table & string)[];
-  /** What is wrong with settings that contradict each other, in a sentence without its end. */
+  /** Returns an error message, without a final period, if the settings are inconsistent. */
   readonly refuse?: (config: Values<Table>) => string | undefined;
-  readonly run: (config: Values<Table>, sample: Sample) => Run;
-  readonly measures: Readonly<Record<string, Measure<Values<Table>, Run>>>;
+  readonly run: (config: Values<Table>, sample: SampleOptions) => Run;
+  readonly measures: Readonly<Record<string, ModelMetric<Values<Table>, Run>>>;
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: a list of models forgets their types.
 export type AnyModel = Model<any, any>;
 
-/** A setting that is any number above 0. */
+/** Defines a setting that accepts any number above 0. */
 export const ratio = (
   about: Pick<Setting<number>, "default" | "meaning" | "source">,
 ): Setting<number> => ({

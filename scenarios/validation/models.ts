@@ -1,4 +1,4 @@
-/** Every model, by the name that a row has for it. */
+/** All validation models, by the name that rows use. */
 
 import { tokenBucket } from "./admission/model.ts";
 import { failureDetector } from "./cassandra/failure-detector.ts";
@@ -6,23 +6,23 @@ import { hintReplay } from "./cassandra/hint-replay.ts";
 import { returningDeletes } from "./cassandra/returning-deletes.ts";
 import { roundTrips } from "./cassandra/round-trips.ts";
 import { dynamoModel } from "./dynamo/model.ts";
-import { locks } from "./locks/model.ts";
+import { locksModel } from "./locks/model.ts";
 import type { AnyModel } from "./model.ts";
 import { mongodbModel } from "./mongodb/model.ts";
 import { kStaleness } from "./pbs/k-staleness.ts";
 import { pbs } from "./pbs/model.ts";
-import { queue } from "./queues/model.ts";
-import { halfHeard } from "./raft/half-heard.ts";
+import { queueModel } from "./queues/model.ts";
 import { raft } from "./raft/model.ts";
+import { partialPartitionModel } from "./raft/partial-partition.ts";
 import { gossip } from "./ring/gossip.ts";
 import { ring } from "./ring/model.ts";
 
-export const models: Readonly<Record<string, AnyModel>> = {
+export const validationModels: Readonly<Record<string, AnyModel>> = {
   pbs,
   "k-staleness": kStaleness,
   raft,
-  "half-heard-leader": halfHeard,
-  queue,
+  "half-heard-leader": partialPartitionModel,
+  queue: queueModel,
   dynamo: dynamoModel,
   "failure-detector": failureDetector,
   "lightweight-transactions": roundTrips,
@@ -30,7 +30,7 @@ export const models: Readonly<Record<string, AnyModel>> = {
   "hint-replay": hintReplay,
   "token-bucket": tokenBucket,
   mongodb: mongodbModel,
-  locks,
+  locks: locksModel,
   ring,
   gossip,
 };

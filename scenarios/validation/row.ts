@@ -1,57 +1,66 @@
-/** A row of a table: what others say, and what to measure to hold against it. Plain data, as files have it. */
+/**
+ * A row of a validation table: a published value and the measurement to compare with it. Rows are
+ * plain data, so they can be read from files.
+ */
 
 import type { Verdict } from "../../properties/property.ts";
 import type { Estimate } from "./estimates.ts";
 
-/** What to measure. */
-export interface Figure {
+/** Specifies a measurement. */
+export interface Measurement {
   readonly model: string;
-  /** Settings of the model; others are as usual. */
+  /** Setting overrides for the model. */
   readonly with: Readonly<Record<string, string | number | boolean>>;
   readonly measure: string;
   readonly samples: number;
 }
 
-export interface Row extends Figure {
+export interface Row extends Measurement {
   /** Rows of one table are shown together. */
   readonly table: string;
-  /** What the figure is of. */
+  /** A label that describes the measurement. */
   readonly row: string;
-  /** In the measure's unit, as `tolerance` is; or a figure of another model, which is measured, too. */
-  readonly published: number | Figure;
+  /**
+   * The expected value, in the metric's unit (like `tolerance`), or a measurement of another model
+   * to compare with.
+   */
+  readonly published: number | Measurement;
   readonly tolerance: number;
-  /** The measured value may be off in this direction alone. Absent: in both. */
+  /** The measured value may deviate only in this direction. Defaults to both. */
   readonly side?: "above" | "below";
-  /** Who says so, and where. */
+  /** The citation for the published value. */
   readonly source: string;
 }
 
 export interface Table {
   readonly name: string;
   readonly title: string;
-  /** Without `samples`, as many as the model usually takes. */
+  /** `samples` defaults to the model's `usualSamples`. */
   readonly rows: readonly (Omit<Row, "table" | "samples"> & Partial<Pick<Row, "samples">>)[];
 }
 
-export interface JudgedRow {
+export interface CheckedRow {
   readonly row: Row;
   readonly unit: string;
-  /** What was published, or what the other model gives. Undefined: that one saw nothing. */
+  /** The published value or the other model's estimate. Undefined if that model had no data. */
   readonly expected: Estimate | undefined;
-  /** Undefined: nothing was seen that would tell. */
+  /** Undefined if the run had no data for the metric. */
   readonly measured: Estimate | undefined;
   readonly verdict: Verdict;
 }
 
-/** Unknown, where the samples allow for a difference within the tolerance and for one beyond it. */
-export function judgeRow(
+/**
+ * The verdict is unknown if the confidence intervals allow a difference both inside and outside the
+ * tolerance.
+ */
+export function checkRow(
   { tolerance, side }: Pick<Row, "tolerance" | "side">,
   expected: Estimate | undefined,
   measured: Estimate | undefined,
 ): Verdict {
   if (expected === undefined || measured === undefined) return "unknown";
-  const [least, most] = [side === "above" ? 0 : -tolerance, side === "below" ? 0 : tolerance];
+  const [min, max] = [side === "above" ? 0 : -tolerance, side === "below" ? 0 : tolerance];
   const [from, until] = [measured.from - expected.until, measured.until - expected.from];
-  if (from >= least && until <= most) return "holds";
-  return until < least || from > most ? "broken" : "unknown";
+  if (from >= min && until <= max) return "holds";
+  return until < min || from > max ? "broken" : "unknown";
 }

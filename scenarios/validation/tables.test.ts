@@ -1,34 +1,41 @@
 import test from "ava";
-import { rowsOf, tables } from "./tables.ts";
+import { expandRows, validationTables } from "./tables.ts";
 import { validate } from "./validate.ts";
 
-/** `quorate validate` takes all samples, and a minute: a fifth of them are off by √5 times as much. */
-const fewer = 5;
+/**
+ * `quorate validate` takes a minute with all samples. With a fifth of them, the error is √5 times
+ * as large.
+ */
+const sampleDivisor = 5;
 
-for (const table of tables) {
-  test(`${table.name}: a fifth of the samples comes near every published figure [long]`, (t) => {
-    const rows = rowsOf(table).map((row) => ({ ...row, samples: Math.ceil(row.samples / fewer) }));
+for (const table of validationTables) {
+  test(`${table.name}: a fifth of the samples comes close to every published value [long]`, (t) => {
+    const rows = expandRows(table).map((row) => ({
+      ...row,
+      samples: Math.ceil(row.samples / sampleDivisor),
+    }));
     const judged = validate({ seed: 1, rows });
     t.true(judged.length > 0);
     const far = judged.filter(({ row, expected, measured, verdict }) => {
       if (verdict === "broken" || expected === undefined || measured === undefined) return true;
-      return Math.abs(measured.value - expected.value) > row.tolerance * Math.sqrt(fewer);
+      return Math.abs(measured.value - expected.value) > row.tolerance * Math.sqrt(sampleDivisor);
     });
     t.deepEqual(far, []);
   });
 }
 
-test("no table has two rows of one name", (t) => {
-  for (const { rows } of tables) t.is(new Set(rows.map(({ row }) => row)).size, rows.length);
+test("row names are unique within each table", (t) => {
+  for (const { rows } of validationTables)
+    t.is(new Set(rows.map(({ row }) => row)).size, rows.length);
 });
 
-const allRows = tables.flatMap(rowsOf);
+const allRows = validationTables.flatMap(expandRows);
 for (const model of new Set(allRows.map((row) => row.model))) {
   test(`${model}: a small sample does not contradict the model's first published value`, (t) => {
     const row = allRows.find((each) => each.model === model)!;
     const [result] = validate({
       seed: 1,
-      rows: [{ ...row, samples: Math.ceil(row.samples / fewer) }],
+      rows: [{ ...row, samples: Math.ceil(row.samples / sampleDivisor) }],
     });
     t.true(Number.isFinite(result!.measured?.value));
     t.not(result!.verdict, "broken");

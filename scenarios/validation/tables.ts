@@ -1,10 +1,10 @@
-/** Every table, in the order in which they are shown: a new one is a file and a line here. */
+/** All validation tables in display order. To add one, create its file and list it here. */
 
 import { admissionTable } from "./admission/table.ts";
 import { cassandraTable } from "./cassandra/table.ts";
 import { dynamoTable } from "./dynamo/table.ts";
 import { locksTable } from "./locks/table.ts";
-import { models } from "./models.ts";
+import { validationModels } from "./models.ts";
 import { mongodbTable } from "./mongodb/table.ts";
 import { pbsCurvesTable } from "./pbs/curves-table.ts";
 import { pbsTable } from "./pbs/table.ts";
@@ -13,7 +13,7 @@ import { raftTable } from "./raft/table.ts";
 import { ringTable } from "./ring/table.ts";
 import type { Row, Table } from "./row.ts";
 
-export const tables: readonly Table[] = [
+export const validationTables: readonly Table[] = [
   pbsTable,
   pbsCurvesTable,
   dynamoTable,
@@ -26,5 +26,5 @@ export const tables: readonly Table[] = [
   ringTable,
 ];
 
-export const rowsOf = ({ name, rows }: Table): readonly Row[] =>
-  rows.map((row) => ({ table: name, samples: models[row.model]!.usualSamples, ...row }));
+export const expandRows = ({ name, rows }: Table): readonly Row[] =>
+  rows.map((row) => ({ table: name, samples: validationModels[row.model]!.usualSamples, ...row }));

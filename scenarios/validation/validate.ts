@@ -1,86 +1,93 @@
-/** Measures what rows ask for. Pure, as a run is: the same rows and seed give the same figures. */
+/**
+ * Runs the measurements of validation rows. It is pure: the same rows and seed give the same
+ * results.
+ */
 
 import { defaults, type Settings } from "../../sim/parts/setting.ts";
-import { type Estimate, exactly } from "./estimates.ts";
+import { type Estimate, exactEstimate } from "./estimates.ts";
 import type { AnyModel } from "./model.ts";
-import { models } from "./models.ts";
-import { type Figure, type JudgedRow, judgeRow, type Row } from "./row.ts";
+import { validationModels } from "./models.ts";
+import { type CheckedRow, checkRow, type Measurement, type Row } from "./row.ts";
 
-export interface Parameters {
+export interface ValidationOptions {
   readonly seed: number;
   readonly rows: readonly Row[];
 }
 
-/** A figure with its model's settings in force. */
-interface Asked {
-  readonly figure: Figure;
+/** A measurement with its model's resolved settings. */
+interface ResolvedMeasurement {
+  readonly figure: Measurement;
   readonly model: AnyModel;
   readonly config: Readonly<Record<string, unknown>>;
 }
 
 /**
- * Every row with what was measured, in their order. Figures that want the same run share it.
+ * Returns every row with its measured value, in order. Measurements that need the same run share
+ * it.
  *
- * @throws RangeError whose message is a sentence, for settings that contradict each other
+ * @throws RangeError with a user-facing message if the settings are inconsistent
  */
 export function validate(
-  { seed, rows }: Parameters,
+  { seed, rows }: ValidationOptions,
   onProgress: (row: Row) => void = () => {},
-): readonly JudgedRow[] {
-  const runs = new Map<string, Asked[]>();
-  const rowOf = new Map<Figure, Row>();
+): readonly CheckedRow[] {
+  const runs = new Map<string, ResolvedMeasurement[]>();
+  const rowByMeasurement = new Map<Measurement, Row>();
   for (const row of rows) {
-    for (const figure of figuresOf(row)) {
-      const model = models[figure.model]!;
-      const asked = { figure, model, config: configOf(model, figure.with) };
-      const key = runKey(asked);
+    for (const figure of listMeasurements(row)) {
+      const model = validationModels[figure.model]!;
+      const resolved = { figure, model, config: resolveModelConfig(model, figure.with) };
+      const key = runKey(resolved);
       const others = runs.get(key);
-      if (others === undefined) runs.set(key, [asked]);
-      else others.push(asked);
-      rowOf.set(figure, row);
+      if (others === undefined) runs.set(key, [resolved]);
+      else others.push(resolved);
+      rowByMeasurement.set(figure, row);
     }
   }
-  const found = new Map<Figure, Estimate | undefined>();
+  const estimates = new Map<Measurement, Estimate | undefined>();
   for (const group of runs.values()) {
     const { figure: first, model, config } = group[0]!;
-    onProgress(rowOf.get(first)!);
+    onProgress(rowByMeasurement.get(first)!);
     const run: unknown = model.run(config, { samples: first.samples, seed });
-    for (const { figure, config: own } of group) {
-      found.set(figure, model.measures[figure.measure]!.of(run, own));
+    for (const { figure, config: ownConfig } of group) {
+      estimates.set(figure, model.measures[figure.measure]!.of(run, ownConfig));
     }
   }
-  return rows.map((row): JudgedRow => {
+  return rows.map((row): CheckedRow => {
     const { published, model, measure } = row;
-    const expected = typeof published === "number" ? exactly(published) : found.get(published);
-    const measured = found.get(row);
-    const { unit } = models[model]!.measures[measure]!;
-    return { row, unit, expected, measured, verdict: judgeRow(row, expected, measured) };
+    const expected =
+      typeof published === "number" ? exactEstimate(published) : estimates.get(published);
+    const measured = estimates.get(row);
+    const { unit } = validationModels[model]!.measures[measure]!;
+    return { row, unit, expected, measured, verdict: checkRow(row, expected, measured) };
   });
 }
 
-const figuresOf = (row: Row): readonly Figure[] =>
+const listMeasurements = (row: Row): readonly Measurement[] =>
   typeof row.published === "number" ? [row] : [row, row.published];
 
-/** Settings as they were written, in the order of the model's. */
-function runKey({ figure, model }: Asked): string {
+/** Identifies a run by its settings as written, in the model's order. */
+function runKey({ figure, model }: ResolvedMeasurement): string {
   const names = Object.keys(model.settings).filter((name) => !model.measured.includes(name));
   return JSON.stringify([figure.model, figure.samples, names.map((name) => figure.with[name])]);
 }
 
-/** @throws RangeError for a value that a setting cannot have, and for two that contradict each other */
-export function configOf(
+/** @throws RangeError if a setting's value is invalid or the settings are inconsistent */
+export function resolveModelConfig(
   { settings, refuse }: AnyModel,
-  given: Figure["with"],
+  overrides: Measurement["with"],
 ): Readonly<Record<string, unknown>> {
   const config: Record<string, unknown> = { ...defaults(settings) };
-  for (const [name, value] of Object.entries(given)) {
+  for (const [name, value] of Object.entries(overrides)) {
     const parsed = (settings as Settings)[name]!.parse(String(value));
     if (!("value" in parsed)) {
-      throw new RangeError(`"${name}" is ${JSON.stringify(value)}: expected ${parsed.expected}`);
+      throw new RangeError(
+        `invalid value ${JSON.stringify(value)} for "${name}": expected ${parsed.expected}`,
+      );
     }
     config[name] = parsed.value;
   }
-  const wrong = refuse?.(config);
-  if (wrong !== undefined) throw new RangeError(wrong);
+  const problem = refuse?.(config);
+  if (problem !== undefined) throw new RangeError(problem);
   return config;
 }

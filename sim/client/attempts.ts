@@ -1,34 +1,42 @@
-/** Attempts at requests: sent, answered or not, tried again, given up; each noted for the history. */
+/**
+ * The life cycle of a request's attempts: sending, responses, timeouts and retries. Every attempt
+ * is recorded in the history.
+ */
 
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { emptyBucketMap, insert, lookUp } from "../parts/bucket-map.ts";
 import type { Condition, Value } from "../parts/condition.ts";
-import { askBatch, onBatchAnswer } from "./batches.ts";
-import { type AnyCall, type Call, conditionOf } from "./call.ts";
+import { onBatchResponse, startBatch } from "./batches.ts";
+import { type AnyCall, type Call, resolveCondition } from "./call.ts";
 import {
   type Attempt,
   type ClientEffects,
   type ClientMessage,
   type ClientState,
   type LogicalRequest,
-  nextId,
+  nextRequestId,
 } from "./client-state.ts";
-import { firstStep, followUp } from "./follow-up.ts";
-import { beginTransaction, onSessionAnswer } from "./interactive.ts";
-import { itemKeyOf, itemName } from "./item-key.ts";
-import { lookAgain } from "./moving-money.ts";
-import { completed, type Found, foundBy, invoked } from "./noted.ts";
+import {
+  type AttemptOutcome,
+  createCompletedFact,
+  createInvokedFact,
+  toAttemptOutcome,
+} from "./fact-builders.ts";
+import { planFirstStep, planFollowUp } from "./follow-up.ts";
+import { beginTransaction, onSessionResponse } from "./interactive.ts";
+import { itemName, toItemKey } from "./item-key.ts";
 import type { Done, Rejected, Request, RequestId, Response } from "./operation.ts";
-import { thinkAgain } from "./pacing.ts";
-import { requestOf } from "./request-of.ts";
-import { classOf, earnQuota, spendQuota, waitRange } from "./retry.ts";
+import { scheduleThinkTime } from "./pacing.ts";
+import { buildRequest } from "./request-builder.ts";
+import { classifyError, computeBackoffRange, earnQuota, spendQuota } from "./retry.ts";
 import type { ErrorClass, ErrorName } from "./retry-policy.ts";
-import { noteRate, sendInTurn, sendQueued, watchDeadline } from "./sending.ts";
-import { type SetRead, withChange } from "./workload/word-sets.ts";
-import { comparesWithSeen } from "./workload/workload.ts";
+import { ensureTimeoutTimer, sendOrQueue, sendQueued, updateRateLimiter } from "./send-queue.ts";
+import { rereadAccount } from "./transfer-steps.ts";
+import { applySetChange, type SetRead } from "./workload/word-sets.ts";
+import { needsLastSeenValues } from "./workload/workload.ts";
 
-/** Asks for something new. */
-export function ask(
+/** Starts a new request. */
+export function startRequest(
   state: ClientState,
   call: AnyCall,
   worker: number | undefined,
@@ -36,69 +44,82 @@ export function ask(
   effects: ClientEffects,
 ): void {
   if (call.kind === "transaction") return beginTransaction(state, call, worker, effects);
-  if (call.kind === "batch") return askBatch(state, call, worker, effects);
-  const step = firstStep(call);
-  tryOnce(state, { worker, phase: "load", first: undefined, attempt: 0, ...step }, at, effects);
+  if (call.kind === "batch") return startBatch(state, call, worker, effects);
+  const step = planFirstStep(call);
+  sendAttempt(state, { worker, phase: "load", first: undefined, attempt: 0, ...step }, at, effects);
 }
 
-export function tryOnce(
+export function sendAttempt(
   state: ClientState,
-  errand: LogicalRequest,
+  logicalRequest: LogicalRequest,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const id = nextId(state, errand.worker);
-  errand.first ??= id;
-  if (errand.round !== undefined) errand.round.first ??= id;
-  const { call } = errand;
-  const first = errand.round?.first ?? errand.first;
-  const request = inContext(
+  const id = nextRequestId(state, logicalRequest.worker);
+  logicalRequest.first ??= id;
+  if (logicalRequest.round !== undefined) logicalRequest.round.first ??= id;
+  const { call } = logicalRequest;
+  const first = logicalRequest.round?.first ?? logicalRequest.first;
+  const request = attachVersionContext(
     state,
-    requestOf(call, id, valueToPut(state, errand, first), conditionNow(state, call)),
-    errand.read,
+    buildRequest(
+      call,
+      id,
+      valueToPut(state, logicalRequest, first),
+      resolveCurrentCondition(state, call),
+    ),
+    logicalRequest.read,
   );
-  effects.note(invoked(state, errand, request));
-  sendInTurn(state, { errand, request }, at, effects);
+  effects.note(createInvokedFact(state, logicalRequest, request));
+  sendOrQueue(state, { errand: logicalRequest, request }, at, effects);
 }
 
-/** A write gives back what the store told of the versions that this client has seen. */
-function inContext({ contexts }: ClientState, request: Request, read?: SetRead): Request {
+/** Attaches to a write the version context that the store last returned to this client. */
+function attachVersionContext(
+  { contexts }: ClientState,
+  request: Request,
+  read?: SetRead,
+): Request {
   if (contexts === undefined) return request;
   const { kind } = request;
   if (kind !== "put" && kind !== "update" && kind !== "delete") return request;
   const context = read === undefined ? lookUp(contexts, itemName(request)) : read.context;
-  // The request is not sent yet, and a copy with one more field is slow.
+  // Mutating is safe because the request has not been sent, and copying it to add a field is slow.
   if (context !== undefined) (request as { context?: string }).context = context;
   return request;
 }
 
-function conditionNow(state: ClientState, call: Call): Condition | undefined {
+function resolveCurrentCondition(state: ClientState, call: Call): Condition | undefined {
   if (!("condition" in call) || call.condition === undefined) return undefined;
-  return conditionOf(call.condition, lastSeen(state, call));
+  return resolveCondition(call.condition, getLastSeenValue(state, call));
 }
 
-function lastSeen({ seen, setup }: ClientState, call: Call): Value | undefined {
+function getLastSeenValue({ seen, setup }: ClientState, call: Call): Value | undefined {
   const name = itemName(call);
   return lookUp(seen, name) ?? setup.found?.get(name);
 }
 
-/** What a put writes: its own number, if it is not told what, or what was read and changed. */
+/**
+ * Returns the value for a put: an explicit value, a modification of the value read, or by default
+ * the ID of the first attempt.
+ */
 function valueToPut(state: ClientState, { call, read }: LogicalRequest, first: RequestId): Value {
   if (call.kind !== "put") return first;
-  if (call.change !== undefined && read !== undefined) return withChange(read, call.change, first);
+  if (call.change !== undefined && read !== undefined)
+    return applySetChange(read, call.change, first);
   if (call.adds === undefined) return call.value ?? first;
-  return Number(lastSeen(state, call) ?? 0) + call.adds;
+  return Number(getLastSeenValue(state, call) ?? 0) + call.adds;
 }
 
-/** Nobody knows what became of an attempt that was not answered in time. */
-export function onTimeOut(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+/** Times out overdue attempts. Their outcome is recorded as unknown. */
+export function onAttemptTimeout(state: ClientState, at: LocalTime, effects: ClientEffects): void {
   state.watching = false;
   for (const attempt of state.pending.values()) {
     if (attempt.deadline > at) {
-      watchDeadline(state, (attempt.deadline - at) as Duration, effects);
+      ensureTimeoutTimer(state, (attempt.deadline - at) as Duration, effects);
       break;
     }
-    complete(state, attempt, { outcome: "info", error: "time-out" }, effects);
+    completeAttempt(state, attempt, { outcome: "info", error: "time-out" }, effects);
     onError(state, attempt.errand, "time-out", at, effects);
   }
   sendQueued(state, at, effects);
@@ -115,118 +136,130 @@ export function onResponse(
   }
   const attempt = state.pending.get(response.request);
   if (attempt === undefined) {
-    if (state.batches !== undefined && onBatchAnswer(state, response, at, effects)) return;
-    // Or too late: the attempt was given up, and the history says that nobody knows.
-    if (state.sessions !== undefined) onSessionAnswer(state, response, effects);
+    if (state.batches !== undefined && onBatchResponse(state, response, at, effects)) return;
+    // The response may also be late, in which case the attempt has timed out and is already
+    // recorded as unknown.
+    if (state.sessions !== undefined) onSessionResponse(state, response, effects);
     return;
   }
   if (response.kind === "done") onDone(state, attempt, response, at, effects);
-  else onRefusal(state, attempt, response, at, effects);
+  else onErrorResponse(state, attempt, response, at, effects);
   sendQueued(state, at, effects);
 }
 
-function onRefusal(
+function onErrorResponse(
   state: ClientState,
   attempt: Attempt,
   response: Exclude<Response, Done>,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const { errand } = attempt;
-  complete(state, attempt, foundBy(response), effects);
+  const { errand: logicalRequest } = attempt;
+  completeAttempt(state, attempt, toAttemptOutcome(response), effects);
   if (response.kind === "rejected" && response.found !== undefined) {
-    remember(state, errand.call, response.found);
+    rememberValue(state, logicalRequest.call, response.found);
   }
-  const renewed = response.kind === "rejected" ? anotherRound(state, errand, response) : undefined;
-  if (renewed !== undefined && state.setup.workload.retries && at < state.setup.auditAt) {
-    const { first, round } = renewed;
-    const wait = waitRange(state.setup.settings, "transient", round!.number - 2);
-    state.waiting.set(`retry-${first}`, renewed);
+  const nextRound =
+    response.kind === "rejected"
+      ? retryCanceledTransaction(state, logicalRequest, response)
+      : undefined;
+  if (nextRound !== undefined && state.setup.workload.retries && at < state.setup.auditAt) {
+    const { first, round } = nextRound;
+    const wait = computeBackoffRange(state.setup.settings, "transient", round!.number - 2);
+    state.waiting.set(`retry-${first}`, nextRound);
     return effects.setTimer(`retry-${first}`, ...wait);
   }
-  onError(state, errand, response.reason, at, effects);
+  onError(state, logicalRequest, response.reason, at, effects);
 }
 
 function onError(
   state: ClientState,
-  errand: LogicalRequest,
+  logicalRequest: LogicalRequest,
   error: ErrorName,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const errorClass = classOf(error, state.setup.driver.retries);
+  const errorClass = classifyError(error, state.setup.driver.retries);
   if (errorClass === "final") {
-    const again = lookAgain(errand.call);
-    if (again === undefined) return finish(state, errand, at, effects);
-    return tryOnce(state, anew(errand, again), at, effects);
+    const reread = rereadAccount(logicalRequest.call);
+    if (reread === undefined) return finishRequest(state, logicalRequest, at, effects);
+    return sendAttempt(state, createFollowUp(logicalRequest, reread), at, effects);
   }
-  noteRate(state, errorClass === "throttling", at);
-  tryAgain(state, errand, errorClass, at, effects);
+  updateRateLimiter(state, errorClass === "throttling", at);
+  retryOrGiveUp(state, logicalRequest, errorClass, at, effects);
 }
 
 function onDone(
   state: ClientState,
   attempt: Attempt,
-  answer: Done,
+  response: Done,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const { errand } = attempt;
-  complete(state, attempt, foundBy(answer), effects);
-  const result = answer.value ?? answer.siblings?.[0];
-  if (answer.context !== undefined) {
+  const { errand: logicalRequest } = attempt;
+  completeAttempt(state, attempt, toAttemptOutcome(response), effects);
+  const result = response.value ?? response.siblings?.[0];
+  if (response.context !== undefined) {
     state.contexts ??= emptyBucketMap();
-    insert(state.contexts, itemName(errand.call), answer.context);
+    insert(state.contexts, itemName(logicalRequest.call), response.context);
   }
-  if (result !== undefined) remember(state, errand.call, result);
-  earnQuota(state, errand.paid);
-  noteRate(state, false, at);
-  // Who goes on from several values takes the first.
-  const taken = answer.siblings === undefined ? answer : { ...answer, value: result };
-  const next = followUp(state, errand, taken, at);
-  if (next === undefined) finish(state, errand, at, effects);
-  else tryOnce(state, next, at, effects);
+  if (result !== undefined) rememberValue(state, logicalRequest.call, result);
+  earnQuota(state, logicalRequest.paid);
+  updateRateLimiter(state, false, at);
+  // A follow-up request uses the first of several siblings.
+  const resolved = response.siblings === undefined ? response : { ...response, value: result };
+  const next = planFollowUp(state, logicalRequest, resolved, at);
+  if (next === undefined) finishRequest(state, logicalRequest, at, effects);
+  else sendAttempt(state, next, at, effects);
 }
 
-function remember(state: ClientState, call: Call, value: Value): void {
-  if (comparesWithSeen(state.setup.workload)) insert(state.seen, itemName(call), value);
+function rememberValue(state: ClientState, call: Call, value: Value): void {
+  if (needsLastSeenValues(state.setup.workload)) insert(state.seen, itemName(call), value);
 }
 
-function complete(
+function completeAttempt(
   state: ClientState,
   { request }: Attempt,
-  found: Found,
+  found: AttemptOutcome,
   effects: ClientEffects,
 ): void {
   state.pending.delete(request);
-  effects.note(completed(state, request, found));
+  effects.note(createCompletedFact(state, request, found));
 }
 
-/** Waits its back-off and tries again; or gives up, out of attempts, of tokens or of time. */
-function tryAgain(
+/**
+ * Retries after a backoff, or gives up if the attempts, the retry quota or the time have run out.
+ */
+function retryOrGiveUp(
   state: ClientState,
-  errand: LogicalRequest,
+  logicalRequest: LogicalRequest,
   kind: ErrorClass,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
   const { settings, workload, auditAt } = state.setup;
-  const next = errand.attempt + 1;
-  const wanted = errand.phase === "audit" || (workload.retries && at < auditAt);
-  const goesOn = settings.retries && wanted && next < settings.attempts;
-  const paid = goesOn ? spendQuota(state, kind) : undefined;
+  const next = logicalRequest.attempt + 1;
+  const retriesAllowed = logicalRequest.phase === "audit" || (workload.retries && at < auditAt);
+  const shouldRetry = settings.retries && retriesAllowed && next < settings.attempts;
+  const paid = shouldRetry ? spendQuota(state, kind) : undefined;
   if (paid === undefined) {
-    const again = lookAgain(errand.call);
-    return again === undefined
-      ? finish(state, errand, at, effects)
-      : waitFor(state, anew(errand, again), `retry-${errand.first}`, kind, effects);
+    const reread = rereadAccount(logicalRequest.call);
+    return reread === undefined
+      ? finishRequest(state, logicalRequest, at, effects)
+      : scheduleAfterBackoff(
+          state,
+          createFollowUp(logicalRequest, reread),
+          `retry-${logicalRequest.first}`,
+          kind,
+          effects,
+        );
   }
-  const timer = `retry-${errand.first}`;
-  state.waiting.set(timer, { ...errand, attempt: next, paid });
-  effects.setTimer(timer, ...waitRange(settings, kind, errand.attempt));
+  const timer = `retry-${logicalRequest.first}`;
+  state.waiting.set(timer, { ...logicalRequest, attempt: next, paid });
+  effects.setTimer(timer, ...computeBackoffRange(settings, kind, logicalRequest.attempt));
 }
 
-const anew = ({ worker, phase }: LogicalRequest, call: Call): LogicalRequest => ({
+const createFollowUp = ({ worker, phase }: LogicalRequest, call: Call): LogicalRequest => ({
   call,
   worker,
   phase,
@@ -234,50 +267,56 @@ const anew = ({ worker, phase }: LogicalRequest, call: Call): LogicalRequest => 
   attempt: 0,
 });
 
-/** A transfer that has begun goes on until it is over, whatever it takes. */
-function waitFor(
+/** Schedules the next step of a transfer, which keeps retrying until it completes. */
+function scheduleAfterBackoff(
   state: ClientState,
-  errand: LogicalRequest,
+  logicalRequest: LogicalRequest,
   timer: string,
   kind: ErrorClass,
   effects: ClientEffects,
 ): void {
   const { settings } = state.setup;
-  state.waiting.set(timer, errand);
-  effects.setTimer(timer, ...waitRange(settings, kind, settings.attempts));
+  state.waiting.set(timer, logicalRequest);
+  effects.setTimer(timer, ...computeBackoffRange(settings, kind, settings.attempts));
 }
 
-/** The errand is over, one way or the other. */
-function finish(
+/** Ends a logical request, whether or not it succeeded. */
+function finishRequest(
   state: ClientState,
-  errand: LogicalRequest,
+  logicalRequest: LogicalRequest,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  if (errand.phase === "audit") return nextFinalRead(state, at, effects);
-  if (errand.worker !== undefined) thinkAgain(state, errand.worker, effects);
+  if (logicalRequest.phase === "audit") return sendNextFinalRead(state, at, effects);
+  if (logicalRequest.worker !== undefined) scheduleThinkTime(state, logicalRequest.worker, effects);
 }
 
-/** Strong reads of the keys that are this client's to read at the end, then of what it made itself. */
-export function nextFinalRead(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+/**
+ * Sends the next final read, a strongly consistent get of one of this client's assigned keys or,
+ * after those, of an item that it created.
+ */
+export function sendNextFinalRead(state: ClientState, at: LocalTime, effects: ClientEffects): void {
   const { setup, keys, audited } = state;
   const item = setup.auditKeys[audited] ?? keys.made?.[audited - setup.auditKeys.length];
   if (item === undefined) return;
   state.audited += 1;
-  const place = itemKeyOf(item);
-  const call: Call = { kind: "get", ...place, consistency: "strong", bytes: item.key.length };
-  const errand: LogicalRequest = {
+  const itemKey = toItemKey(item);
+  const call: Call = { kind: "get", ...itemKey, consistency: "strong", bytes: item.key.length };
+  const logicalRequest: LogicalRequest = {
     call,
     worker: undefined,
     phase: "audit",
     first: undefined,
     attempt: 0,
   };
-  tryOnce(state, errand, at, effects);
+  sendAttempt(state, logicalRequest, at, effects);
 }
 
-/** What an application asks after its transaction was cancelled because of others; undefined: no more. */
-export function anotherRound(
+/**
+ * Builds the application's retry of a transaction that was canceled by a conflict. Returns
+ * undefined if it should not be retried.
+ */
+export function retryCanceledTransaction(
   { setup }: ClientState,
   request: LogicalRequest,
   { reason, reasons = [] }: Rejected,

@@ -1,60 +1,63 @@
 /**
- * Requests that go together in a batch. The history has each of them for itself. A batch that failed as a whole
- * is tried again by the SDK, as any request; what one that succeeded has left unprocessed is not: the application
- * has to ask for it again, as often as `batchAttempts` says.
+ * Batch requests. The history records each request in a batch separately. The SDK retries a batch
+ * that fails entirely, like any other request. It does not retry the unprocessed items of a
+ * successful batch. The application resends those, up to `batchAttempts` times in total.
  */
 
 import type { LocalTime } from "../kernel/time.ts";
 import type { BatchCall, BatchedCall } from "./call.ts";
 import {
-  type BatchUnderWay,
   type ClientEffects,
   type ClientState,
-  nextId,
+  nextRequestId,
+  type PendingBatch,
 } from "./client-state.ts";
-import { completed, foundBy, invoked } from "./noted.ts";
+import { createCompletedFact, createInvokedFact, toAttemptOutcome } from "./fact-builders.ts";
 import type { Batched, RequestId, Response } from "./operation.ts";
-import { thinkAgain } from "./pacing.ts";
-import { requestOf } from "./request-of.ts";
-import { classOf, earnQuota, spendQuota, waitRange } from "./retry.ts";
+import { scheduleThinkTime } from "./pacing.ts";
+import { buildRequest } from "./request-builder.ts";
+import { classifyError, computeBackoffRange, earnQuota, spendQuota } from "./retry.ts";
 import type { ErrorName } from "./retry-policy.ts";
 
 export const isBatchTimer = (timer: string): boolean => timer.startsWith("batch-");
 
-export function askBatch(
+export function startBatch(
   state: ClientState,
   { calls }: BatchCall,
   worker: number | undefined,
   effects: ClientEffects,
 ): void {
-  send(state, { calls, worker, attempt: 0, round: 1 }, effects);
+  sendBatch(state, { calls, worker, attempt: 0, round: 1 }, effects);
 }
 
-type Asked = Omit<BatchUnderWay, "id" | "requests" | "phase">;
+type BatchToSend = Omit<PendingBatch, "id" | "requests" | "phase">;
 
-function send(state: ClientState, asked: Asked, effects: ClientEffects): void {
+function sendBatch(state: ClientState, toSend: BatchToSend, effects: ClientEffects): void {
   const { entry, settings } = state.setup;
-  const id = nextId(state, asked.worker);
+  const id = nextRequestId(state, toSend.worker);
   const requests: Batched[] = [];
-  const calls = asked.calls.map((batched): BatchedCall => {
-    const number = nextId(state, asked.worker);
+  const calls = toSend.calls.map((batched): BatchedCall => {
+    const number = nextRequestId(state, toSend.worker);
     const first = batched.first ?? number;
-    const request = { ...requestOf(batched.call, number, first, undefined), batch: id } as Batched;
+    const request = {
+      ...buildRequest(batched.call, number, first, undefined),
+      batch: id,
+    } as Batched;
     requests.push(request);
     const { attempt } = batched;
-    effects.note(invoked(state, { attempt, phase: "load", first }, request));
+    effects.note(createInvokedFact(state, { attempt, phase: "load", first }, request));
     return { ...batched, first };
   });
   state.batches ??= new Map();
   const sent = requests.map(({ request }) => request);
-  state.batches.set(id, { ...asked, id, calls, requests: sent, phase: "sent" });
+  state.batches.set(id, { ...toSend, id, calls, requests: sent, phase: "sent" });
   const kind = requests[0]?.kind === "get" ? "batch-get" : "batch-write";
   const bytes = calls.reduce((sum, { call }) => sum + call.bytes, 0);
   effects.send(entry, { kind, request: id, key: "", requests }, bytes);
-  effects.setTimer(timerOf(id), settings.timeout, settings.timeout);
+  effects.setTimer(batchTimerName(id), settings.timeout, settings.timeout);
 }
 
-/** It was not answered in time, or has waited and goes on. */
+/** Handles the timeout of a batch, or the end of its backoff. */
 export function onBatchTimer(
   state: ClientState,
   timer: string,
@@ -64,86 +67,86 @@ export function onBatchTimer(
   const batch = state.batches?.get(Number(timer.slice("batch-".length)) as RequestId);
   if (batch === undefined) return;
   state.batches?.delete(batch.id);
-  if (batch.phase === "waiting") return send(state, batch, effects);
+  if (batch.phase === "waiting") return sendBatch(state, batch, effects);
   for (const request of batch.requests) {
-    effects.note(completed(state, request, { outcome: "info", error: "time-out" }));
+    effects.note(createCompletedFact(state, request, { outcome: "info", error: "time-out" }));
   }
-  tryAgain(state, batch, "time-out", at, effects);
+  retryBatch(state, batch, "time-out", at, effects);
 }
 
-/** Whether it was one to a batch. */
-export function onBatchAnswer(
+/** Returns true if the response belonged to a batch. */
+export function onBatchResponse(
   state: ClientState,
-  answer: Response,
+  response: Response,
   at: LocalTime,
   effects: ClientEffects,
 ): boolean {
-  const batch = state.batches?.get(answer.request);
+  const batch = state.batches?.get(response.request);
   if (batch?.phase !== "sent") return false;
   state.batches?.delete(batch.id);
-  effects.cancelTimer(timerOf(batch.id));
-  const { answers = [] } = answer.kind === "done" ? answer : {};
+  effects.cancelTimer(batchTimerName(batch.id));
+  const { answers = [] } = response.kind === "done" ? response : {};
   batch.requests.forEach((request, index) => {
-    effects.note(completed(state, request, foundBy(answers[index] ?? answer)));
+    effects.note(createCompletedFact(state, request, toAttemptOutcome(answers[index] ?? response)));
   });
-  if (answer.kind !== "done") {
-    tryAgain(state, batch, answer.reason, at, effects);
+  if (response.kind !== "done") {
+    retryBatch(state, batch, response.reason, at, effects);
     return true;
   }
   earnQuota(state, batch.paid);
-  const left = batch.calls.filter((_, index) => answers[index]?.kind !== "done");
+  const unprocessed = batch.calls.filter((_, index) => answers[index]?.kind !== "done");
   const { batchAttempts = 1 } = state.setup.settings;
-  if (left.length === 0 || batch.round >= batchAttempts || !mayGoOn(state, at)) {
-    finish(state, batch, effects);
+  if (unprocessed.length === 0 || batch.round >= batchAttempts || !mayRetry(state, at)) {
+    finishBatch(state, batch, effects);
     return true;
   }
   const { worker, round } = batch;
-  const next = { calls: again(left), worker, attempt: 0, round: round + 1 };
-  // What was left for want of capacity needs time, as after a throttling error.
-  wait(state, next, "throttling", round - 1, effects);
+  const next = { calls: incrementAttempts(unprocessed), worker, attempt: 0, round: round + 1 };
+  // Unprocessed items were throttled, so use the throttling backoff.
+  scheduleRetry(state, next, "throttling", round - 1, effects);
   return true;
 }
 
-const mayGoOn = ({ setup }: ClientState, at: LocalTime): boolean =>
+const mayRetry = ({ setup }: ClientState, at: LocalTime): boolean =>
   setup.workload.retries && at < setup.auditAt;
 
-const again = (calls: readonly BatchedCall[]): readonly BatchedCall[] =>
+const incrementAttempts = (calls: readonly BatchedCall[]): readonly BatchedCall[] =>
   calls.map((batched) => ({ ...batched, attempt: batched.attempt + 1 }));
 
-/** As the SDK does with any request. */
-function tryAgain(
+/** Retries a failed batch, as the SDK retries any request. */
+function retryBatch(
   state: ClientState,
-  batch: BatchUnderWay,
+  batch: PendingBatch,
   error: ErrorName,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
   const { settings, driver } = state.setup;
-  const kind = classOf(error, driver.retries);
+  const kind = classifyError(error, driver.retries);
   const attempt = batch.attempt + 1;
-  const goesOn =
-    kind !== "final" && settings.retries && mayGoOn(state, at) && attempt < settings.attempts;
-  const paid = goesOn ? spendQuota(state, kind) : undefined;
-  if (kind === "final" || paid === undefined) return finish(state, batch, effects);
+  const shouldRetry =
+    kind !== "final" && settings.retries && mayRetry(state, at) && attempt < settings.attempts;
+  const paid = shouldRetry ? spendQuota(state, kind) : undefined;
+  if (kind === "final" || paid === undefined) return finishBatch(state, batch, effects);
   const { worker, round, calls } = batch;
-  const next = { calls: again(calls), worker, attempt, round, paid };
-  wait(state, next, kind, batch.attempt, effects);
+  const next = { calls: incrementAttempts(calls), worker, attempt, round, paid };
+  scheduleRetry(state, next, kind, batch.attempt, effects);
 }
 
-function wait(
+function scheduleRetry(
   state: ClientState,
-  asked: Asked,
+  toSend: BatchToSend,
   kind: "throttling" | "transient",
   retry: number,
   effects: ClientEffects,
 ): void {
-  const id = nextId(state, asked.worker);
-  state.batches?.set(id, { ...asked, id, requests: [], phase: "waiting" });
-  effects.setTimer(timerOf(id), ...waitRange(state.setup.settings, kind, retry));
+  const id = nextRequestId(state, toSend.worker);
+  state.batches?.set(id, { ...toSend, id, requests: [], phase: "waiting" });
+  effects.setTimer(batchTimerName(id), ...computeBackoffRange(state.setup.settings, kind, retry));
 }
 
-function finish(state: ClientState, { worker }: BatchUnderWay, effects: ClientEffects): void {
-  if (worker !== undefined) thinkAgain(state, worker, effects);
+function finishBatch(state: ClientState, { worker }: PendingBatch, effects: ClientEffects): void {
+  if (worker !== undefined) scheduleThinkTime(state, worker, effects);
 }
 
-const timerOf = (id: RequestId): string => `batch-${id}`;
+const batchTimerName = (id: RequestId): string => `batch-${id}`;

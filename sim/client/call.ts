@@ -6,42 +6,43 @@ import type {
   Attributes,
   Consistency,
   RequestId,
-  Shown,
-  SortWanted,
+  ResultSelection,
+  SortKeyCondition,
   TransactAction,
 } from "./operation.ts";
 import type { SetChange } from "./workload/word-sets.ts";
 
 /**
- * What a workload requires of the item that a write finds. "unchanged" is compare-and-set: the item
- * must be as this client last saw it, or absent if it never saw one. That is how applications lock
- * optimistically, and it gives checkers the most to judge: a success says what the value was.
+ * The condition that a workload puts on a write. "unchanged" is compare-and-set: the item must be
+ * as this client last saw it, or absent if the client never saw it. Applications use this for
+ * optimistic locking, and it gives checkers the most information, because a success reveals the
+ * previous value.
  */
-export type Requirement = Condition | "unchanged";
+export type WriteRequirement = Condition | "unchanged";
 
-/** A request before it is sent: values and request numbers are the client's to add. */
+/** A request before it is sent. The client adds the value and the request ID. */
 export type Call = GetCall | WriteCall | PageCall | TransactCall;
 
-/** All that a load may ask for. */
+/** Anything that a workload can request. */
 export type AnyCall = Call | InteractiveCall | BatchCall;
 
-/** A transaction that is asked request by request; `key` is empty. */
-export interface InteractiveCall extends Aimed {
+/** An interactive transaction, which is sent as several requests. `key` is empty. */
+export interface InteractiveCall extends CallTarget {
   readonly kind: "transaction";
   readonly isolation?: Consistency;
-  /** Shortest and longest time between an answer and the next request. Absent: none. */
+  /** Minimum and maximum think time between a response and the next request. Defaults to none. */
   readonly think?: readonly [shortest: Duration, longest: Duration];
   readonly steps: readonly InteractiveStep[];
-  /** Errors of a write after which it goes on without that write, as if nothing had been wrong. */
+  /** Write errors that the transaction ignores, continuing without that write. */
   readonly goesOnAfter?: readonly string[];
 }
 
-/** A put writes so much more than was read of its item; below 0 the transaction is given up. */
+/** A put writes the value read plus `adds`. The transaction aborts if the result is negative. */
 export type InteractiveStep =
   | {
       readonly kind: "get";
       readonly item: ItemKey;
-      /** Nobody else may write it until the end: SELECT ... FOR UPDATE. */
+      /** Locks the item until the transaction ends, like SELECT ... FOR UPDATE. */
       readonly locks?: true;
     }
   | {
@@ -49,29 +50,34 @@ export type InteractiveStep =
       readonly item: ItemKey;
       readonly adds: number;
       readonly bytes: number;
-      /** An item that was not there is inserted, and counts as 0; else the transaction is given up. */
+      /**
+       * Treats a missing item as 0 and inserts it. Otherwise a missing item aborts the transaction.
+       */
       readonly inserts?: true;
     };
 
-/** Requests that go together in a batch; `key` is empty, `bytes` those of all. */
-export interface BatchCall extends Aimed {
+/** A batch of requests. `key` is empty, and `bytes` is the total size. */
+export interface BatchCall extends CallTarget {
   readonly kind: "batch";
   readonly calls: readonly BatchedCall[];
 }
 
-/** One of them, through all the batches that it is sent with. */
+/** One request of a batch, tracked across retries. */
 export interface BatchedCall {
   readonly call: GetCall | WriteCall;
-  /** Its first attempt; its number is what a put writes. Absent until that is made. */
+  /**
+   * The ID of the first attempt, which is also the value that a put writes. Absent until that
+   * attempt is sent.
+   */
   readonly first?: RequestId;
-  /** From 0. */
+  /** Zero-based attempt number. */
   readonly attempt: number;
 }
 
-export interface GetCall extends Aimed {
+export interface GetCall extends CallTarget {
   readonly kind: "get";
   readonly consistency: Consistency;
-  /** A transfer that it is part of. */
+  /** The transfer that this read belongs to. */
   readonly move?: Move;
 }
 
@@ -79,13 +85,13 @@ export type WriteCall =
   | (ConditionalCall & {
       readonly kind: "put";
       readonly attributes?: Attributes;
-      /** It reads first, and puts so much more than it found. */
+      /** Makes this a read-modify-write that adds this amount to the value read. */
       readonly adds?: number;
-      /** It reads a set first, and puts it back with this change. */
+      /** Makes this a read-modify-write that applies this change to a set. */
       readonly change?: SetChange;
-      /** What it writes, in place of the client's own number. */
+      /** The value to write, instead of the request ID. */
       readonly value?: Value;
-      /** A transfer that it is part of. */
+      /** The transfer that this write belongs to. */
       readonly move?: Move;
     })
   | (ConditionalCall & {
@@ -95,57 +101,59 @@ export type WriteCall =
     })
   | (ConditionalCall & { readonly kind: "delete" });
 
-interface Aimed extends ItemKey {
-  /** put and update: size of the item, key included; else: of the key. */
+interface CallTarget extends ItemKey {
+  /** For a put or update, the size of the item including its key. Otherwise the size of the key. */
   readonly bytes: number;
 }
 
-interface ConditionalCall extends Aimed {
-  readonly condition: Requirement | undefined;
+interface ConditionalCall extends CallTarget {
+  readonly condition: WriteRequirement | undefined;
   readonly requires?: Attributes;
   readonly returnsOld?: true;
   readonly consistency?: Consistency;
-  /** A put whose number a counter hands out first. */
+  /** For a put whose key is first allocated from a counter. */
   readonly idFrom?: IdSource;
 }
 
-/** The counter item that hands out numbers, and which half of the key they become. */
+/**
+ * The counter item that allocates IDs, and whether an ID becomes the partition key or the sort key.
+ */
 export interface IdSource {
   readonly counter: ItemKey;
   readonly becomes: "key" | "sort";
-  /** Before the names of keys. */
+  /** Prefix for the generated partition keys. */
   readonly prefix: string;
 }
 
 /** One page of a query or a scan. */
-export type PageCall = Aimed &
-  Shown & {
+export type PageCall = CallTarget &
+  ResultSelection & {
     readonly consistency: Consistency;
     readonly limit: number | undefined;
     readonly startAfter: string | undefined;
-    /** Whether it goes on to the next page while there is one. */
+    /** Whether the client requests further pages until there are no more. */
     readonly follow: boolean;
   } & (
     | {
         readonly kind: "query";
-        readonly wanted: SortWanted;
+        readonly wanted: SortKeyCondition;
         readonly backwards: boolean;
-        /** By this index. */
+        /** The index to query. */
         readonly index?: string;
-        /** Also what that does not hold. */
+        /** Also fetches attributes that the index does not project. */
         readonly fetches?: true;
       }
     | { readonly kind: "scan"; readonly segment?: { readonly index: number; readonly of: number } }
   );
 
-/** A transaction; `key` is empty, `bytes` those of all that it writes. */
-export type TransactCall = Aimed &
+/** A single-request transaction. `key` is empty, and `bytes` is the total size of its writes. */
+export type TransactCall = CallTarget &
   (
     | {
         readonly kind: "transact-write";
-        /** A put without a value writes the client's own number. */
+        /** A put without a value writes the request ID. */
         readonly actions: readonly (TransactAction | ValuelessPut)[];
-        /** Whether all attempts have one token. */
+        /** Whether all attempts share one idempotency token. */
         readonly token: boolean;
       }
     | { readonly kind: "transact-get"; readonly items: readonly ItemKey[] }
@@ -161,9 +169,12 @@ export const isTransactCall = (call: Call): call is TransactCall =>
 export const isPageCall = (call: Call): call is PageCall =>
   call.kind === "query" || call.kind === "scan";
 
-/** The condition to send, given what the client last saw under the key (undefined: no item, ever). */
-export function conditionOf(
-  requirement: Requirement | undefined,
+/**
+ * Returns the condition to send. `lastSeen` is the value that the client last saw, or undefined if
+ * it never saw the item.
+ */
+export function resolveCondition(
+  requirement: WriteRequirement | undefined,
   lastSeen: Value | undefined,
 ): Condition | undefined {
   if (requirement !== "unchanged") return requirement;

@@ -1,4 +1,4 @@
-/** What a client knows: plain data. */
+/** The setup and state of a client, as plain data. */
 
 import type { Address, Effects } from "../kernel/role.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
@@ -17,129 +17,141 @@ import type { SetRead } from "./workload/word-sets.ts";
 import type { RecordedWorkload, Workload } from "./workload/workload.ts";
 
 export interface ClientSetup {
-  /** From 0; unique among `clients`: all of the run, so that request numbers are. */
+  /** Zero-based index among all `clients` of the run, which makes request IDs unique. */
   readonly index: number;
   readonly clients: number;
-  /** The same among those who share its load: a tenant's, or all. */
+  /** Zero-based index among the `peers` that share this client's workload. */
   readonly peer: number;
   readonly peers: number;
-  /** Whose load it is, where a scenario has several. */
+  /** The client's tenant, if the scenario has tenants. */
   readonly tenant?: string;
   readonly entry: Address;
   readonly driver: Driver;
   readonly workload: Workload;
   readonly settings: ClientSettings;
-  /** The load begins and ends here, counted from the start of the run. */
+  /** Start and end of the workload, measured from the start of the run. */
   readonly loadBegins: Duration;
   readonly loadEnds: Duration;
-  /** Then, when all has healed: strong reads of these keys, one after the other. */
+  /**
+   * At this time, after all faults have healed, the client reads `auditKeys` in sequence with
+   * strong consistency.
+   */
   readonly auditAt: Duration;
   readonly auditKeys: readonly ItemKey[];
-  /** Of a client that compares what is there with what it saw: what it saw before the run, by item. */
+  /** Values of preloaded items by item name, for clients that use compare-and-set. */
   readonly found?: ReadonlyMap<string, Value>;
 }
 
-/** A cancelled transaction comes again as a new one, with a token of its own. */
-export interface Round {
-  /** From 2. */
+/**
+ * An application-level retry of a canceled transaction, which is a new transaction with its own
+ * token.
+ */
+export interface TransactionRound {
+  /** The round number, starting at 2. */
   readonly number: number;
-  /** Attempts in the rounds before. */
+  /** Total attempts in earlier rounds. */
   readonly before: number;
-  /** Its first attempt, once that is made. */
+  /** The ID of this round's first attempt, once it is sent. */
   first: RequestId | undefined;
 }
 
-/** A request as the client means it, through all its attempts. */
+/** A request as the application sees it, across all its attempts. */
 export interface LogicalRequest {
   readonly call: Call;
   /** In a closed loop, the worker that sent it. In a log with reserved IDs, its entry. */
   readonly worker: number | undefined;
   readonly phase: "load" | "audit";
-  /** The first attempt; its number is what a put writes. Undefined until it is made. */
+  /**
+   * The ID of the first attempt, which is also the value that a put writes. Undefined until it is
+   * sent.
+   */
   first: RequestId | undefined;
-  /** From 0. */
+  /** Zero-based attempt number. */
   readonly attempt: number;
-  /** Tokens that this attempt, a retry, was paid with. */
+  /** Retry quota tokens spent on this attempt. */
   readonly paid?: number;
-  /** Absent: its application has asked once. */
-  readonly round?: Round;
-  /** First attempt at the first page, where this is a later one. */
+  /** Absent in the application's first round. */
+  readonly round?: TransactionRound;
+  /** For a later page, the ID of the first attempt at the first page. */
   readonly pageOf?: RequestId;
-  /** Asked under the number that this call is answered with. */
+  /** The write to send after this call's response, using the value that it returns. */
   readonly following?: WriteCall;
-  /** Of a change to a set: what it is to change. */
+  /** For a change to a set, the set that was read. */
   readonly read?: SetRead;
 }
 
-/** One attempt under way. */
+/** An attempt in flight. */
 export interface Attempt {
   readonly errand: LogicalRequest;
   readonly request: RequestId;
   readonly deadline: LocalTime;
 }
 
-/** One that waits for a connection. */
-export interface Queued {
+/** An attempt that is waiting for a connection. */
+export interface QueuedAttempt {
   readonly errand: LogicalRequest;
   readonly request: Request;
 }
 
-/** A transaction under way that is asked request by request. */
+/** An interactive transaction in progress. */
 export interface Session {
   readonly id: RequestId;
   readonly call: InteractiveCall;
   readonly worker: number | undefined;
-  /** What was asked and answered so far. */
+  /** The steps completed so far. */
   readonly parts: PartOperation[];
-  /** Steps that failed, and that it went on without. Absent: none. */
+  /** Number of failed steps that were skipped. Defaults to 0. */
   skipped?: number;
   phase: "open" | "thinking" | "asking" | "committing";
-  /** Undefined while it thinks. */
+  /** The request whose response is awaited. Undefined during think time. */
   waitsFor: RequestId | undefined;
 }
 
-/** Requests that go together. */
-export interface BatchUnderWay {
+/** A batch that is in flight or waiting to be retried. */
+export interface PendingBatch {
   readonly id: RequestId;
   readonly calls: readonly BatchedCall[];
-  /** The attempts at them, in the same order; none while it waits to be sent. */
+  /** The request IDs of `calls`, in the same order. Empty while the batch is waiting. */
   readonly requests: readonly RequestId[];
   readonly phase: "sent" | "waiting";
   readonly worker: number | undefined;
-  /** The SDK's, from 0. */
+  /** The SDK's zero-based attempt number. */
   readonly attempt: number;
-  /** The application's, from 1: each asks for what the one before has left. */
+  /**
+   * The application's round, starting at 1. Each round resends the previous round's unprocessed
+   * items.
+   */
   readonly round: number;
-  /** Tokens that this attempt was paid with. */
+  /** Retry quota tokens spent on this attempt. */
   readonly paid?: number;
 }
 
 export interface ClientState {
   readonly setup: ClientSetup;
-  /** Number of its next attempt. */
+  /** The counter from which the next request ID is derived. */
   count: number;
-  /** In the order of their deadlines, as every attempt has the same time. */
+  /** Attempts in flight. Insertion order is deadline order, because all have the same timeout. */
   pending: Map<RequestId, Attempt>;
-  /** Requests without a connection, in the order in which they came. Absent: there never was one. */
-  queued?: Queued[];
-  /** Errands that wait to be tried again, by timer. */
+  /** Requests waiting for a connection, in arrival order. Absent until one has to wait. */
+  queued?: QueuedAttempt[];
+  /** Requests waiting to be retried, by timer name. */
   waiting: Map<string, LogicalRequest>;
-  /** Absent until there is a transaction of several requests. */
+  /** Absent until the first interactive transaction. */
   sessions?: Map<RequestId, Session>;
-  /** Absent until there is a batch. */
-  batches?: Map<RequestId, BatchUnderWay>;
+  /** Absent until the first batch. */
+  batches?: Map<RequestId, PendingBatch>;
   quota: number;
-  /** Absent until an attempt has ended, or where the client has no such mode. */
+  /** State of the adaptive retry mode. Absent if the mode is off or no attempt has finished. */
   sendingRate?: SendingRate;
   audited: number;
-  /** A timer is set for the oldest deadline. */
+  /** True if a timer is set for the earliest deadline. */
   watching: boolean;
   keys: KeyState;
-  /** Next entry of a recorded load. */
+  /** Position of the next entry in a recorded workload. */
   position: number;
-  /** What it saw last under a key, for compare-and-set. */
+  /** The last value seen for each item, for compare-and-set. */
   seen: BucketMap<Value>;
-  /** Contexts of the latest answers, by item; absent until a system gives one. */
+  /** The latest version context of each item. Absent until a system returns one. */
   contexts?: BucketMap<string>;
   /** Present only if the workload reserves request IDs. */
   scriptedIds?: ScriptedIds;
@@ -148,8 +160,8 @@ export interface ClientState {
 export type ClientMessage = Request | SessionRequest | Batch | Response;
 export type ClientEffects = Effects<ClientMessage, never>;
 
-/** A number that no other request of the run has. */
-export function nextId(state: ClientState, worker?: number): RequestId {
+/** Returns a request ID that is unique within the run. */
+export function nextRequestId(state: ClientState, worker?: number): RequestId {
   const { index, clients } = state.setup;
   const id = (state.count * clients + index) as RequestId;
   state.count += 1;

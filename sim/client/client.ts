@@ -1,22 +1,23 @@
 /**
- * A client: sends requests, waits, retries with the published back-off, gives up. The same for
- * every system.
+ * The client role, shared by all systems. It sends requests, waits for responses, retries with the
+ * published backoff, and eventually gives up.
  *
- * Its load comes from `load.ts`, drawn from the role's own picks, while its retries draw from
- * timers: what it asks, and with open arrivals when, does not depend on what it is answered.
+ * Its workload comes from `load.ts` and uses the role's random picks, while retry delays use timer
+ * randomness. The requests, and with open-loop arrivals their times, therefore do not depend on the
+ * responses.
  */
 
 import type { Role } from "../kernel/role.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/bucket-map.ts";
-import { nextFinalRead, onResponse, onTimeOut, tryOnce } from "./attempts.ts";
+import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
 import type { ClientEffects, ClientMessage, ClientSetup, ClientState } from "./client-state.ts";
 import { describeOperation } from "./describe.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
-import { beginLoad, onLoadTimer } from "./load.ts";
-import { sendQueued } from "./sending.ts";
-import { firstPlace } from "./workload/choose-item.ts";
+import { onWorkloadTimer, startWorkload } from "./load.ts";
+import { sendQueued } from "./send-queue.ts";
+import { createWorkloadKeyState } from "./workload/choose-item.ts";
 import type { KeyState } from "./workload/keys.ts";
 import { isRecorded } from "./workload/workload.ts";
 
@@ -28,10 +29,11 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
     const { peer, peers, workload, settings } = setup;
     const keys: KeyState = isRecorded(workload)
       ? { next: 0, stride: 1 }
-      : firstPlace(workload, peer, peers);
+      : createWorkloadKeyState(workload, peer, peers);
     const state: ClientState = {
       setup,
-      // A client that comes back must not use a number twice; nobody asks once a microsecond.
+      // A restarted client must not reuse request IDs. Starting at the current time is safe because
+      // no client sends a request every microsecond.
       count: Math.max(0, at),
       pending: new Map(),
       waiting: new Map(),
@@ -42,7 +44,7 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
       position: 0,
       seen: emptyBucketMap(),
     };
-    beginLoad(state, at, effects);
+    startWorkload(state, at, effects);
     const untilAudit = Math.max(0, setup.auditAt - at) as Duration;
     if (setup.auditKeys.length > 0 || keys.made !== undefined)
       effects.setTimer("audit", untilAudit, untilAudit);
@@ -56,13 +58,13 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
 };
 
 function onTimer(state: ClientState, timer: string, at: LocalTime, effects: ClientEffects): void {
-  if (timer === "time-out") return onTimeOut(state, at, effects);
+  if (timer === "time-out") return onAttemptTimeout(state, at, effects);
   if (timer === "sending-rate") return sendQueued(state, at, effects);
-  if (timer === "audit") return nextFinalRead(state, at, effects);
+  if (timer === "audit") return sendNextFinalRead(state, at, effects);
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);
   if (isBatchTimer(timer)) return onBatchTimer(state, timer, at, effects);
-  const errand = state.waiting.get(timer);
-  if (errand === undefined) return onLoadTimer(state, timer, at, effects);
+  const logicalRequest = state.waiting.get(timer);
+  if (logicalRequest === undefined) return onWorkloadTimer(state, timer, at, effects);
   state.waiting.delete(timer);
-  tryOnce(state, errand, at, effects);
+  sendAttempt(state, logicalRequest, at, effects);
 }

@@ -16,17 +16,17 @@ const query: Query = {
 };
 const put = { kind: "put", request, value: 7, bytes: 9, condition: undefined } as const;
 
-test("requests of items say which item, of which table", (t) => {
+test("an item request shows its item and table", (t) => {
   t.is(describeOperation({ ...put, key: "k" }), "put r7 k=7");
   t.is(describeOperation({ ...put, key: "k", sort: 2, table: "t" }), "put r7 t/k/2=7");
 });
 
-test("a long text is told by its beginning", (t) => {
+test("a long value is truncated", (t) => {
   const words = describeOperation({ ...put, key: "k", value: "x".repeat(60) });
   t.is(words, `put r7 k=${"x".repeat(39)}…`);
 });
 
-test("queries and scans say which interval", (t) => {
+test("queries and scans show their range", (t) => {
   t.is(
     describeOperation(query),
     "query r7 orders/customer-1 between 3 and 9 backwards limit 10 after 9 strong",
@@ -38,7 +38,7 @@ test("queries and scans say which interval", (t) => {
   );
 });
 
-test("answers say how many items there were, and what was exceeded", (t) => {
+test("responses show the item count and the exceeded limit", (t) => {
   const item = { key: "k", sort: 1, value: 4, bytes: 9 };
   const done = { kind: "done", request, value: undefined, version: 0, units: 1 } as const;
   t.is(describeOperation({ ...done, page: { items: [item], last: "1" } }), "done r7 1 item, more");
@@ -54,7 +54,7 @@ test("answers say how many items there were, and what was exceeded", (t) => {
   );
 });
 
-test("what a role has no words for is told by its kind and what is in it", (t) => {
+test("a message without a formatter shows its kind and fields", (t) => {
   t.is(describeAny({ ...put, key: "k" }), "put r7 k=7");
   t.is(describeAny({ kind: "done", request, value: 7 }), "done r7 7");
   t.is(describeAny({ kind: "log", after: 0, entries: [] }), 'log {"after":0,"entries":[]}');

@@ -1,4 +1,4 @@
-/** Requests and responses in words: "put r42 key-1=42", "done r42 42". */
+/** Formats requests and responses for traces, such as "put r42 key-1=42" and "done r42 42". */
 
 import type { Value } from "../parts/condition.ts";
 import { counted } from "../parts/counted.ts";
@@ -10,7 +10,7 @@ import type {
   PageRequest,
   Request,
   Response,
-  SortWanted,
+  SortKeyCondition,
   Throttle,
   TransactAction,
   TransactWrite,
@@ -30,50 +30,54 @@ export function describeRequest(
       return `${request.kind} r${request.request} ${request.actions.map(describeAction).join(", ")}`;
     case "batch-get":
     case "batch-write":
-      return `${request.kind} r${request.request} ${request.requests.map(inBatch).join(", ")}`;
+      return `${request.kind} r${request.request} ${request.requests.map(describeBatchEntry).join(", ")}`;
     case "transact-get":
       return `${request.kind} r${request.request} ${request.items.map(itemName).join(", ")}`;
   }
-  const demand = request.condition === undefined ? "" : ` if ${request.condition.kind}`;
-  if (request.kind === "put") return `${head}=${valueText(request.value)}${demand}`;
-  return request.kind === "update" ? `${head}+=${request.add}${demand}` : `${head}${demand}`;
+  const conditionText = request.condition === undefined ? "" : ` if ${request.condition.kind}`;
+  if (request.kind === "put") return `${head}=${formatValue(request.value)}${conditionText}`;
+  return request.kind === "update"
+    ? `${head}+=${request.add}${conditionText}`
+    : `${head}${conditionText}`;
 }
 
-/** "r43 key-1", "put r43 key-1=42". */
-const inBatch = (request: Batched): string =>
+/** Examples: "r43 key-1", "put r43 key-1=42". */
+const describeBatchEntry = (request: Batched): string =>
   request.kind === "get" ? `r${request.request} ${itemName(request)}` : describeRequest(request);
 
-/** "put key-1=42", "condition-check key-2 if exists". */
+/** Examples: "put key-1=42", "condition-check key-2 if exists". */
 export function describeAction(action: TransactAction | ChangeAction): string {
   if (action.kind === "change-document") {
     return `${action.change.write.kind}-document ${itemName(action)}`;
   }
-  const demand = action.condition === undefined ? "" : ` if ${action.condition.kind}`;
+  const conditionText = action.condition === undefined ? "" : ` if ${action.condition.kind}`;
   const head = `${action.kind} ${itemName(action)}`;
-  if (action.kind === "put") return `${head}=${valueText(action.value)}${demand}`;
-  return action.kind === "update" ? `${head}+=${action.add}${demand}` : `${head}${demand}`;
+  if (action.kind === "put") return `${head}=${formatValue(action.value)}${conditionText}`;
+  return action.kind === "update"
+    ? `${head}+=${action.add}${conditionText}`
+    : `${head}${conditionText}`;
 }
 
-/** Long texts, as those of DynamoDB's own tables, by their beginning. */
-function valueText(value: Value | undefined): string {
+/** Truncates long values, such as those in DynamoDB's internal tables. */
+function formatValue(value: Value | undefined): string {
   const text = String(value ?? "none");
-  return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`;
+  return text.length <= maxValueLength ? text : `${text.slice(0, maxValueLength - 1)}…`;
 }
 
-const longest = 40;
+const maxValueLength = 40;
 
 function describeRange(request: PageRequest): string {
   const { limit, startAfter } = request;
   return [
-    request.kind === "query" ? ` ${describeWanted(request.wanted)}` : "",
+    request.kind === "query" ? ` ${describeSortKeyCondition(request.wanted)}` : "",
     request.kind === "query" && request.backwards ? " backwards" : "",
     limit === undefined ? "" : ` limit ${limit}`,
     startAfter === undefined ? "" : ` after ${startAfter}`,
   ].join("");
 }
 
-/** "all", "at-least 7", "between 3 and 9", "begins-with 01AB". */
-export function describeWanted(wanted: SortWanted): string {
+/** Examples: "all", "at-least 7", "between 3 and 9", "begins-with 01AB". */
+export function describeSortKeyCondition(wanted: SortKeyCondition): string {
   switch (wanted.kind) {
     case "all":
       return "all";
@@ -91,14 +95,14 @@ export function describeResponse(response: Response): string {
   if (response.kind === "done") {
     const { page, parts, value, siblings, answers } = response;
     if (answers !== undefined) {
-      const left = answers.filter(({ kind }) => kind !== "done").length;
-      const done = `${head} ${counted(answers.length - left, "item")}`;
-      return left === 0 ? done : `${done}, ${left} unprocessed`;
+      const unprocessed = answers.filter(({ kind }) => kind !== "done").length;
+      const done = `${head} ${counted(answers.length - unprocessed, "item")}`;
+      return unprocessed === 0 ? done : `${done}, ${unprocessed} unprocessed`;
     }
     if (parts !== undefined)
-      return `${head} ${parts.map((part) => valueText(part.value)).join(", ")}`;
-    if (siblings !== undefined) return `${head} ${siblings.map(valueText).join(" beside ")}`;
-    if (page === undefined) return `${head} ${valueText(value)}`;
+      return `${head} ${parts.map((part) => formatValue(part.value)).join(", ")}`;
+    if (siblings !== undefined) return `${head} ${siblings.map(formatValue).join(" beside ")}`;
+    if (page === undefined) return `${head} ${formatValue(value)}`;
     return `${head} ${counted(page.items.length, "item")}${page.last === undefined ? "" : ", more"}`;
   }
   if (response.kind === "failed") return `${head} ${response.reason}`;
@@ -116,27 +120,28 @@ export const describeOperation = (message: Request | Batch | Response): string =
     : describeRequest(message);
 
 /**
- * A message or record of a role that has no words of its own for it: requests and answers as always, else its
- * kind and what is in it, 'log {"after":0}'.
+ * Formats a message or record of a role that has no `describe` function. Requests and responses use
+ * their usual format, and anything else prints as its kind and fields, such as 'log {"after":0}'.
  */
 export function describeAny(item: unknown): string {
   if (isOperation(item)) return describeOperation(item);
-  if (typeof item !== "object" || item === null) return valueText(String(item));
+  if (typeof item !== "object" || item === null) return formatValue(String(item));
   const { kind, ...rest } = item as { readonly kind?: unknown };
   const fields = JSON.stringify(rest);
-  const text = fields.length <= 2 * longest ? fields : `${fields.slice(0, 2 * longest - 1)}…`;
+  const text =
+    fields.length <= 2 * maxValueLength ? fields : `${fields.slice(0, 2 * maxValueLength - 1)}…`;
   return typeof kind === "string" ? `${kind} ${text}` : text;
 }
 
-/** Answers have a request's number, requests also a key. */
+/** Responses have a request ID, and requests also have a key. */
 const isOperation = (item: unknown): item is Request | Batch | Response => {
   const { kind, request, key } = (item ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof kind !== "string" || typeof request !== "number") return false;
-  return answers.has(kind) || (typeof key === "string" && requests.has(kind));
+  return responseKinds.has(kind) || (typeof key === "string" && requestKinds.has(kind));
 };
 
-const answers = new Set(["done", "rejected", "failed"]);
-const requests = new Set(
+const responseKinds = new Set(["done", "rejected", "failed"]);
+const requestKinds = new Set(
   "get put update delete query scan transact-write transact-get batch-write batch-get begin commit abort".split(
     " ",
   ),

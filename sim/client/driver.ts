@@ -1,48 +1,57 @@
-/** What clients know of the system that they ask, as its driver or SDK would. Plain data. */
+/** What clients know about a system, as its driver or SDK would. Plain data. */
 
 import type { Consistency } from "./operation.ts";
 import type { RetryPolicy } from "./retry-policy.ts";
 
 export interface Driver {
-  /** Answers say what a request cost in capacity units; one that says nothing cost none. */
+  /** Responses report consumed capacity units. A response without them consumed none. */
   readonly countsUnits?: true;
-  /** What reads may ask for by name, and what each promises. */
-  readonly reads: Levels;
-  /** The same of writes. One that names nothing has the system's usual. Absent: none may name any. */
-  readonly writes?: Readonly<Record<string, Promised>>;
+  /** The named read consistency levels and the guarantee of each. */
+  readonly reads: ReadLevels;
   /**
-   * Levels of isolation of transactions that are asked request by request; "linearizable" are those as if
-   * one had run after the other in real time. Absent: it has no such transactions.
+   * The named write consistency levels. A write without a level uses the system's default. If
+   * omitted, writes cannot specify a level.
    */
-  readonly isolation?: Readonly<Record<string, Promised>>;
-  /** Such transactions may lock what they read, as for a write. */
+  readonly writes?: Readonly<Record<string, ConsistencyGuarantee>>;
+  /**
+   * Isolation levels of interactive transactions, where "linearizable" means strictly serializable.
+   * If omitted, the system has no interactive transactions.
+   */
+  readonly isolation?: Readonly<Record<string, ConsistencyGuarantee>>;
+  /** Interactive transactions can take write locks on the items that they read. */
   readonly locksReads?: true;
-  /** Absent: `plainRetries`. */
+  /** Defaults to `plainRetries`. */
   readonly retries?: RetryPolicy;
 }
 
-/** Every system answers its strongest read as "strong" and its cheapest as "eventual", be they one. */
-export type Levels = Readonly<Record<"strong" | "eventual", Promised>> &
-  Readonly<Record<string, Promised>>;
+/**
+ * Every system offers its strongest read as "strong" and its cheapest as "eventual", even if they
+ * are the same.
+ */
+export type ReadLevels = Readonly<Record<"strong" | "eventual", ConsistencyGuarantee>> &
+  Readonly<Record<string, ConsistencyGuarantee>>;
 
 /**
- * "linearizable": requests that all promise it take effect one after the other, each between its call
- * and its answer. A weaker write may be seen late, or be lost again, also after its answer.
+ * "linearizable" requests take effect in a single order, each between its invocation and its
+ * response. A "weaker" write may become visible late or be lost, even after it is acknowledged.
  */
-export type Promised = "linearizable" | "weaker";
+export type ConsistencyGuarantee = "linearizable" | "weaker";
 
-/** For a system that says nothing of its clients. */
+/** The default driver, for a system that does not define one. */
 export const plainDriver: Driver = { reads: { strong: "linearizable", eventual: "weaker" } };
 
-/** Undefined where the name says it: that "strong" is linearizable, and any other not. */
-export function promisedBeside(
+/**
+ * Returns a level's guarantee, or undefined if its name implies it: "strong" is linearizable and
+ * any other level is weaker.
+ */
+export function findExplicitGuarantee(
   driver: Driver,
   kind: string,
   consistency: Consistency,
-): Promised | undefined {
+): ConsistencyGuarantee | undefined {
   const isWrite = kind === "put" || kind === "update" || kind === "delete";
-  const ofOne = isWrite ? driver.writes : driver.reads;
-  const levels = kind === "transaction" ? driver.isolation : ofOne;
+  const itemLevels = isWrite ? driver.writes : driver.reads;
+  const levels = kind === "transaction" ? driver.isolation : itemLevels;
   const promised = levels?.[consistency] ?? "weaker";
   return (consistency === "strong") === (promised === "linearizable") ? undefined : promised;
 }

@@ -1,4 +1,7 @@
-/** What a client notes for the history: plain data, paired up by `history-recorder.ts`. */
+/**
+ * The facts that a client records for the history. They are plain data, which `history-recorder.ts`
+ * pairs into operations.
+ */
 
 import type { Value } from "../parts/condition.ts";
 import type { Operation, Outcome, PartOperation } from "./history.ts";
@@ -27,11 +30,11 @@ export interface Invoked {
   readonly retryOf: RequestId | undefined;
   readonly phase: Operation["phase"];
   readonly tenant?: string;
-  /** First attempt at the first page of a query or scan that goes on. */
+  /** For a later page of a query or scan, the ID of the first attempt at the first page. */
   readonly pageOf?: RequestId;
 }
 
-/** What the history has of a transaction that is asked request by request; its parts come later. */
+/** An interactive transaction as it appears in the history. Its steps are recorded later. */
 interface InteractiveTransaction {
   readonly kind: "transaction";
   readonly request: RequestId;
@@ -41,7 +44,7 @@ interface InteractiveTransaction {
   readonly table?: never;
 }
 
-/** Noted when its commit is asked for. */
+/** Recorded when the transaction's commit is sent. */
 export interface TransactionSteps {
   readonly kind: "transaction-steps";
   readonly request: RequestId;
@@ -53,11 +56,14 @@ export interface Completed {
   readonly request: RequestId;
   readonly outcome: Outcome;
   readonly result: Value | undefined;
-  /** Of a `Change`, done or refused for its condition: the item that it found; absent: there was none. */
+  /**
+   * For a `Change` that succeeded or failed its condition, the previous item. Absent if there was
+   * none.
+   */
   readonly found?: Value;
-  /** Undefined: answered by a system that has no positions. */
+  /** Undefined if the system has no log positions. */
   readonly version: number | undefined;
-  /** Undefined: the system counts none. */
+  /** Undefined if the system does not count capacity units. */
   readonly units: number | undefined;
   readonly indexUnits?: number;
   readonly localIndexUnits?: number;
@@ -71,10 +77,10 @@ export interface Completed {
   readonly throttle?: Throttle;
 }
 
-/** What a system notes when it has seen to the end of a transaction that nobody waits for any more. */
+/** Recorded by a system when it completes a transaction that no client is waiting for. */
 export interface TransactionCharged {
   readonly kind: "transaction-charged";
-  /** The token of the request; or a name that ends in the one request that asked for it. */
+  /** The request's idempotency token, or a name that ends in the request's ID. */
   readonly token: string;
   readonly units: number;
   readonly indexUnits?: number;
@@ -82,15 +88,15 @@ export interface TransactionCharged {
   readonly otherRegionUnits?: number;
 }
 
-/** What a system notes when it deletes an item that has expired: nobody asked, and nobody is answered. */
+/** Recorded by a system when TTL deletes an item. There is no client request or response. */
 export interface ItemExpired {
   readonly kind: "item-expired";
   readonly request: RequestId;
   readonly table: string;
-  /** The item's whole primary key. */
+  /** The item's full primary key. */
   readonly key: string;
-  /** What the removal costs; absent: nobody counts. */
+  /** Capacity units consumed by the delete. Absent if they are not counted. */
   readonly units?: number;
-  /** Of a global table: what it costs where it is replicated to. */
+  /** For a global table, the units consumed in the other Regions. */
   readonly otherRegionUnits?: number;
 }

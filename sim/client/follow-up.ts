@@ -1,24 +1,24 @@
 /**
- * Requests that take several steps: the next page, the write under a number handed out, and the
- * write that changes what was read.
+ * Multi-step requests: fetching the next page, writing under an allocated ID, and
+ * read-modify-write.
  */
 
 import type { LocalTime } from "../kernel/time.ts";
 import { type Call, isPageCall, type WriteCall } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
-import { itemKeyOf } from "./item-key.ts";
-import { nextOfMove } from "./moving-money.ts";
+import { toItemKey } from "./item-key.ts";
 import type { Done } from "./operation.ts";
+import { nextTransferStep } from "./transfer-steps.ts";
+import { type CreatedItem, rememberCreatedItem } from "./workload/created-items.ts";
 import { keyName } from "./workload/keys.ts";
-import { type MadeItem, noteMade } from "./workload/made-items.ts";
-import { setRead } from "./workload/word-sets.ts";
+import { parseSetResponse } from "./workload/word-sets.ts";
 
-/** What a client asks first: the counter's next number, or what it will add to. */
-export function firstStep(call: Call): Pick<LogicalRequest, "call" | "following"> {
+/** Returns the first request to send, which may allocate an ID or read the value to modify. */
+export function planFirstStep(call: Call): Pick<LogicalRequest, "call" | "following"> {
   if (call.kind !== "put") return { call };
   if (call.adds !== undefined || call.change !== undefined) {
     const bytes = call.key.length;
-    const read: Call = { kind: "get", ...itemKeyOf(call), consistency: "strong", bytes };
+    const read: Call = { kind: "get", ...toItemKey(call), consistency: "strong", bytes };
     return { call: read, following: call };
   }
   if (call.idFrom === undefined) return { call };
@@ -30,42 +30,45 @@ export function firstStep(call: Call): Pick<LogicalRequest, "call" | "following"
   };
 }
 
-/** What comes after this answer; undefined: the errand is done. */
-export function followUp(
+/**
+ * Returns the request that follows this response, or undefined if the logical request is complete.
+ */
+export function planFollowUp(
   state: ClientState,
   { call, worker, phase, first, pageOf, following }: LogicalRequest,
-  answer: Done,
+  response: Done,
   at: LocalTime,
 ): LogicalRequest | undefined {
   const next = { worker, phase, first: undefined, attempt: 0 };
-  const moving = nextOfMove(call, answer.value, first);
-  if (moving !== undefined) return { ...next, call: moving };
+  const transferStep = nextTransferStep(call, response.value, first);
+  if (transferStep !== undefined) return { ...next, call: transferStep };
   if (following?.kind === "put" && following.adds !== undefined) {
     return { ...next, call: following };
   }
   if (following?.kind === "put" && following.change !== undefined) {
-    return { ...next, call: following, read: setRead(answer) };
+    return { ...next, call: following, read: parseSetResponse(response) };
   }
-  if (following !== undefined && typeof answer.value === "number") {
-    const numbered = withNumber(following, answer.value);
-    if (state.keys.made !== undefined) noteMade(state.keys.made, madeBy(numbered));
+  if (following !== undefined && typeof response.value === "number") {
+    const numbered = withAllocatedId(following, response.value);
+    if (state.keys.made !== undefined)
+      rememberCreatedItem(state.keys.made, toCreatedItem(numbered));
     return { ...next, call: numbered };
   }
-  const last = answer.page?.last;
+  const last = response.page?.last;
   if (last === undefined || !isPageCall(call) || !call.follow) return undefined;
-  // A long scan ends with the load: what comes then should see a world at rest.
+  // A long scan stops when the workload ends, so that the final reads see a quiescent system.
   if (at >= state.setup.loadEnds) return undefined;
-  const of = pageOf ?? first;
+  const firstPage = pageOf ?? first;
   return {
     ...next,
     call: { ...call, startAfter: last },
-    ...(of === undefined ? {} : { pageOf: of }),
+    ...(firstPage === undefined ? {} : { pageOf: firstPage }),
   };
 }
 
-function withNumber(call: WriteCall, number: number): WriteCall {
-  if (call.idFrom?.becomes === "sort") return { ...call, sort: number };
-  return { ...call, key: `${call.idFrom?.prefix ?? ""}${keyName(number)}` };
+function withAllocatedId(call: WriteCall, id: number): WriteCall {
+  if (call.idFrom?.becomes === "sort") return { ...call, sort: id };
+  return { ...call, key: `${call.idFrom?.prefix ?? ""}${keyName(id)}` };
 }
 
-const madeBy = (call: WriteCall): MadeItem => ({ ...itemKeyOf(call), counter: false });
+const toCreatedItem = (call: WriteCall): CreatedItem => ({ ...toItemKey(call), counter: false });

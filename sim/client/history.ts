@@ -1,13 +1,13 @@
 /**
- * Who asked what when, and what came back, as clients saw it. Jepsen's four words: `invoke`, then
- * one of `ok`, `fail` (for certain without effect) and `info` (nobody knows; it may still happen).
- * Each attempt is an operation of its own: a retry after a time-out is a second put, and the first
- * may yet take effect.
+ * The history of requests and responses as clients saw them. It uses Jepsen's terms: `invoke`,
+ * followed by `ok`, `fail` (definitely no effect) or `info` (unknown, and may still take effect).
+ * Each attempt is a separate operation, so a retry after a timeout is a second put, and the first
+ * may still take effect.
  */
 
 import type { SimTime } from "../kernel/time.ts";
 import type { Condition, Value } from "../parts/condition.ts";
-import type { Promised } from "./driver.ts";
+import type { ConsistencyGuarantee } from "./driver.ts";
 import type { ItemKey } from "./item-key.ts";
 import type {
   Consistency,
@@ -16,138 +16,163 @@ import type {
   RejectReason,
   Request,
   RequestId,
-  SortWanted,
+  SortKeyCondition,
   Throttle,
 } from "./operation.ts";
 
 export type Outcome = "ok" | "fail" | "info";
 
-/** One attempt, from invocation to answer. */
+/** One attempt, from invocation to response. */
 export interface Operation {
   readonly request: RequestId;
-  /** Index of the client, from 0. One client may have several operations under way. */
+  /** Zero-based index of the client. A client may have several operations in flight. */
   readonly client: number;
-  /** "client-b-3": who, for people. */
+  /** The client's display name, such as "client-b-3". */
   readonly process: string;
-  /** "transaction": asked request by request; `consistency` is its isolation. */
+  /** "transaction" is an interactive transaction, whose isolation level is in `consistency`. */
   readonly kind: Request["kind"] | "transaction";
-  /** The item in one text, see `itemName`: its partition key, if it has no table and no sort key. */
+  /**
+   * The item's name (see `itemName`). This is the partition key if there is no table or sort key.
+   */
   readonly key: string;
-  /** The parts of `key`; absent where it is one. A query's has no sort key. */
+  /**
+   * The components of `key`. Absent if it is only a partition key. For a query, it has no sort key.
+   */
   readonly item?: ItemKey;
-  /** put and update: size of the item that is left, in bytes. */
+  /** For a put or update, the size of the resulting item in bytes. */
   readonly bytes?: number;
-  /** Queries and scans: what was asked. */
-  readonly range?: PageAsked;
-  /** Undefined where the request names none, as most writes. */
+  /** For a query or scan, the requested range. */
+  readonly range?: PageRange;
+  /** Undefined if the request specifies no level, as with most writes. */
   readonly consistency: Consistency | undefined;
-  /** Absent where the name says it: "strong" is linearizable, and any other weaker. */
-  readonly promised?: Promised;
-  /** put: the value written; update: the number added. */
+  /**
+   * The level's guarantee. Absent if its name implies it: "strong" is linearizable and any other
+   * level is weaker.
+   */
+  readonly promised?: ConsistencyGuarantee;
+  /** The value written by a put, or the number added by an update. */
   readonly argument: Value | undefined;
   readonly condition: Condition | undefined;
-  /** 0 for a first try. Retries name the first attempt's request in `retryOf`. */
+  /** 0 for the first attempt. A retry has the first attempt's ID in `retryOf`. */
   readonly attempt: number;
   readonly retryOf: RequestId | undefined;
   /**
-   * "audit": a strong read after everything has healed, to see what is left. "service": nobody asked
-   * for it; the system removes an item that has expired.
+   * "audit" is a final, strongly consistent read after all faults have healed. "service" is an
+   * operation by the system itself, such as a TTL delete.
    */
   readonly phase: "load" | "audit" | "service";
   readonly invoked: SimTime;
-  /** Undefined while nobody answered: the operation is open to the end. */
+  /**
+   * Undefined if there was no response, in which case the operation stays open until the end of the
+   * run.
+   */
   readonly completed: SimTime | undefined;
   readonly outcome: Outcome;
-  /** ok: the value read, or the value the write left. */
+  /** On success, the value read or the value after the write. */
   readonly result: Value | undefined;
-  /** ok reads: the values that concurrent writes left, where there are several; `result` is undefined. */
+  /**
+   * For a successful read, the values of concurrent writes if there are several. `result` is then
+   * undefined.
+   */
   readonly siblings?: readonly Value[];
-  /** ok: position of the write that made `result`, undefined if the system has none; 0 otherwise. */
+  /**
+   * On success, the position of the write that produced `result`, or undefined if the system has no
+   * positions. Otherwise 0.
+   */
   readonly version: number | undefined;
-  /** Writes: where the log has it, whether or not anybody was told; absent: nowhere, or nobody saw. */
+  /**
+   * A write's position in the commit log, even if it was never acknowledged. Absent if it was not
+   * logged or not observed.
+   */
   readonly position?: number;
   /**
-   * As answered; of an attempt whose answer got lost, as whoever carried it out has it. Undefined: the
-   * system counts none.
+   * Capacity units from the response or, if that was lost, as recorded by the server. Undefined if
+   * the system does not count them.
    */
   readonly units: number | undefined;
-  /** Those of a write on global indexes, where the table has any. */
+  /** Units that a write consumed on GSIs, if the table has any. */
   readonly indexUnits?: number;
-  /** Those of `units` on local indexes, where there are any. */
+  /** The part of `units` consumed on LSIs, if the table has any. */
   readonly localIndexUnits?: number;
-  /** Those of a write of a global table in its other Regions. */
+  /** Units that a write to a global table consumed in the other Regions. */
   readonly otherRegionUnits?: number;
-  /** Write transactions: done before, under the same token, and only answered again. */
+  /**
+   * True for a write transaction that had already run with the same token, so only its response was
+   * repeated.
+   */
   readonly replayed?: true;
   readonly error: RejectReason | FailReason | "time-out" | undefined;
-  /** The batch that this attempt went with. */
+  /** The batch that contained this attempt. */
   readonly batch?: RequestId;
-  /** Whose load it is part of, where a scenario has several tenants. */
+  /** The client's tenant, if the scenario has tenants. */
   readonly tenant?: string;
-  /** Queries and scans, ok: what they found. */
+  /** The result of a successful query or scan. */
   readonly page?: Page;
-  /** Throttled: what was exceeded. */
+  /** For a throttled request, the limit that was exceeded. */
   readonly throttle?: Throttle;
-  /** Transactions: item by item, in the order of the request; `key` is then empty. */
+  /** A transaction's per-item operations, in request order. `key` is then empty. */
   readonly parts?: readonly PartOperation[];
-  /** Write transactions: what all attempts of one request have in common, if anything. */
+  /** The idempotency token shared by all attempts of a write transaction, if any. */
   readonly token?: string;
-  /** Cancelled transactions: why, in the order of `parts`. */
+  /** The cancellation reasons of a transaction, in the order of `parts`. */
   readonly reasons?: readonly string[];
 }
 
-/** What a transaction does with one item; the fields are those of `Operation`. */
+/** A transaction's operation on one item. The fields mean the same as in `Operation`. */
 export interface PartOperation
   extends Pick<Operation, "key" | "argument" | "condition" | "result" | "version" | "position"> {
   readonly kind: "get" | "put" | "update" | "delete" | "condition-check";
   readonly item: ItemKey;
-  /** put and update: size of the item that is left, in bytes. */
+  /** For a put or update, the size of the resulting item in bytes. */
   readonly bytes?: number;
 }
 
-/** Which interval of which items a page should hold. */
-export interface PageAsked {
-  /** Undefined for a scan: all. */
-  readonly wanted: SortWanted | undefined;
-  /** By this index; absent: by the table's own key. */
+/** The range of items that a page should contain. */
+export interface PageRange {
+  /** Undefined for a scan, which covers all items. */
+  readonly wanted: SortKeyCondition | undefined;
+  /** The index that was read. Defaults to the base table. */
   readonly index?: string;
   readonly backwards: boolean;
-  /** One segment of a scan among several, or what a filter has left. */
+  /** True if the page is only part of the range, because of a parallel scan segment or a filter. */
   readonly isPart?: true;
   readonly limit: number | undefined;
   readonly startAfter: string | undefined;
-  /** First attempt at the first page, for those that go on from a page before. */
+  /** For a later page, the ID of the first attempt at the first page. */
   readonly pageOf: RequestId | undefined;
 }
 
-/** Whether it is a write of one item. */
+/** True for a single-item write. */
 export const isWrite = ({ kind }: Pick<Operation, "kind">): boolean =>
   kind === "put" || kind === "update" || kind === "delete";
 
-/** Whether it is a read, or names the consistency of a write, that promises linearizability. */
+/** True if the operation's consistency level guarantees linearizability. */
 export const isStrong = ({
   consistency,
   promised,
 }: Pick<Operation, "consistency" | "promised">): boolean =>
   promised === undefined ? consistency === "strong" : promised === "linearizable";
 
-/** Whether it names a consistency that promises less. */
+/** True if the operation specifies a consistency level that is weaker than linearizable. */
 export const isWeak = (operation: Pick<Operation, "consistency" | "promised">): boolean =>
   operation.consistency !== undefined && !isStrong(operation);
 
-/** Whether its units are write units. */
-export const paysForWrites = ({ kind, replayed }: Pick<Operation, "kind" | "replayed">): boolean =>
+/** True if the operation's units are WCU. */
+export const consumesWriteUnits = ({
+  kind,
+  replayed,
+}: Pick<Operation, "kind" | "replayed">): boolean =>
   isWrite({ kind }) || (kind === "transact-write" && replayed !== true);
 
-/** Whether the system says what requests cost in capacity units. */
+/** True if the system reports consumed capacity units. */
 export const countsUnits = (operations: readonly Operation[]): boolean =>
   operations.some(({ units }) => units !== undefined);
 
-/** Whether it found items, of which there may be any number. */
+/** True for a query or scan, which can return any number of items. */
 export const isPaged = ({ kind }: Pick<Operation, "kind">): boolean =>
   kind === "query" || kind === "scan";
 
-/** A whole history, in the order of invocation. */
+/** All operations of a run, in order of invocation. */
 export interface History {
   readonly operations: readonly Operation[];
 }

@@ -1,7 +1,7 @@
 import test from "ava";
-import { itemKeyOf, itemName, sortBytes } from "./item-key.ts";
+import { itemName, sortKeyBytes, toItemKey } from "./item-key.ts";
 
-test("an item of the one table is named as its key, whatever is in it", (t) => {
+test("an item without a table or sort key is named by its key, whatever characters it contains", (t) => {
   t.is(itemName({ key: "key-1" }), "key-1");
   t.is(itemName({ key: "a/b%" }), "a/b%");
 });
@@ -21,7 +21,7 @@ test("parts are joined so that two items never share a name", (t) => {
   t.is(names[5], "/a/b%2Fc");
 });
 
-test("items of one key in several tables keep their own names", (t) => {
+test("items with the same key in different tables have different names", (t) => {
   const tables = ["orders", "carts", "a/b", "orders"];
   const names = tables.map((table) => itemName({ table, key: "customer-7" }));
   t.deepEqual(names, [
@@ -32,11 +32,11 @@ test("items of one key in several tables keep their own names", (t) => {
   ]);
 });
 
-test("parts that are missing leave no field", (t) => {
-  t.deepEqual(Object.keys(itemKeyOf({ key: "a", sort: undefined, table: undefined })), ["key"]);
-  t.deepEqual(itemKeyOf({ key: "a", sort: 0, table: "t" }), { key: "a", sort: 0, table: "t" });
+test("missing key parts are omitted", (t) => {
+  t.deepEqual(Object.keys(toItemKey({ key: "a", sort: undefined, table: undefined })), ["key"]);
+  t.deepEqual(toItemKey({ key: "a", sort: 0, table: "t" }), { key: "a", sort: 0, table: "t" });
 });
 
-test("a number takes a byte for two digits and one more, a text its length", (t) => {
-  t.deepEqual([undefined, 7, 12, 123, "abcd"].map(sortBytes), [0, 2, 2, 3, 4]);
+test("a number takes one byte per two digits plus one, and a string takes its length", (t) => {
+  t.deepEqual([undefined, 7, 12, 123, "abcd"].map(sortKeyBytes), [0, 2, 2, 3, 4]);
 });

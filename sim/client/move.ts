@@ -1,14 +1,14 @@
 import type { ItemKey } from "./item-key.ts";
 
-/** Where a transfer is. */
+/** The progress of a money transfer that is made with single-item requests. */
 export interface Move {
   readonly from: ItemKey;
   readonly to: ItemKey;
   readonly amount: number;
   readonly checked: boolean;
-  /** Size of an account. */
+  /** Size of an account item. */
   readonly bytes: number;
   readonly side: "debit" | "credit";
-  /** The transfer's number; undefined until its first request has one. */
+  /** The transfer's ID. Undefined until its first request has an ID. */
   readonly mark: string | undefined;
 }

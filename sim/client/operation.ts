@@ -1,84 +1,87 @@
 /**
- * The narrow waist: the only messages that all systems share. Every system answers these, and
- * workloads, histories and checkers know these alone.
+ * The request and response messages that all systems share. Every system handles them, and
+ * workloads, histories and checkers use only these.
  */
 
 import type { Condition, Value } from "../parts/condition.ts";
-import type { FailReason, RejectReason, Throttle } from "./refusals.ts";
+import type { FailReason, RejectReason, Throttle } from "./error-reasons.ts";
 
 export type { FailReason, RejectReason, Throttle };
 
 /**
- * Numbers one attempt at a request, uniquely in a run: `count * clients + client`. An attempt that
- * is retried gets a new number, so that a late answer cannot be taken for a fresh one.
+ * Identifies one attempt, uniquely within a run: `count * clients + client`. A retry gets a new ID,
+ * so that a late response cannot be mistaken for the current one.
  */
 export type RequestId = number & { readonly brand: "RequestId" };
 
 /**
- * How consistent a read has to be, or how many copies a write has to reach before it is answered: a name
- * that the system's `Driver` declares, such as "strong", "QUORUM" or "majority".
+ * A read or write consistency level. It is a name that the system's `Driver` declares, such as
+ * "strong", "QUORUM" or "majority".
  */
 export type Consistency = "strong" | "eventual" | (string & Record<never, never>);
 
-/** The second half of a composite primary key: numbers in numeric order, texts by their bytes. */
+/**
+ * The second part of a composite primary key. Numbers sort numerically, and strings sort by their
+ * bytes.
+ */
 export type SortKey = string | number;
 
-/** Which item; the same as an `ItemKey`. */
-interface Place {
-  /** The partition key; what a storage replica is handed is the whole key of its B-tree instead. */
+/** Identifies an item. It has the same fields as `ItemKey`. */
+interface ItemAddress {
+  /** The partition key. In a request to a storage replica, this is the full B-tree key instead. */
   readonly key: string;
-  /** Absent: the table's primary key has no sort key. */
+  /** Absent if the table has no sort key. */
   readonly sort?: SortKey;
-  /** Absent: the system has one table. */
+  /** Absent if the system has only one table. */
   readonly table?: string;
 }
 
-interface Asked extends Place {
+interface BaseRequest extends ItemAddress {
   readonly request: RequestId;
 }
 
-/** Of a request within a transaction: the `request` of its `Begin`. Absent: it is by itself. */
-interface Within {
+/** `transaction` is the ID of the `Begin` request of the enclosing transaction, if there is one. */
+interface RequestGrouping {
   readonly transaction?: RequestId;
-  /** Of a request within a batch: the `request` of that. */
+  /** The ID of the enclosing batch, if there is one. */
   readonly batch?: RequestId;
 }
 
-export interface Get extends Asked, Within {
+export interface Get extends BaseRequest, RequestGrouping {
   readonly kind: "get";
   readonly consistency: Consistency;
 }
 
-/** Named attributes of an item: what indexes are keyed by. */
+/** An item's named attributes, which can be index keys. */
 export type Attributes = Readonly<Record<string, SortKey>>;
 
-interface ConditionalWrite extends Asked, Within {
+interface ConditionalWrite extends BaseRequest, RequestGrouping {
   readonly condition: Condition | undefined;
-  /** Attributes that the item must have, too, with these values. Absent: none. */
+  /** An additional condition that the item has these attribute values. */
   readonly requires?: Attributes;
-  /** Whoever is refused for a condition is told what the item is. */
+  /** If the condition fails, the response includes the existing item. */
   readonly returnsOld?: true;
-  /** What the client's last answer about this item had as its `context`. Absent: it had none. */
+  /** The `context` from the client's last response for this item, if it had one. */
   readonly context?: string;
-  /** Absent: the system's usual. */
+  /** Defaults to the system's default level. */
   readonly consistency?: Consistency;
 }
 
 export interface Put extends ConditionalWrite {
   readonly kind: "put";
   readonly value: Value;
-  /** Size of the item, names and values, in bytes. */
+  /** Size of the item in bytes, including attribute names and values. */
   readonly bytes: number;
-  /** Absent: none that an index knows. */
+  /** Absent if the item has no indexed attributes. */
   readonly attributes?: Attributes;
 }
 
-/** Adds to the number under the key; an absent item counts as 0. */
+/** Adds to the item's numeric value. A missing item counts as 0. */
 export interface Update extends ConditionalWrite {
   readonly kind: "update";
   readonly add: number;
   readonly bytes: number;
-  /** Attributes that it sets; the others stay. Absent: none. */
+  /** Attributes to set. All others are unchanged. */
   readonly sets?: Attributes;
 }
 
@@ -86,8 +89,8 @@ export interface Delete extends ConditionalWrite {
   readonly kind: "delete";
 }
 
-/** Which sort keys of one partition key a query wants; bounds of `between` count as inside. */
-export type SortWanted =
+/** The sort key condition of a query. The bounds of `between` are inclusive. */
+export type SortKeyCondition =
   | { readonly kind: "all" }
   | {
       readonly kind: "equals" | "before" | "at-most" | "after" | "at-least";
@@ -96,67 +99,73 @@ export type SortWanted =
   | { readonly kind: "between"; readonly low: SortKey; readonly high: SortKey }
   | { readonly kind: "begins-with"; readonly prefix: string };
 
-/** What of the items read comes back; all of them count and are paid for. */
-export interface Shown {
-  /** Only items that have this value. Absent: all. */
+/**
+ * Controls which items and attributes are returned. All items read still count toward the limit and
+ * the consumed capacity.
+ */
+export interface ResultSelection {
+  /** Returns only items with this attribute value. Defaults to all items. */
   readonly filter?: { readonly attribute: string; readonly equals: SortKey };
-  /** Bytes of an item that a projection leaves, at most. Absent: the whole item. */
+  /** Maximum bytes per item after projection. Defaults to the whole item. */
   readonly projection?: number;
 }
 
-/** Items of one partition key in the order of their sort keys. */
-export interface Query extends Asked, Shown {
+/** Reads the items of one partition key in sort key order. */
+export interface Query extends BaseRequest, ResultSelection {
   readonly kind: "query";
-  readonly wanted: SortWanted;
-  /** Against the order of sort keys. */
+  readonly wanted: SortKeyCondition;
+  /** Reads in descending sort key order. */
   readonly backwards: boolean;
   readonly consistency: Consistency;
-  /** Most items to look at; a page also ends at 1 MB. */
+  /** Maximum number of items to read. A page also ends at 1 MB. */
   readonly limit: number | undefined;
-  /** The page's `last` that this one goes on from; undefined: from the beginning. */
+  /** The `last` value of the previous page, or undefined for the first page. */
   readonly startAfter: string | undefined;
-  /** By this index of the table; `key` and the sort keys wanted are then the index's. */
+  /** The index to query. `key` and `wanted` then refer to the index's keys. */
   readonly index?: string;
-  /** Also what the index does not hold, from the items: a local one's only, at their price. */
+  /** Also fetches unprojected attributes from the table, at extra cost. LSIs only. */
   readonly fetches?: true;
 }
 
-/** Items of the whole table, page by page; `key` is empty. */
-export interface Scan extends Asked, Shown {
+/** Reads a whole table page by page. `key` is empty. */
+export interface Scan extends BaseRequest, ResultSelection {
   readonly kind: "scan";
   readonly consistency: Consistency;
   readonly limit: number | undefined;
   readonly startAfter: string | undefined;
-  /** What this index of the table holds. */
+  /** The index to scan. */
   readonly index?: string;
-  /** As a query's. */
+  /** See `Query.fetches`. */
   readonly fetches?: true;
-  /** One of so many even parts, counted from 0, which several readers take at a time. Absent: all. */
+  /**
+   * The zero-based segment of a parallel scan, and the total number of equal segments. Defaults to
+   * the whole table.
+   */
   readonly segment?: { readonly index: number; readonly of: number };
 }
 
 export type Write = Put | Update | Delete;
 
-/** What is said of a change to all; the rest is for its system. */
-interface Changes {
-  /** An update makes the item that it does not find; a check writes nothing. */
+/** The fields of a change that shared code may read. The rest are system-specific. */
+interface ChangeSummary {
+  /** An update creates the item if it is missing. A check writes nothing. */
   readonly write: { readonly kind: "put" | "update" | "delete" | "check" };
 }
 
 /**
- * A write whose effect the system works out from the item that it finds, by rules of its own; `change` is for
- * it alone. The answer says what was there and what is left, and that is all that judges need.
+ * A write whose effect the system computes from the existing item by its own rules. `change` is
+ * opaque to shared code. The response has the old and new values, which is all that checkers need.
  */
-export interface Change extends Asked {
+export interface Change extends BaseRequest {
   readonly kind: "change-document";
-  readonly change: Changes;
-  /** What is sent, in bytes. */
+  readonly change: ChangeSummary;
+  /** Size of the request in bytes. */
   readonly bytes: number;
 }
 export type PageRequest = Query | Scan;
 
-/** What a write transaction does to one item; a check writes nothing. */
-export type TransactAction = Place & { readonly condition: Condition | undefined } & (
+/** One action of a write transaction. A condition check writes nothing. */
+export type TransactAction = ItemAddress & { readonly condition: Condition | undefined } & (
     | {
         readonly kind: "put";
         readonly value: Value;
@@ -168,66 +177,66 @@ export type TransactAction = Place & { readonly condition: Condition | undefined
     | { readonly kind: "condition-check" }
   );
 
-/** The same of a `Change`, whose condition is in it. */
-export type ChangeAction = Place &
+/** A `Change` as a transaction action. Its condition is inside `change`. */
+export type ChangeAction = ItemAddress &
   Pick<Change, "kind" | "change" | "bytes"> & { readonly condition?: undefined };
 
-/** All of its actions, on different items, or none. `key` is empty. */
-export interface TransactWrite<Action = TransactAction> extends Asked {
+/** Applies all of its actions, each to a different item, or none of them. `key` is empty. */
+export interface TransactWrite<Action = TransactAction> extends BaseRequest {
   readonly kind: "transact-write";
   /** At most 100. */
   readonly actions: readonly Action[];
-  /** Who sends it again with the same token has it carried out once. Absent: none. */
+  /** Optional idempotency token. Requests with the same token are executed only once. */
   readonly token?: string;
 }
 
-/** Several items as they are at one instant. `key` is empty. */
-export interface TransactGet extends Asked {
+/** Reads several items from one consistent snapshot. `key` is empty. */
+export interface TransactGet extends BaseRequest {
   readonly kind: "transact-get";
-  readonly items: readonly Place[];
+  readonly items: readonly ItemAddress[];
 }
 
-/** What a batch may hold. */
+/** The requests that a batch can contain. */
 export type Batched = Get | Put | Delete;
 
 /**
- * Reads, or puts and deletes without conditions, that go together and succeed or fail one by one. Only systems
- * whose clients know batches are asked. `key` is empty.
+ * A batch of reads, or of unconditional puts and deletes, which succeed or fail individually. It is
+ * sent only to systems whose driver supports batches. `key` is empty.
  */
-export interface Batch extends Asked {
+export interface Batch extends BaseRequest {
   readonly kind: "batch-get" | "batch-write";
   readonly requests: readonly Batched[];
 }
 
 /**
- * A transaction that is asked request by request: gets and writes between these two name it. Only systems
- * whose driver declares levels of isolation are asked. `key` is empty.
+ * Starts an interactive transaction. Gets and writes refer to it by ID until a commit or abort. It
+ * is sent only to systems whose driver declares isolation levels. `key` is empty.
  */
-interface Begin extends Asked {
+interface Begin extends BaseRequest {
   readonly kind: "begin";
-  /** Its isolation; absent: the system's usual. */
+  /** The isolation level. Defaults to the system's default. */
   readonly consistency?: Consistency;
 }
 
-interface End extends Asked {
+interface CommitOrAbort extends BaseRequest {
   readonly kind: "commit" | "abort";
   readonly transaction: RequestId;
 }
 
-export type SessionRequest = Begin | End;
+export type SessionRequest = Begin | CommitOrAbort;
 
 export type TransactRequest = TransactWrite | TransactGet;
 
-/** Requests that are one item's, or one range's. */
+/** Requests for a single item or a single range. */
 export type PlainRequest = Get | Write | PageRequest;
 export type Request = PlainRequest | TransactRequest;
 
-/** What a transaction read of one item, or left there. */
+/** A transaction's result for one item: the value read or written. */
 export interface PartDone {
   readonly value: Value | undefined;
-  /** As in `Done`; 0 also where it is not known any more. */
+  /** See `Done.version`. It is also 0 if the version is no longer known. */
   readonly version?: number | undefined;
-  /** Of a `Change`: what it found; absent: no item. */
+  /** For a `Change`, the previous value. Absent if there was no item. */
   readonly before?: Value;
 }
 
@@ -236,84 +245,93 @@ export interface PageItem {
   readonly sort: SortKey | undefined;
   readonly value: Value;
   readonly bytes: number;
-  /** Of an entry of an index: the item that it shows. */
+  /** For an index entry, the key of its table item. */
   readonly of?: { readonly key: string; readonly sort: SortKey | undefined };
-  /** Position of the write that made it, in the order of the table; given where an index shows it. */
+  /** For an index entry, the table log position of the write that produced it. */
   readonly version?: number;
 }
 
-/** What a query or scan found. */
+/** The result of a query or scan. */
 export interface Page {
   readonly items: readonly PageItem[];
-  /** Where to go on; undefined: there is no more. */
+  /** The key at which the next page starts, or undefined if this is the last page. */
   readonly last: string | undefined;
-  /** Absent: nothing but these items. */
+  /** The items and bytes that were read. Absent if they equal what is returned. */
   readonly read?: { readonly items: number; readonly bytes: number };
 }
 
-/** The request did what it says. */
+/** A successful response. */
 export interface Done {
   readonly kind: "done";
   readonly request: RequestId;
-  /** A read's value, or the value that a write left; undefined: no item. */
+  /** The value read or the value after a write. Undefined if there is no item. */
   readonly value: Value | undefined;
-  /** Of a `Change`: what it found; absent: no item. */
+  /** For a `Change`, the previous value. Absent if there was no item. */
   readonly before?: Value;
-  /**
-   * Where a store keeps what concurrent writes left side by side: all of it, two values or more;
-   * `value` is then undefined.
-   */
+  /** Two or more concurrent values, in stores that keep siblings. `value` is then undefined. */
   readonly siblings?: readonly Value[];
-  /** Says which versions this answer has seen; a later write of the item gives it back unread. */
+  /** An opaque version context, which the client passes back with its next write to the item. */
   readonly context?: string;
   /**
-   * Position of the write that made this value, in the system's own order; 0: none yet. Absent: the
-   * system has no one order of an item's writes, and judges tell by values what values tell.
+   * Position of the write that produced this value in the system's order, or 0 if there was none.
+   * Absent if the system has no total order of an item's writes, in which case checkers rely on the
+   * values.
    */
   readonly version?: number | undefined;
-  /** Capacity units consumed; absent: the system counts none. */
+  /** Capacity units consumed. Absent if the system does not count them. */
   readonly units?: number;
-  /** A write's on global indexes, where the table has any: paid from their capacity, later. */
+  /** Units that a write consumes on GSIs. They are charged to the indexes later. */
   readonly indexUnits?: number;
-  /** Of an item that a transaction or a batch reads: its size. */
+  /** The size of an item read by a transaction or batch. */
   readonly itemBytes?: number;
-  /** Those of `units` that a write costs on local indexes, where it costs any. */
+  /** The part of `units` that a write consumes on LSIs, if any. */
   readonly localIndexUnits?: number;
-  /** Of a global table: what the write costs in its other Regions, indexes there included. */
+  /**
+   * For a global table, the units that a write consumes in the other Regions, including their
+   * indexes.
+   */
   readonly otherRegionUnits?: number;
-  /** A write transaction that had been carried out before, under its token: `units` are read units. */
+  /** True for a write transaction that had already run with this token. `units` are then RCU. */
   readonly replayed?: true;
-  /** Queries and scans: what they found; `value` is then undefined. */
+  /** The result of a query or scan. `value` is then undefined. */
   readonly page?: Page;
-  /** Transactions: item by item, in the order of the request; `value` is then undefined. */
+  /** A transaction's per-item results, in request order. `value` is then undefined. */
   readonly parts?: readonly PartDone[];
   /**
-   * Batches: what became of each request, in their order; at least one is done, and the others are what was left
-   * unprocessed. `value` is then undefined.
+   * A batch's per-request responses, in order. At least one is done, and the rest are the
+   * unprocessed items. `value` is then undefined.
    */
   readonly answers?: readonly Response[];
 }
 
-/** Definite: it had no effect and never will. */
+/** A definite failure: the request had no effect and never will. */
 export interface Rejected {
   readonly kind: "rejected";
   readonly request: RequestId;
   readonly reason: RejectReason;
-  /** Capacity units consumed all the same, as by a condition that failed. Absent: none. */
+  /**
+   * Capacity units consumed despite the failure, for example by a failed condition. Defaults to 0.
+   */
   readonly units?: number;
-  /** Of a `Change` whose condition failed, or who asks for it: the item as it is; absent: there is none. */
+  /**
+   * The existing item, for a `Change` whose condition failed or a write with `returnsOld`. Absent
+   * if there is no item.
+   */
   readonly found?: Value;
-  /** The system's own words, where it has any. */
+  /** The system's own error message, if any. */
   readonly message?: string;
-  /** Of a throttled request: what was exceeded. */
+  /** For a throttled request, the limit that was exceeded. */
   readonly throttle?: Throttle;
-  /** Of a cancelled transaction: what was wrong with each of its actions or items, in their order. */
+  /** For a canceled transaction, the reason for each action or item, in order. */
   readonly reasons?: readonly string[];
-  /** Beside these, where one of its actions is a `Change` that was refused: what a single one is told. */
+  /**
+   * For a canceled transaction with a rejected `Change`, the details that each action would have
+   * received as a single request.
+   */
   readonly details?: readonly Pick<Rejected, "found" | "message">[];
 }
 
-/** Indefinite: it may have taken effect, or still may. */
+/** An indefinite failure: the request may have taken effect, or still may. */
 export interface Failed {
   readonly kind: "failed";
   readonly request: RequestId;

@@ -1,4 +1,7 @@
-/** What counts as an outage wherever one is told of, drawn or judged: somebody was waiting to write. */
+/**
+ * The definition of a write outage that reports, charts and checks share: a write is pending and
+ * none is acknowledged.
+ */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
 import { EarliestFirst } from "../parts/earliest-first.ts";
@@ -11,45 +14,45 @@ export interface Outage {
 }
 
 /**
- * The longest interval of [from, until] in which somebody was trying to write and nobody's write was
- * acknowledged. It begins with an acknowledgement if a write was under way then, or with the first
- * attempt after it; times in which nobody wants to write are no outage.
+ * Finds the longest interval of [from, until] in which a write was pending and none was
+ * acknowledged. It starts at an acknowledgment if another write was in flight then, and otherwise
+ * at the next attempt. Idle time does not count as an outage.
  */
 export function longestOutage(history: History, from: SimTime, until: SimTime): Outage {
   const writes = history.operations.filter(
     ({ kind, phase, invoked }) => isWrite({ kind }) && phase === "load" && invoked < until,
   );
   let longest: Outage = { from, until: from, length: 0 as Duration };
-  const asked = writes[Symbol.iterator]();
-  let next = asked.next().value;
+  const invocations = writes[Symbol.iterator]();
+  let next = invocations.next().value;
   let last = from;
   let waitingUntil = Number.NEGATIVE_INFINITY;
-  for (const moment of acknowledgements(writes, from, until)) {
-    for (; next !== undefined && next.invoked <= last; next = asked.next().value) {
+  for (const moment of acknowledgmentTimes(writes, from, until)) {
+    for (; next !== undefined && next.invoked <= last; next = invocations.next().value) {
       waitingUntil = Math.max(waitingUntil, next.completed ?? Number.POSITIVE_INFINITY);
     }
-    const begins = waitingUntil > last ? last : (next?.invoked ?? moment);
-    if (moment - begins > longest.length) {
-      longest = { from: begins, until: moment, length: (moment - begins) as Duration };
+    const outageStart = waitingUntil > last ? last : (next?.invoked ?? moment);
+    if (moment - outageStart > longest.length) {
+      longest = { from: outageStart, until: moment, length: (moment - outageStart) as Duration };
     }
     last = moment;
   }
   return longest;
 }
 
-/** In the order of time, those from `from` to `until`, and `until` itself behind them. */
-function* acknowledgements(
+/** Yields the acknowledgment times from `from` to `until` in order, followed by `until`. */
+function* acknowledgmentTimes(
   writes: readonly Operation[],
   from: SimTime,
   until: SimTime,
 ): Generator<SimTime, void> {
-  const underWay = new EarliestFirst<SimTime>();
+  const inFlight = new EarliestFirst<SimTime>();
   for (const { outcome, invoked, completed = invoked } of writes) {
     if (outcome !== "ok" || completed < from || completed > until) continue;
-    // Nothing that is asked later is acknowledged earlier than this.
-    while ((underWay.time ?? Number.POSITIVE_INFINITY) <= invoked) yield underWay.take();
-    underWay.put(completed, completed);
+    // No later invocation can be acknowledged before this time.
+    while ((inFlight.time ?? Number.POSITIVE_INFINITY) <= invoked) yield inFlight.take();
+    inFlight.put(completed, completed);
   }
-  while (underWay.time !== undefined) yield underWay.take();
+  while (inFlight.time !== undefined) yield inFlight.take();
   yield until;
 }

@@ -1,34 +1,42 @@
-/** When a client asks next: timers drawn from the role's own picks. */
+/** Schedules a client's next request, using delays drawn from the role's random picks. */
 
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
-import { nextGap, nextThink, type OpenArrivals, rateAt } from "./workload/arrivals.ts";
+import { drawArrivalGap, drawThinkTime, type OpenArrivals, rateAt } from "./workload/arrivals.ts";
 
-/** The source of all that a workload draws: uniform whole numbers in [0, 2^32). */
-export const picker = (effects: ClientEffects) => (): number => effects.pick(0x1_0000_0000);
+/** The source of all workload randomness: uniform integers in [0, 2^32). */
+export const createRandomSource = (effects: ClientEffects) => (): number =>
+  effects.pick(0x1_0000_0000);
 
 /**
- * Open loop: the next request comes whether or not this one is answered. Where the rate changes
- * first, the wait is drawn anew from there: arrivals without memory are the same for it.
+ * Open loop: schedules the next request regardless of responses. If the rate changes first, the
+ * delay is redrawn at that point, which is valid because Poisson arrivals are memoryless.
  */
-export function awaitArrival(
+export function scheduleNextArrival(
   arrivals: OpenArrivals,
   state: ClientState,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
   const { perSecond, until } = rateAt(arrivals, at);
-  const gap = perSecond > 0 ? nextGap(arrivals, perSecond, state.setup.peers, picker(effects)) : 0;
-  const left = (until - at) as Duration;
-  if (perSecond > 0 && gap < left)
+  const gap =
+    perSecond > 0
+      ? drawArrivalGap(arrivals, perSecond, state.setup.peers, createRandomSource(effects))
+      : 0;
+  const untilRateChange = (until - at) as Duration;
+  if (perSecond > 0 && gap < untilRateChange)
     return effects.setTimer("arrival", gap as Duration, gap as Duration);
-  if (until < Number.POSITIVE_INFINITY) effects.setTimer("rate", left, left);
+  if (until < Number.POSITIVE_INFINITY) effects.setTimer("rate", untilRateChange, untilRateChange);
 }
 
-/** Closed loop: the worker asks again after a while. */
-export function thinkAgain(state: ClientState, worker: number, effects: ClientEffects): void {
+/** Closed loop: schedules the worker's next request after its think time. */
+export function scheduleThinkTime(
+  state: ClientState,
+  worker: number,
+  effects: ClientEffects,
+): void {
   const { workload } = state.setup;
   if (workload.arrivals.kind !== "closed") return;
-  const wait = nextThink(workload.arrivals, picker(effects));
+  const wait = drawThinkTime(workload.arrivals, createRandomSource(effects));
   effects.setTimer(`think-${worker}`, wait, wait);
 }

@@ -1,36 +1,42 @@
 import type { FailReason, RejectReason } from "./operation.ts";
 import type { ClientSettings } from "./settings.ts";
 
-/** Which of the two waits comes before the next attempt. */
+/** Selects the backoff to use before the next attempt. */
 export type ErrorClass = "transient" | "throttling";
 
 export type ErrorName = RejectReason | FailReason | "time-out";
 
-/** How the clients of a system take its errors. Plain data. */
+/** How a system's clients handle its errors. Plain data. */
 export interface RetryPolicy {
-  /** Errors that are tried again; whoever gets any other is told at once. */
+  /** The errors that are retried. Any other error is returned to the caller immediately. */
   readonly retried: Readonly<Partial<Record<ErrorName, ErrorClass>>>;
-  /** Waits, attempts and tokens that differ from the defaults; a scenario may change them again. */
+  /**
+   * Overrides of the default backoff, attempt and quota settings. A scenario may override them
+   * again.
+   */
   readonly settings?: Partial<ClientSettings>;
-  /** Requests may go together in batches, whose answers may leave some of them unprocessed. */
+  /** The system supports batches, whose responses may leave some requests unprocessed. */
   readonly batches?: true;
-  /** The error of a transaction that others were in the way of, if its reasons have this one. */
+  /**
+   * A transaction was canceled by a conflict if it fails with this error and its cancellation
+   * reasons include this reason.
+   */
   readonly cancelled?: { readonly error: ErrorName; readonly reason: string };
-  /** Absent: there is no setting `client.sdk`. */
+  /** If omitted, the `client.sdk` setting does not exist. */
   readonly sdks?: Sdks;
 }
 
-/** Published clients whose retries differ. */
+/** Published SDKs with different retry behavior. */
 export interface Sdks {
-  /** One of `figures`: the default. */
+  /** The default SDK, which must be a key of `figures`. */
   readonly usual: string;
-  /** Where each differs from the default settings. */
+  /** Each SDK's overrides of the default settings. */
   readonly figures: Readonly<Record<string, Partial<ClientSettings>>>;
   readonly meaning: string;
   readonly source: string;
 }
 
-/** What any client does: ask again where nobody answered, or nobody could just then. */
+/** The default policy, which retries timeouts and temporary unavailability. */
 export const plainRetries: RetryPolicy = {
   retried: {
     "time-out": "transient",

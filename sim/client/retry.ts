@@ -1,6 +1,6 @@
 /**
- * What the clients' settings and the system's `RetryPolicy` say of retries: which errors are tried again,
- * after which wait, and a quota of tokens that keeps clients from making an overload worse.
+ * Retry logic based on the client settings and the system's `RetryPolicy`: which errors are
+ * retried, the backoff, and a retry quota that keeps clients from worsening an overload.
  */
 
 import type { Duration } from "../kernel/time.ts";
@@ -9,51 +9,58 @@ import type { ClientSettings } from "./settings.ts";
 
 export type { ErrorClass };
 
-interface Account {
+interface RetryBudget {
   quota: number;
   readonly setup: { readonly settings: ClientSettings };
 }
 
-/** "final": it is not tried again. */
-export const classOf = (
+/** "final" means that the error is not retried. */
+export const classifyError = (
   error: ErrorName,
   { retried }: RetryPolicy = plainRetries,
 ): ErrorClass | "final" => retried[error] ?? "final";
 
-/** The shortest and the longest wait before retry number `retry` (from 0); it is drawn between them. */
-export function waitRange(
+/** Returns the range from which the delay before retry number `retry` (zero-based) is drawn. */
+export function computeBackoffRange(
   settings: ClientSettings,
   kind: ErrorClass,
   retry: number,
 ): readonly [Duration, Duration] {
-  const longest = backOff(settings, kind, retry);
+  const longest = computeMaxBackoff(settings, kind, retry);
   const jitter = kind === "throttling" ? settings.throttlingJitter : settings.retryJitter;
   const fixed = { full: 0, half: Math.floor(longest / 2), none: longest }[jitter];
   return [fixed as Duration, longest];
 }
 
-/** The bound of the wait before retry number `retry` (from 0); the longest that it can be. */
-export function backOff(settings: ClientSettings, kind: ErrorClass, retry: number): Duration {
+/** Returns the maximum delay before retry number `retry` (zero-based). */
+export function computeMaxBackoff(
+  settings: ClientSettings,
+  kind: ErrorClass,
+  retry: number,
+): Duration {
   const base = kind === "throttling" ? settings.throttlingBase : settings.retryBase;
   let bound: number = base;
   for (let doubled = 0; doubled < retry && bound < settings.retryCap; doubled += 1) bound *= 2;
   return Math.min(bound, settings.retryCap) as Duration;
 }
 
-/** Takes the tokens of one retry, and says how many; undefined, and takes none, if there are too few. */
-export function spendQuota(account: Account, kind: ErrorClass): number | undefined {
-  const { transientCost, throttlingCost } = account.setup.settings;
+/**
+ * Spends the tokens for one retry and returns their number. If there are too few, spends none and
+ * returns undefined.
+ */
+export function spendQuota(budget: RetryBudget, kind: ErrorClass): number | undefined {
+  const { transientCost, throttlingCost } = budget.setup.settings;
   const cost = kind === "throttling" ? throttlingCost : transientCost;
-  if (account.quota < cost) return undefined;
-  account.quota -= cost;
+  if (budget.quota < cost) return undefined;
+  budget.quota -= cost;
   return cost;
 }
 
 /**
- * A first try that succeeds earns one token; a retry that succeeds gives back what it, the last one,
- * was `paid` with.
+ * A successful first attempt earns one token. A successful retry refunds the tokens that it cost
+ * (`paid`).
  */
-export function earnQuota(account: Account, paid: number | undefined): void {
-  const { retryQuota } = account.setup.settings;
-  account.quota = Math.min(retryQuota, account.quota + (paid ?? 1));
+export function earnQuota(budget: RetryBudget, paid: number | undefined): void {
+  const { retryQuota } = budget.setup.settings;
+  budget.quota = Math.min(retryQuota, budget.quota + (paid ?? 1));
 }

@@ -1,4 +1,6 @@
-/** A system's published SDKs: one choice among its clients' settings, which brings its figures for retries. */
+/**
+ * The `client.sdk` setting, which selects the retry settings of one of a system's published SDKs.
+ */
 
 import { choice, defaults, type Settings } from "../parts/setting.ts";
 import { plainRetries, type RetryPolicy } from "./retry-policy.ts";
@@ -10,8 +12,8 @@ import {
   transactionSettings,
 } from "./settings.ts";
 
-/** Every setting that clients of such a system have. */
-export function settingsOfClients(policy: RetryPolicy = plainRetries): Settings {
+/** Returns the definitions of all client settings for a system with this retry policy. */
+export function getClientSettingDefinitions(policy: RetryPolicy = plainRetries): Settings {
   const { sdks, batches, cancelled } = policy;
   const settings = {
     ...clientSettings,
@@ -19,34 +21,38 @@ export function settingsOfClients(policy: RetryPolicy = plainRetries): Settings 
     ...(cancelled && transactionSettings),
   };
   if (sdks === undefined) return settings;
-  const { timeout, ...retrying } = settings;
+  const { timeout, ...retrySettings } = settings;
   const { usual, figures, ...about } = sdks;
   const sdk = choice({ default: usual, words: Object.keys(figures), ...about });
-  return { timeout, sdk, ...retrying, ...modeSettings };
+  return { timeout, sdk, ...retrySettings, ...modeSettings };
 }
 
 /**
- * The settings with these changes. An SDK among them brings all its figures for retries; what is given
- * beside it overrides them. Throws a RangeError for an SDK that is none.
+ * Applies changes to the settings. Choosing an SDK resets all retry settings to its values, and the
+ * other changes then override those.
+ *
+ * @throws RangeError if the SDK is unknown
  */
-export function withChanges(
+export function applyClientChanges(
   settings: ClientSettings,
   changes: Partial<ClientSettings> = {},
   policy = plainRetries,
 ): ClientSettings {
   const { sdk } = changes;
   if (sdk === undefined) return { ...settings, ...changes };
-  const known = settingsOfClients(policy).sdk;
-  if (known === undefined) {
+  const sdkSetting = getClientSettingDefinitions(policy).sdk;
+  if (sdkSetting === undefined) {
     throw new RangeError(
-      `setting client.sdk is "${sdk}", but this system has no SDKs to choose from: expected single settings such as client.attempts`,
+      `cannot set client.sdk to "${sdk}": this system has no SDK presets; use individual settings such as client.attempts`,
     );
   }
-  const parsed = known.parse(String(sdk));
+  const parsed = sdkSetting.parse(String(sdk));
   if ("expected" in parsed) {
-    throw new RangeError(`setting client.sdk cannot be "${sdk}": expected ${parsed.expected}`);
+    throw new RangeError(
+      `invalid value "${sdk}" for setting client.sdk: expected ${parsed.expected}`,
+    );
   }
   const { timeout, retries } = settings;
-  const retrying = { ...defaults(clientSettings), ...policy.sdks?.figures[sdk] };
-  return { ...settings, ...retrying, timeout, retries, ...changes };
+  const retrySettings = { ...defaults(clientSettings), ...policy.sdks?.figures[sdk] };
+  return { ...settings, ...retrySettings, timeout, retries, ...changes };
 }

@@ -1,21 +1,21 @@
 import test from "ava";
 import { type LocalTime, seconds } from "../kernel/time.ts";
-import { adapt, type SendingRate, takeToken } from "./sending-rate.ts";
+import { adaptSendingRate, type SendingRate, takeToken } from "./sending-rate.ts";
 
 const time = (second: number): LocalTime => seconds(second) as unknown as LocalTime;
 
-/** Hundred requests a second are served for so long. */
+/** Simulates 100 successful requests per second over the interval. */
 function served(from: number, until: number, known?: SendingRate): SendingRate | undefined {
   let rate = known;
-  for (let at = from; at < until; at += 0.01) rate = adapt(rate, false, time(at));
+  for (let at = from; at < until; at += 0.01) rate = adaptSendingRate(rate, false, time(at));
   return rate;
 }
 
-test("nobody is held back before a throttling error, and then at seven tenths of the rate", (t) => {
+test("there is no limit before a throttling error, and then the limit is 70% of the rate", (t) => {
   const rate = served(10, 15)!;
   t.is(takeToken(rate, time(15)), undefined);
   t.true(Math.abs(rate.measured - 100) < 5, `${rate.measured}`);
-  const throttled = adapt(rate, true, time(15));
+  const throttled = adaptSendingRate(rate, true, time(15));
   t.true(Math.abs(throttled.fill - 70) < 4, `${throttled.fill}`);
   let sent = 0;
   while (takeToken(throttled, time(15)) === undefined) sent += 1;
@@ -25,8 +25,8 @@ test("nobody is held back before a throttling error, and then at seven tenths of
   t.is(takeToken(throttled, time(15.1)), undefined);
 });
 
-test("the rate comes back to where it was throttled, and goes beyond", (t) => {
-  const throttled = adapt(served(10, 15), true, time(15));
+test("the rate recovers to where it was throttled and then exceeds it", (t) => {
+  const throttled = adaptSendingRate(served(10, 15), true, time(15));
   const soon = served(15, 16, throttled)!.fill;
   t.true(soon > 75 && soon < 100, `${soon}`);
   t.true(served(16, 24, throttled)!.fill > 105);

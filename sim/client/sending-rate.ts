@@ -1,40 +1,44 @@
 /**
- * The adaptive retry mode of the AWS SDKs: from its first throttling error on a client sends no faster than the
- * store has lately served it, first tries included. The rate falls by three tenths with each such error, and grows
- * again along a cubic curve (AWS SDKs and tools reference, retry behaviour; the figures are those of the SDKs' code).
+ * The adaptive retry mode of the AWS SDKs. After its first throttling error, a client limits all
+ * requests, including first attempts, to the rate at which it was recently served. The rate drops
+ * by 30% on each throttling error and recovers along a cubic curve. Source: AWS SDKs and tools
+ * reference, retry behavior; the constants are from the SDK code.
  */
 
 import { exp, ln } from "../kernel/random/exact-math.ts";
 import { type Duration, type LocalTime, seconds, toSeconds } from "../kernel/time.ts";
 
-/** What a client knows of its rate: times in seconds, rates in requests a second. Plain data. */
+/**
+ * The state of a client's rate limiter, as plain data. Times are in seconds, and rates are in
+ * requests per second.
+ */
 export interface SendingRate {
-  /** Nothing is held back before the first throttling error. */
+  /** True once the limiter is active, which is after the first throttling error. */
   holds: boolean;
-  /** Requests that may be sent at once. */
+  /** Number of requests that can be sent immediately. */
   tokens: number;
   filledAt: number;
   fill: number;
-  /** The rate at the latest throttling error, and when that was. */
+  /** The rate at the latest throttling error, and the time of that error. */
   best: number;
   throttledAt: number;
-  /** How fast requests end, smoothed; and those since `countedFrom`. */
+  /** The smoothed completion rate, and the number of completions since `countedFrom`. */
   measured: number;
   counted: number;
   countedFrom: number;
 }
 
-/** Share of the rate that is left after a throttling error. */
-const left = 0.7;
+/** Fraction of the rate that remains after a throttling error. */
+const decreaseFactor = 0.7;
 const steepness = 0.4;
 const smoothing = 0.8;
-const least = 0.5;
+const minRate = 0.5;
 
-const freshRate = (now: number): SendingRate => ({
+const createRateState = (now: number): SendingRate => ({
   holds: false,
   tokens: 0,
   filledAt: now,
-  fill: least,
+  fill: minRate,
   best: 0,
   throttledAt: now,
   measured: 0,
@@ -42,32 +46,32 @@ const freshRate = (now: number): SendingRate => ({
   countedFrom: Math.floor(now),
 });
 
-/** An attempt has ended. Gives the rate as it is from now on. */
-export function adapt(
-  known: SendingRate | undefined,
+/** Updates the rate limiter after an attempt and returns its new state. */
+export function adaptSendingRate(
+  previous: SendingRate | undefined,
   isThrottled: boolean,
   at: LocalTime,
 ): SendingRate {
   const now = toSeconds(at);
-  const rate = known ?? freshRate(now);
-  measure(rate, now);
+  const rate = previous ?? createRateState(now);
+  updateMeasuredRate(rate, now);
   let next: number;
   if (isThrottled) {
     rate.best = rate.holds ? Math.min(rate.measured, rate.fill) : rate.measured;
     rate.throttledAt = now;
     rate.holds = true;
-    next = rate.best * left;
+    next = rate.best * decreaseFactor;
   } else {
-    const since = now - rate.throttledAt - timeToBest(rate);
+    const since = now - rate.throttledAt - computeRecoveryTime(rate);
     next = steepness * since * since * since + rate.best;
   }
   refill(rate, now);
-  rate.fill = Math.max(Math.min(next, 2 * rate.measured), least);
+  rate.fill = Math.max(Math.min(next, 2 * rate.measured), minRate);
   rate.tokens = Math.min(rate.tokens, Math.max(rate.fill, 1));
   return rate;
 }
 
-/** Takes one request's token; or says how long it will be until there is one. */
+/** Takes a token for one request, or returns the time until one is available. */
 export function takeToken(rate: SendingRate | undefined, at: LocalTime): Duration | undefined {
   if (rate === undefined || !rate.holds) return undefined;
   refill(rate, toSeconds(at));
@@ -78,8 +82,8 @@ export function takeToken(rate: SendingRate | undefined, at: LocalTime): Duratio
   return undefined;
 }
 
-/** Twice a second. */
-function measure(rate: SendingRate, now: number): void {
+/** Updates the measured rate twice per second. */
+function updateMeasuredRate(rate: SendingRate, now: number): void {
   const slot = Math.floor(now * 2) / 2;
   rate.counted += 1;
   if (slot <= rate.countedFrom) return;
@@ -89,13 +93,13 @@ function measure(rate: SendingRate, now: number): void {
   rate.countedFrom = slot;
 }
 
-/** Until the curve is back at the rate at which it was throttled. */
-function timeToBest({ best }: SendingRate): number {
-  return best === 0 ? 0 : exp(ln((best * (1 - left)) / steepness) / 3);
+/** Returns the time for the curve to return to the rate at the last throttling error. */
+function computeRecoveryTime({ best }: SendingRate): number {
+  return best === 0 ? 0 : exp(ln((best * (1 - decreaseFactor)) / steepness) / 3);
 }
 
 function refill(rate: SendingRate, now: number): void {
-  const more = (now - rate.filledAt) * rate.fill;
-  rate.tokens = Math.min(Math.max(rate.fill, 1), rate.tokens + more);
+  const added = (now - rate.filledAt) * rate.fill;
+  rate.tokens = Math.min(Math.max(rate.fill, 1), rate.tokens + added);
   rate.filledAt = now;
 }

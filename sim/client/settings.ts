@@ -1,4 +1,4 @@
-/** Every knob of the client: meaning, unit, default, source. */
+/** The client settings, each with its meaning, unit, default and source. */
 
 import { ms, seconds } from "../kernel/time.ts";
 import { choice, count, duration, onOff, type Values } from "../parts/setting.ts";
@@ -8,107 +8,115 @@ const jitters = ["full", "half", "none"] as const;
 export const clientSettings = {
   timeout: duration({
     default: seconds(1),
-    meaning: "How long a client waits for an answer to one attempt.",
-    source: "assumption; by default JavaScript's SDK waits for ever, Java's 30 s, botocore 60 s",
+    meaning: "How long a client waits for the response to one attempt.",
+    source:
+      "assumption; by default the JavaScript SDK has no timeout, Java has 30 s and botocore has 60 s",
   }),
   sockets: count({
     default: 0,
     meaning:
-      "Requests that one client has under way at most, a connection each; others wait in the client. 0: as many as there are.",
+      "Maximum concurrent requests per client, each using one connection. Additional requests queue in the client. 0 means unlimited.",
     source:
-      "client.sdk brings them: JavaScript (maxSockets) and Java (maxConnections) have 50, botocore opens more as it needs them",
+      "set by client.sdk: JavaScript (maxSockets) and Java (maxConnections) allow 50, and botocore opens more as needed",
   }),
   retries: onOff({
     default: true,
-    meaning: "Whether an attempt that failed or was not answered is tried again.",
-    source: "AWS SDKs and tools reference, retry behaviour",
+    meaning: "Whether an attempt that fails or times out is retried.",
+    source: "AWS SDKs and tools reference, retry behavior",
   }),
   attempts: count({
     default: 4,
-    meaning: "Most attempts at one request.",
-    source: "AWS SDKs, retry behaviour of 2026: 4 for DynamoDB",
+    meaning: "Maximum number of attempts per request.",
+    source: "AWS SDKs, 2026 retry behavior: 4 for DynamoDB",
   }),
   retryBase: duration({
     default: ms(25),
-    meaning: "Bound of the first back-off; it doubles with each retry.",
-    source: "AWS SDKs, retry behaviour of 2026: 25 ms for DynamoDB's transient errors",
+    meaning: "Maximum backoff before the first retry. It doubles with each retry.",
+    source: "AWS SDKs, 2026 retry behavior: 25 ms for DynamoDB's transient errors",
   }),
   throttlingBase: duration({
     default: seconds(1),
-    meaning: "The same after a throttling error.",
-    source: "AWS SDKs, retry behaviour of 2026: 1,000 ms",
+    meaning:
+      "Maximum backoff before the first retry after a throttling error. It doubles with each retry.",
+    source: "AWS SDKs, 2026 retry behavior: 1,000 ms",
   }),
   retryJitter: choice({
     default: "full",
     words: jitters,
-    meaning: "How much of a back-off is drawn by lot: all of it, its second half, or nothing.",
-    source: "AWS SDKs, retry behaviour of 2026: full",
+    meaning:
+      "How much of a backoff is randomized: all of it (full), its second half (half), or none.",
+    source: "AWS SDKs, 2026 retry behavior: full",
   }),
   throttlingJitter: choice({
     default: "full",
     words: jitters,
-    meaning: "The same after a throttling error.",
-    source: "AWS SDKs, retry behaviour of 2026: full",
+    meaning: "How much of a backoff after a throttling error is randomized: full, half or none.",
+    source: "AWS SDKs, 2026 retry behavior: full",
   }),
   retryCap: duration({
     default: seconds(20),
-    meaning: "Bound that no back-off passes.",
-    source: "AWS SDKs, retry behaviour of 2026: 20 s",
+    meaning: "Upper limit for any backoff.",
+    source: "AWS SDKs, 2026 retry behavior: 20 s",
   }),
   retryQuota: count({
     default: 500,
-    meaning: "Tokens of a client for retries; without tokens it fails at once.",
-    source: "AWS SDKs, retry behaviour of 2026: 500 a client",
+    meaning:
+      "Size of a client's retry quota, in tokens. When it is exhausted, requests fail without a retry.",
+    source: "AWS SDKs, 2026 retry behavior: 500 per client",
   }),
   transientCost: count({
     default: 14,
-    meaning: "Tokens that a retry of a transient error costs; a success gives them back.",
-    source: "AWS SDKs, retry behaviour of 2026: 14",
+    meaning:
+      "Retry quota tokens spent on retrying a transient error. They are refunded if the retry succeeds.",
+    source: "AWS SDKs, 2026 retry behavior: 14",
   }),
   throttlingCost: count({
     default: 5,
-    meaning: "Tokens that a retry of a throttling error costs; a success gives them back.",
-    source: "AWS SDKs, retry behaviour of 2026: 5",
+    meaning:
+      "Retry quota tokens spent on retrying a throttling error. They are refunded if the retry succeeds.",
+    source: "AWS SDKs, 2026 retry behavior: 5",
   }),
 } as const;
 
-/** Of clients that have an SDK to choose. */
+/** Settings for systems that offer a choice of SDK. */
 export const modeSettings = {
   adaptive: onOff({
     default: false,
     meaning:
-      "Whether a client that was throttled sends no faster than it was served lately, first tries included: the retry mode adaptive. Batches are not held back.",
-    source: "AWS SDKs and tools reference, retry behaviour; DefaultRateLimiter of @smithy/core",
+      "Enables adaptive retry mode: after being throttled, a client limits all requests, including first attempts, to the rate at which it was recently served. Batches are not limited.",
+    source: "AWS SDKs and tools reference, retry behavior; DefaultRateLimiter of @smithy/core",
   }),
 } as const;
 
-/** Of clients whose SDK leaves some retries to the application: of what a batch has left, ... */
+/**
+ * Settings for the application's retries of unprocessed batch items, which the SDK does not retry.
+ */
 export const batchSettings = {
   batchAttempts: count({
     default: 5,
     meaning:
-      "How often an application asks for what a batch left unprocessed, the first time counted; the SDKs do not by themselves.",
-    source: "AWS's code examples for BatchGetItem: five tries, each after twice the wait",
+      "Maximum number of times that an application sends a batch's items, including the first. The SDKs do not retry unprocessed items.",
+    source: "AWS code examples for BatchGetItem: five attempts, doubling the delay each time",
   }),
 } as const;
 
-/** ... and of transactions that others were in the way of. */
+/** Settings for the application's retries of transactions that were canceled by a conflict. */
 export const transactionSettings = {
   transactionAttempts: count({
     default: 1,
     meaning:
-      "How often an application asks for a transaction that was cancelled because of others, the first time counted; the SDKs do not ask again.",
-    source: "developer guide, transactions: a cancelled one is the application's to retry",
+      "Maximum number of times that an application sends a transaction that is canceled by a conflict, including the first. The SDKs do not retry it.",
+    source: "developer guide, transactions: the application must retry a canceled transaction",
   }),
 } as const;
 
 export type ClientSettings = Values<typeof clientSettings> & {
-  /** Absent: the system knows no batches. */
+  /** Absent if the system has no batches. */
   readonly batchAttempts?: number;
-  /** Absent: it cancels no transactions for others' sake. */
+  /** Absent if the system never cancels a transaction because of a conflict. */
   readonly transactionAttempts?: number;
-  /** Absent: the system has no SDKs to choose from. */
+  /** Absent if the system offers no choice of SDK. */
   readonly adaptive?: boolean;
-  /** Whose retries they are; absent: the system has no SDKs to choose from. */
+  /** The SDK whose retry settings are used. Absent if the system offers no choice of SDK. */
   readonly sdk?: string;
 };

@@ -1,16 +1,16 @@
 import test from "ava";
 import myTable from "../../scenarios/catalog/general/my-table.ts";
-import { underToldLoad } from "../../scenarios/engine/overrides/workload-overrides.ts";
+import { applyWorkloadOverrides } from "../../scenarios/engine/overrides/workload-overrides.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { ms } from "../kernel/time.ts";
 
-/** One client that asks 3,000 times a second, of a table that answers within some 2 ms. */
+/** One client sends 3,000 requests per second to a table that responds in about 2 ms. */
 function reads(sockets: string) {
   const rate = [{ from: 3_000, to: 3_000 }];
   const load = { rate, writes: 0, clients: 1, length: ms(300) };
   const changes = { "client.sockets": sockets };
   const options = { seed: 1, changes, mode: "fast", record: false } as const;
-  const { measures } = runScenario(underToldLoad(myTable, load), options).recording.result
+  const { measures } = runScenario(applyWorkloadOverrides(myTable, load), options).recording.result
     .cases[0]!;
   const value = (name: string): number => measures[name]?.value ?? 0;
   return {
@@ -20,7 +20,7 @@ function reads(sockets: string) {
   };
 }
 
-test("who has fewer connections than requests under way waits for one, and is served all the same [long]", (t) => {
+test("a client with fewer connections than concurrent requests queues them, and all are served [long]", (t) => {
   const [few, enough, any] = [reads("3"), reads("50"), reads("0")];
   t.is(few.served, 1);
   t.true(few.waited > 500, `${few.waited} waited`);

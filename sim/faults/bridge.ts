@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { type Between, type Place, place, sides } from "./field.ts";
-import { demandPlaces, groupOf, inTwoGroups } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { groupsText, spellText } from "./words.ts";
+import { formatFaultInterval, formatGroups } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { type Between, type Place, placeField, sidesField } from "./field.ts";
+import { assertPlacesExist, findDuplicatePlace, findGroupIndex } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Bridge {
   readonly kind: "bridge";
@@ -14,42 +14,48 @@ export interface Bridge {
   readonly until: Duration;
 }
 
-export const bridgeShape: Shape<Bridge> = {
+export const bridgeShape: FaultShape<Bridge> = {
   kind: "bridge",
   does:
-    "A partial cut: messages between the two sides are lost, while the bridge speaks with both. A " +
-    "machine named as the bridge leaves the side of its zone.",
+    "A partial network partition: messages between the two sides are lost, but the bridge can reach both. A " +
+    "machine named as the bridge does not belong to its zone's side.",
   source: "Jepsen bridge; partial partitions of Alquraan et al., OSDI '18",
   fields: {
-    sides: sides("who cannot hear each other"),
-    bridge: place("who hears both"),
-    ...spellFields,
+    sides: sidesField("the two sides that cannot reach each other"),
+    bridge: placeField("the machine or zone that can reach both sides"),
+    ...intervalFields,
   },
-  clash: (spec) => neverLasts(spec) ?? namedTwice(spec),
+  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
 };
 
-const namedTwice = ({ sides, bridge }: Bridge): string | undefined => {
-  const twice = inTwoGroups([...sides, [bridge]]);
-  return twice && `"${twice}" is named twice; expected every place on one side, or as the bridge`;
+const checkDuplicatePlaces = ({ sides, bridge }: Bridge): string | undefined => {
+  const duplicate = findDuplicatePlace([...sides, [bridge]]);
+  return (
+    duplicate &&
+    `"${duplicate}" is listed twice; expected each machine or zone on only one side, or as the bridge`
+  );
 };
 
 /**
- * `bridge({ sides: [["a"], ["b"]], bridge: "c", from, until })`: a and b hear c, and not each
- * other. Throws a RangeError for a field that makes no sense.
+ * Creates a partial partition. With `bridge({ sides: [["a"], ["b"]], bridge: "c", from, until })`,
+ * a and b can reach c but not each other.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const bridge = (options: Omit<Bridge, "kind">): Bridge => specFrom(bridgeShape, options);
+export const bridge = (options: Omit<Bridge, "kind">): Bridge =>
+  parseFaultSpec(bridgeShape, options);
 
 export function bridgeFault(spec: Bridge): Fault {
   const groups = [...spec.sides, [spec.bridge]];
   return {
     name: spec.kind,
-    about: `${groupsText(spec.sides)}, over ${spec.bridge}`,
-    ...instants(spec),
+    about: `${formatGroups(spec.sides)}, over ${spec.bridge}`,
+    ...toSimTimes(spec),
     machines: [],
     zones: [],
-    begin: (world) => demandPlaces(world, groups.flat()),
+    begin: (world) => assertPlacesExist(world, groups.flat()),
     filter(from, to, verdict) {
-      const [one, other] = [groupOf(from, groups), groupOf(to, groups)];
+      const [one, other] = [findGroupIndex(from, groups), findGroupIndex(to, groups)];
       const across = (one === 0 && other === 1) || (one === 1 && other === 0);
       if (across) verdict.drop = true;
     },
@@ -57,4 +63,4 @@ export function bridgeFault(spec: Bridge): Fault {
 }
 
 export const describeBridge = (spec: Bridge): string =>
-  `${groupsText(spec.sides)} cut apart, ${spec.bridge} hearing both, ${spellText(spec)}`;
+  `partial partition ${formatGroups(spec.sides)}, bridged by ${spec.bridge}, ${formatFaultInterval(spec)}`;

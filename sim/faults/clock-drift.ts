@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine, partsPerMillion } from "./field.ts";
-import { inForce } from "./in-force.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { spellText } from "./words.ts";
+import { trackActiveFaults } from "./active-faults.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { driftRateField, machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface ClockDrift {
   readonly kind: "clock-drift";
@@ -14,48 +14,49 @@ export interface ClockDrift {
   readonly until: Duration;
 }
 
-export const clockDriftShape: Shape<ClockDrift> = {
+export const clockDriftShape: FaultShape<ClockDrift> = {
   kind: "clock-drift",
   does:
-    "The machine's clock gains this many µs per second, or loses them if it is negative. Drifts " +
-    "add up. At the end the clock runs at the right rate again; what it has gained stays.",
+    "The machine's clock gains this many µs per second, or loses them if the value is negative. Overlapping drifts " +
+    "add up. When the fault ends, the clock runs at the correct rate again but keeps its accumulated error.",
   source: "Jepsen with libfaketime, rate factor; FoundationDB timer(), up to 0.1 s ahead",
   fields: {
-    machine: machine("whose clock"),
-    partsPerMillion: partsPerMillion("what it gains; 10000 is 1 % fast"),
-    ...spellFields,
+    machine: machineField("the machine whose clock drifts"),
+    partsPerMillion: driftRateField("the drift rate; 10000 is 1% fast"),
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A clock that gains `partsPerMillion` µs per second from `from` until `until`. Throws a RangeError
- * for a field that makes no sense.
+ * Makes a clock gain `partsPerMillion` µs per second from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const clockDrift = (options: Omit<ClockDrift, "kind">): ClockDrift =>
-  specFrom(clockDriftShape, options);
+  parseFaultSpec(clockDriftShape, options);
 
-/** No clock stands still or runs backwards, however many drifts add up. */
-const slowest = -999_999;
+/** A lower bound on the total drift, so that a clock never stops or runs backward. */
+const minDrift = -999_999;
 
-const drifts = inForce<ClockDrift>();
+const drifts = trackActiveFaults<ClockDrift>();
 
 export const clockDriftFault = (spec: ClockDrift): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
-  begin: (world) => world.driftClock(spec.machine, sumOf(drifts.begin(world, spec))),
-  end: (world) => world.driftClock(spec.machine, sumOf(drifts.end(world, spec))),
+  begin: (world) => world.driftClock(spec.machine, sumDrifts(drifts.begin(world, spec))),
+  end: (world) => world.driftClock(spec.machine, sumDrifts(drifts.end(world, spec))),
 });
 
-const sumOf = (specs: readonly ClockDrift[]): number =>
+const sumDrifts = (specs: readonly ClockDrift[]): number =>
   Math.max(
     specs.reduce((sum, spec) => sum + spec.partsPerMillion, 0),
-    slowest,
+    minDrift,
   );
 
 export const describeClockDrift = (spec: ClockDrift): string =>
   `the clock of ${spec.machine} ${Math.abs(spec.partsPerMillion) / 10_000} % ` +
-  `${spec.partsPerMillion > 0 ? "fast" : "slow"} ${spellText(spec)}`;
+  `${spec.partsPerMillion > 0 ? "fast" : "slow"} ${formatFaultInterval(spec)}`;

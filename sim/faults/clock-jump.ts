@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import { at, type Duration } from "../kernel/time.ts";
-import { instant, machine, step } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { stepText, timeText } from "./words.ts";
+import { formatClockStep, formatExactDuration } from "./fault-formatting.ts";
+import { clockStepField, instantField, machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
-/** It has no `until`: a jump is over as soon as it has happened. */
+/** A clock jump is instantaneous, so it has no `until`. */
 export interface ClockJump {
   readonly kind: "clock-jump";
   readonly machine: string;
@@ -12,22 +12,26 @@ export interface ClockJump {
   readonly from: Duration;
 }
 
-export const clockJumpShape: Shape<ClockJump> = {
+export const clockJumpShape: FaultShape<ClockJump> = {
   kind: "clock-jump",
   does:
-    "The machine's clock steps once, forwards or, if it is negative, backwards, and stays there, " +
-    "as when its time service corrects it.",
+    "The machine's clock jumps once, forward or (if the value is negative) backward, and is not reset, " +
+    "as when a time service corrects it.",
   source: "Jepsen clock bump, about 11 ms to 288 s either way",
   fields: {
-    machine: machine("whose clock"),
-    by: step("how far it steps; negative: backwards"),
-    from: instant("when it steps"),
+    machine: machineField("the machine whose clock jumps"),
+    by: clockStepField("the size of the jump; negative is backward"),
+    from: instantField("the time of the jump"),
   },
 };
 
-/** A clock that steps by `by` at `from`. Throws a RangeError for a field that makes no sense. */
+/**
+ * Makes a clock jump by `by` at time `from`.
+ *
+ * @throws RangeError if a field is invalid
+ */
 export const clockJump = (options: Omit<ClockJump, "kind">): ClockJump =>
-  specFrom(clockJumpShape, options);
+  parseFaultSpec(clockJumpShape, options);
 
 export const clockJumpFault = (spec: ClockJump): Fault => ({
   name: spec.kind,
@@ -40,4 +44,4 @@ export const clockJumpFault = (spec: ClockJump): Fault => ({
 });
 
 export const describeClockJump = (spec: ClockJump): string =>
-  `the clock of ${spec.machine} jumps ${stepText(spec.by)} at ${timeText(spec.from)}`;
+  `the clock of ${spec.machine} jumps ${formatClockStep(spec.by)} at ${formatExactDuration(spec.from)}`;

@@ -1,9 +1,9 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine, step } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { spellText, timeText } from "./words.ts";
+import { formatExactDuration, formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { clockStepField, machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface ClockOffset {
   readonly kind: "clock-offset";
@@ -13,31 +13,32 @@ export interface ClockOffset {
   readonly until: Duration;
 }
 
-export const clockOffsetShape: Shape<ClockOffset> = {
+export const clockOffsetShape: FaultShape<ClockOffset> = {
   kind: "clock-offset",
   does:
-    "The machine's clock is ahead by this much, or behind if it is negative: it steps at the " +
-    "beginning, and steps back at the end. Offsets add up.",
+    "The machine's clock is ahead by this amount, or behind if the value is negative. It jumps when the fault " +
+    "starts and jumps back when it ends. Overlapping offsets add up.",
   source: "Jepsen clock bump and reset, about 11 ms to 288 s",
   fields: {
-    machine: machine("whose clock"),
-    by: step("how far it is ahead; negative: behind"),
-    ...spellFields,
+    machine: machineField("the machine whose clock is offset"),
+    by: clockStepField("how far the clock is ahead; negative is behind"),
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A clock ahead or behind by `by` from `from` until `until`. Throws a RangeError for a field that
- * makes no sense.
+ * Offsets a clock by `by` from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const clockOffset = (options: Omit<ClockOffset, "kind">): ClockOffset =>
-  specFrom(clockOffsetShape, options);
+  parseFaultSpec(clockOffsetShape, options);
 
 export const clockOffsetFault = (spec: ClockOffset): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
   begin: (world) => world.jumpClock(spec.machine, spec.by),
@@ -45,5 +46,5 @@ export const clockOffsetFault = (spec: ClockOffset): Fault => ({
 });
 
 export const describeClockOffset = (spec: ClockOffset): string =>
-  `the clock of ${spec.machine} ${timeText(Math.abs(spec.by) as Duration)} ` +
-  `${spec.by > 0 ? "ahead" : "behind"} ${spellText(spec)}`;
+  `the clock of ${spec.machine} ${formatExactDuration(Math.abs(spec.by) as Duration)} ` +
+  `${spec.by > 0 ? "ahead" : "behind"} ${formatFaultInterval(spec)}`;

@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
+import { formatAffectedMessages, formatFaultInterval, formatLinks } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { type Between, between } from "./field.ts";
-import { demandPlaces, runsBetween } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { linksText, messagesText, spellText } from "./words.ts";
+import { assertPlacesExist, isOnLinks } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Clog {
   readonly kind: "clog";
@@ -13,39 +13,40 @@ export interface Clog {
   readonly until: Duration;
 }
 
-export const clogShape: Shape<Clog> = {
+export const clogShape: FaultShape<Clog> = {
   kind: "clog",
   does:
-    "Messages wait until the end; none is lost. Then they arrive in the order in which they were " +
-    "sent, after the ordinary delay of their link. Of clogs that overlap the last end counts.",
+    "Messages are held until the fault ends, and none is lost. They then arrive in the order in which they were " +
+    "sent, after the link's normal delay. If clogs overlap, messages wait for the last one to end.",
   source: "FoundationDB clogPair; VOPR clogs a path for 0 to 5 s on average",
-  fields: { between, ...spellFields },
-  clash: neverLasts,
+  fields: { between, ...intervalFields },
+  clash: checkInterval,
 };
 
 /**
- * Links that hold what is sent from `from` on and release it at `until`. Throws a RangeError for a
- * field that makes no sense.
+ * Makes links hold the messages sent from `from` onward and release them at `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const clog = (options: Omit<Clog, "kind">): Clog => specFrom(clogShape, options);
+export const clog = (options: Omit<Clog, "kind">): Clog => parseFaultSpec(clogShape, options);
 
 export function clogFault(spec: Clog): Fault {
-  const { from: begins, until } = instants(spec);
+  const { from: begins, until } = toSimTimes(spec);
   return {
     name: spec.kind,
-    about: linksText(spec.between),
+    about: formatLinks(spec.between),
     from: begins,
     until,
     machines: [],
     zones: [],
-    begin: (world) => demandPlaces(world, spec.between?.flat() ?? []),
+    begin: (world) => assertPlacesExist(world, spec.between?.flat() ?? []),
     filter(from, to, verdict, _random, now) {
-      if (!runsBetween(spec.between, from, to)) return;
-      // Held by two clogs, a message waits for the later end, not for the sum of both.
+      if (!isOnLinks(spec.between, from, to)) return;
+      // A message held by two clogs waits for the later end, not for the sum of both delays.
       verdict.delay = Math.max(verdict.delay, until - now) as Duration;
     },
   };
 }
 
 export const describeClog = (spec: Clog): string =>
-  `${messagesText(spec.between)} held back ${spellText(spec)}, then released`;
+  `${formatAffectedMessages(spec.between)} held back ${formatFaultInterval(spec)}, then released`;

@@ -1,9 +1,9 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { spellText } from "./words.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Crash {
   readonly kind: "crash";
@@ -12,30 +12,32 @@ export interface Crash {
   readonly until: Duration;
 }
 
-export const crashShape: Shape<Crash> = {
+export const crashShape: FaultShape<Crash> = {
   kind: "crash",
   does:
-    "The machine loses power: what its roles held in memory is gone, and of what its disk had not " +
-    "yet flushed only a prefix is left. At the end it starts again from its disk.",
+    "The machine loses power. Its in-memory state is lost, and only a prefix of its unflushed disk " +
+    "writes survives. When the fault ends, the machine restarts from its disk.",
   source: "Jepsen `kill`; VOPR replica crash; FoundationDB KillInstantly",
-  fields: { machine: machine("which machine"), ...spellFields },
-  clash: neverLasts,
+  fields: { machine: machineField("the machine that crashes"), ...intervalFields },
+  clash: checkInterval,
 };
 
 /**
- * A machine down from `from` until `until`, back from its disk. Throws a RangeError for a field
- * that makes no sense.
+ * Crashes a machine at `from` and restarts it from its disk at `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const crash = (options: Omit<Crash, "kind">): Crash => specFrom(crashShape, options);
+export const crash = (options: Omit<Crash, "kind">): Crash => parseFaultSpec(crashShape, options);
 
 export const crashFault = (spec: Crash): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
   begin: (world) => world.crash(spec.machine),
   end: (world) => world.restart(spec.machine),
 });
 
-export const describeCrash = (spec: Crash): string => `${spec.machine} down ${spellText(spec)}`;
+export const describeCrash = (spec: Crash): string =>
+  `${spec.machine} down ${formatFaultInterval(spec)}`;

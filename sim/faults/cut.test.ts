@@ -1,12 +1,12 @@
 import test from "ava";
 import { cut } from "./cut.ts";
-import { lostByPhase, pingUnder, sent, spell } from "./ping.test-helper.ts";
+import { faultWindow, lostByPhase, runPingCluster, sent } from "./ping.test-helper.ts";
 
 const none = [0, 0, 0];
 const all = [0, 150, 0];
 
-test("a cut loses what crosses it, both ways, and nothing else", (t) => {
-  const run = pingUnder([cut({ groups: [["a"], ["b", "c"]], ...spell })]);
+test("a partition drops messages that cross it in either direction, and no others", (t) => {
+  const run = runPingCluster([cut({ groups: [["a"], ["b", "c"]], ...faultWindow })]);
   t.deepEqual(lostByPhase(sent(run, "storage-a", "storage-b")), all);
   t.deepEqual(lostByPhase(sent(run, "storage-b", "storage-a")), all);
   t.deepEqual(lostByPhase(sent(run, "storage-c", "storage-a-2")), all);
@@ -14,33 +14,33 @@ test("a cut loses what crosses it, both ways, and nothing else", (t) => {
   t.deepEqual(lostByPhase(sent(run, "storage-a", "storage-a-2")), none);
 });
 
-test("three groups cannot hear each other", (t) => {
-  const run = pingUnder([cut({ groups: [["a"], ["b"], ["c"]], ...spell })]);
+test("three groups cannot reach each other", (t) => {
+  const run = runPingCluster([cut({ groups: [["a"], ["b"], ["c"]], ...faultWindow })]);
   t.deepEqual(lostByPhase(sent(run, "storage-a", "storage-b")), all);
   t.deepEqual(lostByPhase(sent(run, "storage-b", "storage-c")), all);
   t.deepEqual(lostByPhase(sent(run, "storage-c", "storage-a")), all);
 });
 
-test("a place in no group hears everybody", (t) => {
-  const run = pingUnder([cut({ groups: [["a"], ["b"]], ...spell })]);
+test("a zone in no group can reach all groups", (t) => {
+  const run = runPingCluster([cut({ groups: [["a"], ["b"]], ...faultWindow })]);
   t.deepEqual(lostByPhase(sent(run, "storage-a", "storage-c")), none);
   t.deepEqual(lostByPhase(sent(run, "storage-c", "storage-b")), none);
 });
 
-test("a machine named by itself leaves the group of its zone", (t) => {
-  const run = pingUnder([cut({ groups: [["storage-a"], ["a", "b", "c"]], ...spell })]);
+test("a machine listed by name overrides the group of its zone", (t) => {
+  const run = runPingCluster([cut({ groups: [["storage-a"], ["a", "b", "c"]], ...faultWindow })]);
   t.deepEqual(lostByPhase(sent(run, "storage-a", "storage-a-2")), all);
   t.deepEqual(lostByPhase(sent(run, "storage-a-2", "storage-b")), none);
 });
 
-test("a place in two groups is refused", (t) => {
-  t.throws(() => cut({ groups: [["a"], ["a", "b"]], ...spell }), {
+test("a place in two groups is rejected", (t) => {
+  t.throws(() => cut({ groups: [["a"], ["a", "b"]], ...faultWindow }), {
     instanceOf: RangeError,
     message: 'cut: "groups" has "a" twice; expected every place in one group.',
   });
 });
 
-test("a cut with a place that does not exist is found out when it begins", (t) => {
-  const error = t.throws(() => pingUnder([cut({ groups: [["a"], ["d"]], ...spell })]));
+test("a partition with an unknown place fails when it starts", (t) => {
+  const error = t.throws(() => runPingCluster([cut({ groups: [["a"], ["d"]], ...faultWindow })]));
   t.regex(error?.message ?? "", /"d", which does not exist/);
 });

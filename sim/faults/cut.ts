@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { groups, type Place } from "./field.ts";
-import { demandPlaces, groupOf, inTwoGroups } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { groupsText, spellText } from "./words.ts";
+import { formatFaultInterval, formatGroups } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { groupsField, type Place } from "./field.ts";
+import { assertPlacesExist, findDuplicatePlace, findGroupIndex } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Cut {
   readonly kind: "cut";
@@ -13,40 +13,48 @@ export interface Cut {
   readonly until: Duration;
 }
 
-export const cutShape: Shape<Cut> = {
+export const cutShape: FaultShape<Cut> = {
   kind: "cut",
   does:
-    "Messages between places of different groups are lost. Within a group, and to and from places " +
-    "in no group, they pass. A machine named by itself leaves the group of its zone.",
+    "A network partition: messages between different groups are lost. Messages within a group, or to and from a machine " +
+    "in no group, are delivered. A machine that is listed by name overrides the group of its zone.",
   source:
     "Jepsen partition specs (one, majority, minority third); VOPR partitions, 1 to 2 s or more",
-  fields: { groups: groups("who still hears whom"), ...spellFields },
-  clash: (spec) => neverLasts(spec) ?? namedTwice(spec.groups),
+  fields: {
+    groups: groupsField("the groups of machines or zones that can still communicate internally"),
+    ...intervalFields,
+  },
+  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec.groups),
 };
 
-const namedTwice = (given: Cut["groups"]): string | undefined => {
-  const twice = inTwoGroups(given);
-  return twice && `"groups" has "${twice}" twice; expected every place in one group`;
+const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined => {
+  const duplicate = findDuplicatePlace(placeGroups);
+  return (
+    duplicate &&
+    `"groups" lists "${duplicate}" twice; expected each machine or zone in only one group`
+  );
 };
 
 /**
- * A network cut: `cut({ groups: [["a"], ["b", "c"]], from, until })` sets zone a against the other
- * two. Throws a RangeError for a field that makes no sense.
+ * Creates a network partition. `cut({ groups: [["a"], ["b", "c"]], from, until })` separates zone a
+ * from the other two.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const cut = (options: Omit<Cut, "kind">): Cut => specFrom(cutShape, options);
+export const cut = (options: Omit<Cut, "kind">): Cut => parseFaultSpec(cutShape, options);
 
 export const cutFault = (spec: Cut): Fault => ({
   name: spec.kind,
-  about: groupsText(spec.groups),
-  ...instants(spec),
+  about: formatGroups(spec.groups),
+  ...toSimTimes(spec),
   machines: [],
   zones: [],
-  begin: (world) => demandPlaces(world, spec.groups.flat()),
+  begin: (world) => assertPlacesExist(world, spec.groups.flat()),
   filter(from, to, verdict) {
-    const [one, other] = [groupOf(from, spec.groups), groupOf(to, spec.groups)];
+    const [one, other] = [findGroupIndex(from, spec.groups), findGroupIndex(to, spec.groups)];
     if (one !== -1 && other !== -1 && one !== other) verdict.drop = true;
   },
 });
 
 export const describeCut = (spec: Cut): string =>
-  `${groupsText(spec.groups)} cut apart ${spellText(spec)}`;
+  `network partition ${formatGroups(spec.groups)} ${formatFaultInterval(spec)}`;

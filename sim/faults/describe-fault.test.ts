@@ -6,7 +6,7 @@ import { everyKind } from "./every-kind.test-helper.ts";
 import { packetLoss } from "./packet-loss.ts";
 import { restart } from "./restart.ts";
 
-test("every kind of fault can be told in plain words", (t) => {
+test("every kind of fault has a plain-text description", (t) => {
   t.deepEqual(everyKind.map(describeFault), [
     "storage-a down from 40 ms to 140 ms",
     "storage-b restarted at 60 ms",
@@ -31,7 +31,7 @@ test("every kind of fault can be told in plain words", (t) => {
   ]);
 });
 
-test("times are told in the largest unit that gives at least one", (t) => {
+test("times use the largest unit in which they are at least 1", (t) => {
   const machine = "storage-a";
   const told = (from: number, until: number) =>
     describeFault(restart({ machine, from: us(from), until: us(until) }));
@@ -39,12 +39,12 @@ test("times are told in the largest unit that gives at least one", (t) => {
   t.is(told(1_001, 90_000_000), "storage-a restarted, down from 1.001 ms to 90 s");
 });
 
-test("a clock that is ahead is told apart from one that is behind", (t) => {
+test("a clock that is ahead is described differently from one that is behind", (t) => {
   const spec = clockOffset({ machine: "storage-a", by: us(250), from: us(0), until: us(1_000) });
   t.is(describeFault(spec), "the clock of storage-a 250 µs ahead from 0 s to 1 ms");
 });
 
-test("shares are told without the noise of binary fractions", (t) => {
+test("percentages are printed without floating-point noise", (t) => {
   const spec = packetLoss({ share: 0.07, from: us(0), until: us(1_000) });
   t.is(describeFault(spec), "7 % of messages lost from 0 s to 1 ms");
 });

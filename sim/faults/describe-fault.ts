@@ -21,7 +21,7 @@ import { describeTornWrite } from "./torn-write.ts";
 import { describeWipe } from "./wipe.ts";
 import { describeZoneOutage } from "./zone-outage.ts";
 
-/** A fault in plain words: "zone a dark from 10 s to 30 s". */
+/** Describes a fault in plain text, such as "outage of zone a from 10 s to 30 s". */
 export function describeFault(spec: FaultSpec): string {
   switch (spec.kind) {
     case "crash":

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { MessageRecord } from "../kernel/observer.ts";
 import { duplication } from "./duplication.ts";
-import { byPhase, pingUnder, sent, spell } from "./ping.test-helper.ts";
+import { byPhase, faultWindow, runPingCluster, sent } from "./ping.test-helper.ts";
 
 const copies = (messages: readonly MessageRecord[]): readonly [number, number, number] => {
   const made = messages.filter(({ fate }) => fate === "copy");
@@ -9,8 +9,8 @@ const copies = (messages: readonly MessageRecord[]): readonly [number, number, n
   return [before.length, during.length, after.length];
 };
 
-test("about the share arrives twice while it lasts, and nothing before and after", (t) => {
-  const run = pingUnder([duplication(spell)]);
+test("about the given fraction is duplicated during the fault, and nothing before or after", (t) => {
+  const run = runPingCluster([duplication(faultWindow)]);
   const [before, during, after] = copies(run.messages);
   t.deepEqual([before, after], [0, 0]);
   // 12 links with 150 messages: 360 on average, with a standard deviation of 17.
@@ -18,8 +18,8 @@ test("about the share arrives twice while it lasts, and nothing before and after
   t.is(run.simulation.world.traffic().copied, during);
 });
 
-test("each message arrives twice at a share of 1, and only on the links chosen", (t) => {
-  const run = pingUnder([duplication({ share: 1, between: [["a"], ["b"]], ...spell })]);
+test("a fraction of 1 duplicates every message, only on the chosen links", (t) => {
+  const run = runPingCluster([duplication({ share: 1, between: [["a"], ["b"]], ...faultWindow })]);
   t.deepEqual(copies(sent(run, "storage-a", "storage-b")), [0, 150, 0]);
   t.deepEqual(copies(sent(run, "storage-b", "storage-a")), [0, 150, 0]);
   t.deepEqual(copies(sent(run, "storage-a", "storage-c")), [0, 0, 0]);

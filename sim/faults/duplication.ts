@@ -1,10 +1,15 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { type Between, between, share } from "./field.ts";
-import { demandPlaces, happens, runsBetween } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { linksText, messagesText, percentText, spellText } from "./words.ts";
+import {
+  formatAffectedMessages,
+  formatExactPercent,
+  formatFaultInterval,
+  formatLinks,
+} from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { type Between, between, fractionField } from "./field.ts";
+import { assertPlacesExist, drawFaultChance, isOnLinks } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Duplication {
   readonly kind: "duplication";
@@ -14,37 +19,42 @@ export interface Duplication {
   readonly until: Duration;
 }
 
-export const duplicationShape: Shape<Duplication> = {
+export const duplicationShape: FaultShape<Duplication> = {
   kind: "duplication",
-  does: "Each message arrives a second time with this probability; the copy has a delay of its own.",
+  does: "Each message is delivered twice with this probability. The duplicate has its own delay.",
   source: "Jepsen 20 %; VOPR replays 0 to 50 %",
   fields: {
-    share: share("share of the messages that arrives twice", { value: 0.2, source: "Jepsen" }),
+    share: fractionField("the fraction of messages that are duplicated", {
+      value: 0.2,
+      source: "Jepsen",
+    }),
     between,
-    ...spellFields,
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A share of the messages delivered twice from `from` until `until`; 0.2 unless said otherwise.
- * Throws a RangeError for a field that makes no sense.
+ * Duplicates a fraction of the messages (default 0.2) from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const duplication = (
   options: Omit<Duplication, "kind" | "share"> & { readonly share?: number },
-): Duplication => specFrom(duplicationShape, options);
+): Duplication => parseFaultSpec(duplicationShape, options);
 
 export const duplicationFault = (spec: Duplication): Fault => ({
   name: spec.kind,
-  about: linksText(spec.between),
-  ...instants(spec),
+  about: formatLinks(spec.between),
+  ...toSimTimes(spec),
   machines: [],
   zones: [],
-  begin: (world) => demandPlaces(world, spec.between?.flat() ?? []),
+  begin: (world) => assertPlacesExist(world, spec.between?.flat() ?? []),
   filter(from, to, verdict, random) {
-    if (runsBetween(spec.between, from, to) && happens(spec.share, random)) verdict.copies += 1;
+    if (isOnLinks(spec.between, from, to) && drawFaultChance(spec.share, random))
+      verdict.copies += 1;
   },
 });
 
 export const describeDuplication = (spec: Duplication): string =>
-  `${percentText(spec.share)} of ${messagesText(spec.between)} arrive twice ${spellText(spec)}`;
+  `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} duplicated ${formatFaultInterval(spec)}`;

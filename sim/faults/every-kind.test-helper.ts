@@ -21,13 +21,13 @@ import { tornWrite } from "./torn-write.ts";
 import { wipe } from "./wipe.ts";
 import { zoneOutage } from "./zone-outage.ts";
 
-/** One after the other, from 40 ms on, each for 100 ms: all overlap some others. */
+/** Faults start 20 ms apart from 40 ms on and last 100 ms, so each overlaps several others. */
 const during = (index: number) => ({ from: ms(40 + 20 * index), until: ms(140 + 20 * index) });
 
 const between = [["a"], ["b", "c"]] as const;
 const machine = "storage-a";
 
-/** A schedule for the world of `ping.test-helper.ts` with one fault of every kind. */
+/** A schedule with one fault of every kind, for the cluster of `ping.test-helper.ts`. */
 export const everyKind: readonly FaultSpec[] = [
   crash({ machine, ...during(0) }),
   restart({ machine: "storage-b", from: ms(60) }),

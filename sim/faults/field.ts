@@ -1,19 +1,18 @@
 /**
- * Fields of a fault as documented values: what each means, its unit, what it is when left out, and
- * how to tell a right value from a wrong one. Constructors, the reader of stored schedules and the
- * reference table all use them, so that they cannot disagree.
+ * Definitions of fault fields: the meaning, unit, default and validation of each. Constructors, the
+ * schedule parser and the reference table all use them, so they cannot disagree.
  */
 
 import type { Duration } from "../kernel/time.ts";
 
-/** A machine, or a zone, which stands for all its machines. */
+/** A machine name, or a zone name that stands for all machines in the zone. */
 export type Place = string;
 
-/** Links between places of one list and places of the other, both ways. */
+/** The links between the places of two lists, in both directions. */
 export type Between = readonly [readonly Place[], readonly Place[]];
 
-/** The value, or what was expected, as a noun phrase: "the name of a machine". */
-type Reading<T> = { readonly value: T } | { readonly expected: string };
+/** The parsed value, or a noun phrase for what was expected, such as "the name of a machine". */
+type ParseResult<T> = { readonly value: T } | { readonly expected: string };
 
 export type WhenAbsent<T> =
   | { readonly kind: "refused" }
@@ -21,14 +20,14 @@ export type WhenAbsent<T> =
   | { readonly kind: "left-out"; readonly means: string };
 
 export interface Field<T> {
-  /** "µs since the start", "share" ... */
+  /** For example "µs since the start" or "share". */
   readonly unit: string;
-  /** A phrase: what it changes. */
+  /** A phrase that describes the field. */
   readonly meaning: string;
   readonly whenAbsent: WhenAbsent<T>;
-  /** What the texts in it name. */
+  /** What the strings in this field refer to. */
   readonly names?: "machine" | "zone" | "place";
-  readonly read: (value: unknown) => Reading<T>;
+  readonly read: (value: unknown) => ParseResult<T>;
 }
 
 interface Default<T> {
@@ -36,11 +35,11 @@ interface Default<T> {
   readonly source: string;
 }
 
-const whenAbsent = <T>(given: Default<T> | undefined): WhenAbsent<T> =>
-  given === undefined ? { kind: "refused" } : { kind: "default", ...given };
+const toAbsentRule = <T>(fallback: Default<T> | undefined): WhenAbsent<T> =>
+  fallback === undefined ? { kind: "refused" } : { kind: "default", ...fallback };
 
-/** An instant, as a length since the start of the run. */
-export const instant = (meaning: string): Field<Duration> => ({
+/** A point in time, measured from the start of the run. */
+export const instantField = (meaning: string): Field<Duration> => ({
   unit: "µs since the start",
   meaning,
   whenAbsent: { kind: "refused" },
@@ -50,25 +49,25 @@ export const instant = (meaning: string): Field<Duration> => ({
       : { expected: "a whole number of microseconds, 0 or more" },
 });
 
-/** Twice this still fits a draw of 32 bits. */
+/** Twice this value still fits in a 32-bit random draw. */
 const halfAnHour = 1_800_000_000;
 
-/** A length of time, at most half an hour; `least` is the smallest that makes sense. */
-export const length = (
+/** A duration from `least` to half an hour. */
+export const durationField = (
   meaning: string,
   options: { readonly least: number; readonly default?: Default<Duration> },
 ): Field<Duration> => ({
   unit: "µs",
   meaning,
-  whenAbsent: whenAbsent(options.default),
+  whenAbsent: toAbsentRule(options.default),
   read: (value) =>
     isWhole(value) && value >= options.least && value <= halfAnHour
       ? { value: value as Duration }
       : { expected: `a whole number of microseconds from ${options.least} to ${halfAnHour}` },
 });
 
-/** A step of a clock: forwards above 0, backwards below. */
-export const step = (meaning: string): Field<Duration> => ({
+/** A clock adjustment: positive is forward and negative is backward. */
+export const clockStepField = (meaning: string): Field<Duration> => ({
   unit: "µs",
   meaning,
   whenAbsent: { kind: "refused" },
@@ -78,30 +77,30 @@ export const step = (meaning: string): Field<Duration> => ({
       : { expected: "a whole number of microseconds other than 0" },
 });
 
-/** The share of something that is hit, from one in a million to all. */
-export const share = (meaning: string, standard: Default<number>): Field<number> => ({
+/** The fraction affected, from one in a million to 1. */
+export const fractionField = (meaning: string, fallback: Default<number>): Field<number> => ({
   unit: "share",
   meaning,
-  whenAbsent: whenAbsent(standard),
+  whenAbsent: toAbsentRule(fallback),
   read: (value) =>
     typeof value === "number" && value >= 0.000_001 && value <= 1
       ? { value }
-      : { expected: "a share from 0.000001 to 1, such as 0.2" },
+      : { expected: "a fraction from 0.000001 to 1, such as 0.2" },
 });
 
-/** How many times slower. */
-export const factor = (meaning: string, standard: Default<number>): Field<number> => ({
+/** A slowdown factor. */
+export const factorField = (meaning: string, fallback: Default<number>): Field<number> => ({
   unit: "factor",
   meaning,
-  whenAbsent: whenAbsent(standard),
+  whenAbsent: toAbsentRule(fallback),
   read: (value) =>
     typeof value === "number" && Number.isFinite(value) && value > 1
       ? { value }
       : { expected: "a factor above 1, such as 10" },
 });
 
-/** The rate of a clock, against the right one: 10 000 is one per cent fast. */
-export const partsPerMillion = (meaning: string): Field<number> => ({
+/** A clock's rate error. 10,000 is 1% fast. */
+export const driftRateField = (meaning: string): Field<number> => ({
   unit: "µs per second",
   meaning,
   whenAbsent: { kind: "refused" },
@@ -111,29 +110,29 @@ export const partsPerMillion = (meaning: string): Field<number> => ({
       : { expected: "a whole number of µs per second other than 0 and above -1000000" },
 });
 
-export const flag = (meaning: string): Field<boolean> => ({
+export const flagField = (meaning: string): Field<boolean> => ({
   unit: "true or false",
   meaning,
-  whenAbsent: { kind: "default", value: false, source: "the milder form" },
+  whenAbsent: { kind: "default", value: false, source: "the less severe variant" },
   read: (value) => (typeof value === "boolean" ? { value } : { expected: "true or false" }),
 });
 
-export const machine = (meaning: string): Field<string> => ({
-  ...named(meaning, "the name of a machine"),
+export const machineField = (meaning: string): Field<string> => ({
+  ...nameField(meaning, "the name of a machine"),
   names: "machine",
 });
 
-export const zone = (meaning: string): Field<string> => ({
-  ...named(meaning, "the name of a zone"),
+export const zoneField = (meaning: string): Field<string> => ({
+  ...nameField(meaning, "the name of a zone"),
   names: "zone",
 });
 
-export const place = (meaning: string): Field<Place> => ({
-  ...named(meaning, "the name of a machine or a zone"),
+export const placeField = (meaning: string): Field<Place> => ({
+  ...nameField(meaning, "the name of a machine or a zone"),
   names: "place",
 });
 
-export const places = (meaning: string): Field<readonly Place[]> => ({
+export const placeListField = (meaning: string): Field<readonly Place[]> => ({
   unit: "places",
   meaning,
   whenAbsent: { kind: "refused" },
@@ -142,8 +141,8 @@ export const places = (meaning: string): Field<readonly Place[]> => ({
     isPlaces(value) ? { value } : { expected: 'a list of machines or zones, such as ["a"]' },
 });
 
-/** Two groups of places or more. */
-export const groups = (meaning: string): Field<readonly (readonly Place[])[]> => ({
+/** Two or more groups of places. */
+export const groupsField = (meaning: string): Field<readonly (readonly Place[])[]> => ({
   unit: "groups of places",
   meaning,
   whenAbsent: { kind: "refused" },
@@ -151,11 +150,11 @@ export const groups = (meaning: string): Field<readonly (readonly Place[])[]> =>
   read: (value) =>
     Array.isArray(value) && value.length >= 2 && value.every(isPlaces)
       ? { value }
-      : { expected: 'two groups of machines or zones, or more, such as [["a"],["b","c"]]' },
+      : { expected: 'two or more groups of machines or zones, such as [["a"],["b","c"]]' },
 });
 
-/** Two sides, with no side empty. */
-export const sides = (meaning: string): Field<Between> => ({
+/** Exactly two nonempty groups of places. */
+export const sidesField = (meaning: string): Field<Between> => ({
   unit: "two groups of places",
   meaning,
   whenAbsent: { kind: "refused" },
@@ -166,13 +165,15 @@ export const sides = (meaning: string): Field<Between> => ({
       : { expected: 'two groups of machines or zones, such as [["a"],["b","c"]]' },
 });
 
-/** The links concerned, where leaving the field out means every link. */
+/** The affected links. If the field is omitted, all links are affected. */
 export const between: Field<Between> = {
-  ...sides("only links between a place of the first group and one of the second, both ways"),
+  ...sidesField(
+    "limits the fault to links between the first group and the second, in both directions",
+  ),
   whenAbsent: { kind: "left-out", means: "every link" },
 };
 
-const named = (meaning: string, expected: string): Field<string> => ({
+const nameField = (meaning: string, expected: string): Field<string> => ({
   unit: "name",
   meaning,
   whenAbsent: { kind: "refused" },

@@ -1,50 +1,54 @@
 /**
- * Which links a fault concerns. Endpoints are named by machine, or by zone for all its machines.
- * Roles on one machine speak without a network: no fault is asked about them.
+ * Decides which links a fault affects. An endpoint is selected by its machine or its zone. Roles on
+ * the same machine communicate without the network, so faults never affect their messages.
  */
 
 import type { Endpoint, FaultActions } from "../kernel/fault.ts";
 import type { RandomStream } from "../kernel/random/random.ts";
 import type { Between, Place } from "./field.ts";
 
-export const isAt = (end: Endpoint, places: readonly Place[]): boolean =>
-  places.includes(end.machine) || places.includes(end.zone);
+export const isInPlaces = (endpoint: Endpoint, places: readonly Place[]): boolean =>
+  places.includes(endpoint.machine) || places.includes(endpoint.zone);
 
-/** Whether a message runs along one of these links; undefined means every link. */
-export function runsBetween(between: Between | undefined, from: Endpoint, to: Endpoint): boolean {
+/** True if a message uses one of these links. Undefined means all links. */
+export function isOnLinks(between: Between | undefined, from: Endpoint, to: Endpoint): boolean {
   if (between === undefined) return true;
   const [one, other] = between;
-  return (isAt(from, one) && isAt(to, other)) || (isAt(from, other) && isAt(to, one));
+  return (
+    (isInPlaces(from, one) && isInPlaces(to, other)) ||
+    (isInPlaces(from, other) && isInPlaces(to, one))
+  );
 }
 
 /**
- * The number of the group an endpoint is in, or -1. A machine named by itself is in that group,
- * wherever its zone is: so one machine can be set against the rest of its zone.
+ * Returns the index of an endpoint's group, or -1. A machine that is listed by name overrides the
+ * group of its zone, so one machine can be separated from the rest of its zone.
  */
-export function groupOf(end: Endpoint, groups: readonly (readonly Place[])[]): number {
-  const byName = groups.findIndex((group) => group.includes(end.machine));
-  return byName === -1 ? groups.findIndex((group) => group.includes(end.zone)) : byName;
+export function findGroupIndex(endpoint: Endpoint, groups: readonly (readonly Place[])[]): number {
+  const byName = groups.findIndex((group) => group.includes(endpoint.machine));
+  return byName === -1 ? groups.findIndex((group) => group.includes(endpoint.zone)) : byName;
 }
 
-/** The first place that stands in more than one group; undefined when none does. */
-export function inTwoGroups(groups: readonly (readonly Place[])[]): Place | undefined {
+/** Returns the first place that is in more than one group, or undefined if there is none. */
+export function findDuplicatePlace(groups: readonly (readonly Place[])[]): Place | undefined {
   const all = groups.flat();
   return all.find((place, position) => all.indexOf(place) !== position);
 }
 
 /**
- * Throws an InvariantViolation if a place is neither a zone nor a machine. The kernel, which refuses
- * unknown names before a run, is not told about places; and a cut with a typing error would cut
- * nothing. (Schedules are checked sooner, by `unknown-targets.ts`.)
+ * Throws an InvariantViolation if a place is neither a zone nor a machine. The kernel validates
+ * names before a run but does not know a fault's places, so a partition with a typo would silently
+ * do nothing. Schedules are validated earlier, in `unknown-targets.ts`.
  */
-export function demandPlaces(world: FaultActions, places: readonly Place[]): void {
+export function assertPlacesExist(world: FaultActions, places: readonly Place[]): void {
   for (const place of places) if (world.machinesIn(place).length === 0) world.zoneOf(place);
 }
 
-const parts = 1_000_000;
+const resolution = 1_000_000;
 
-/** True in this share of the draws, to one part in a million. */
-export const happens = (share: number, random: RandomStream): boolean =>
-  isInShare(share, random.below(parts));
+/** Returns true with the given probability, to a precision of one in a million. */
+export const drawFaultChance = (share: number, random: RandomStream): boolean =>
+  isInShare(share, random.below(resolution));
 
-export const isInShare = (share: number, draw: number): boolean => draw < Math.round(share * parts);
+export const isInShare = (share: number, draw: number): boolean =>
+  draw < Math.round(share * resolution);

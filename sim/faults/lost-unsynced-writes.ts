@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { flag, machine } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { edgesOf } from "./unsynced.ts";
-import { spellText } from "./words.ts";
+import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { flagField, machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface LostUnsyncedWrites {
   readonly kind: "lost-unsynced-writes";
@@ -14,38 +14,42 @@ export interface LostUnsyncedWrites {
   readonly until: Duration;
 }
 
-export const lostUnsyncedWritesShape: Shape<LostUnsyncedWrites> = {
+export const lostUnsyncedWritesShape: FaultShape<LostUnsyncedWrites> = {
   kind: "lost-unsynced-writes",
   does:
-    "A crash while it lasts leaves nothing of what was not yet flushed. With `confirmedToo` the " +
-    "disk lies: it says that a record is flushed, and a crash proves it wrong. Without a crash it " +
-    "does nothing.",
+    "A crash during this fault loses all unflushed writes. With `confirmedToo`, the " +
+    "disk also reports writes as flushed that a crash then loses. Without a crash, the fault " +
+    "has no effect.",
   source: "Jepsen with lazyfs; FoundationDB AsyncFileNonDurable",
   fields: {
-    machine: machine("whose disk"),
-    confirmedToo: flag("also lose what the disk has called flushed since the beginning"),
-    ...spellFields,
+    machine: machineField("the machine whose disk is affected"),
+    confirmedToo: flagField(
+      "also lose writes that the disk reported as flushed since the fault started",
+    ),
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A disk of which a crash takes all that was not flushed, from `from` until `until`; with
- * `confirmedToo`, also what it said was. Throws a RangeError for a field that makes no sense.
+ * Makes a crash between `from` and `until` lose all unflushed writes and, with `confirmedToo`, also
+ * writes that the disk reported as flushed.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const lostUnsyncedWrites = (
   options: Omit<LostUnsyncedWrites, "kind" | "confirmedToo"> & { readonly confirmedToo?: boolean },
-): LostUnsyncedWrites => specFrom(lostUnsyncedWritesShape, options);
+): LostUnsyncedWrites => parseFaultSpec(lostUnsyncedWritesShape, options);
 
 export const lostUnsyncedWritesFault = (spec: LostUnsyncedWrites): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
-  ...edgesOf(spec),
+  ...createCrashDiskHandlers(spec),
 });
 
 export const describeLostUnsyncedWrites = (spec: LostUnsyncedWrites): string =>
-  `a crash of ${spec.machine} loses what is not flushed` +
-  `${spec.confirmedToo ? ", and what the disk said was," : ""} ${spellText(spec)}`;
+  `a crash of ${spec.machine} loses unflushed writes` +
+  `${spec.confirmedToo ? " and writes reported as flushed" : ""} ${formatFaultInterval(spec)}`;

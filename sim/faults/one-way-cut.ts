@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { type Place, places } from "./field.ts";
-import { demandPlaces, isAt } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { listText, spellText } from "./words.ts";
+import { formatFaultInterval, formatPlaces } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { type Place, placeListField } from "./field.ts";
+import { assertPlacesExist, isInPlaces } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface OneWayCut {
   readonly kind: "one-way-cut";
@@ -14,38 +14,40 @@ export interface OneWayCut {
   readonly until: Duration;
 }
 
-export const oneWayCutShape: Shape<OneWayCut> = {
+export const oneWayCutShape: FaultShape<OneWayCut> = {
   kind: "one-way-cut",
   does:
-    "Messages from the senders to the receivers are lost; those the other way pass. The heart of " +
-    "a gray failure: each side is right about what it hears, and they disagree.",
+    "An asymmetric partition: messages from the senders to the receivers are lost, but the reverse direction works. This is " +
+    "a typical gray failure, in which the two sides disagree about whether the link is up.",
   source: "VOPR asymmetric partitions; Cloudflare's outage of 2 November 2020",
   fields: {
-    senders: places("who is not heard"),
-    receivers: places("who does not hear them"),
-    ...spellFields,
+    senders: placeListField("the machines or zones whose messages are lost"),
+    receivers: placeListField("the machines or zones that do not receive those messages"),
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * `oneWayCut({ senders: ["a"], receivers: ["b"], from, until })`: b does not hear a, while a hears
- * b. Throws a RangeError for a field that makes no sense.
+ * Creates an asymmetric partition. With `oneWayCut({ senders: ["a"], receivers: ["b"], from, until
+ * })`, messages from a to b are lost and messages from b to a arrive.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const oneWayCut = (options: Omit<OneWayCut, "kind">): OneWayCut =>
-  specFrom(oneWayCutShape, options);
+  parseFaultSpec(oneWayCutShape, options);
 
 export const oneWayCutFault = (spec: OneWayCut): Fault => ({
   name: spec.kind,
-  about: `${listText(spec.senders)} > ${listText(spec.receivers)}`,
-  ...instants(spec),
+  about: `${formatPlaces(spec.senders)} > ${formatPlaces(spec.receivers)}`,
+  ...toSimTimes(spec),
   machines: [],
   zones: [],
-  begin: (world) => demandPlaces(world, [...spec.senders, ...spec.receivers]),
+  begin: (world) => assertPlacesExist(world, [...spec.senders, ...spec.receivers]),
   filter(from, to, verdict) {
-    if (isAt(from, spec.senders) && isAt(to, spec.receivers)) verdict.drop = true;
+    if (isInPlaces(from, spec.senders) && isInPlaces(to, spec.receivers)) verdict.drop = true;
   },
 });
 
 export const describeOneWayCut = (spec: OneWayCut): string =>
-  `nothing from ${listText(spec.senders)} reaches ${listText(spec.receivers)} ${spellText(spec)}`;
+  `messages from ${formatPlaces(spec.senders)} to ${formatPlaces(spec.receivers)} lost ${formatFaultInterval(spec)}`;

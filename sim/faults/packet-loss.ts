@@ -1,10 +1,15 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { type Between, between, share } from "./field.ts";
-import { demandPlaces, happens, runsBetween } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { linksText, messagesText, percentText, spellText } from "./words.ts";
+import {
+  formatAffectedMessages,
+  formatExactPercent,
+  formatFaultInterval,
+  formatLinks,
+} from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { type Between, between, fractionField } from "./field.ts";
+import { assertPlacesExist, drawFaultChance, isOnLinks } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface PacketLoss {
   readonly kind: "packet-loss";
@@ -14,37 +19,42 @@ export interface PacketLoss {
   readonly until: Duration;
 }
 
-export const packetLossShape: Shape<PacketLoss> = {
+export const packetLossShape: FaultShape<PacketLoss> = {
   kind: "packet-loss",
-  does: "Each message is lost with this probability, whatever became of the one before.",
+  does: "Each message is lost independently with this probability.",
   source: "Jepsen 20 %; VOPR 0 to 30 %",
   fields: {
-    share: share("share of the messages that is lost", { value: 0.2, source: "Jepsen" }),
+    share: fractionField("the fraction of messages that are lost", {
+      value: 0.2,
+      source: "Jepsen",
+    }),
     between,
-    ...spellFields,
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A share of the messages lost from `from` until `until`; 0.2 unless said otherwise. Throws a
- * RangeError for a field that makes no sense.
+ * Drops a fraction of the messages (default 0.2) from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const packetLoss = (
   options: Omit<PacketLoss, "kind" | "share"> & { readonly share?: number },
-): PacketLoss => specFrom(packetLossShape, options);
+): PacketLoss => parseFaultSpec(packetLossShape, options);
 
 export const packetLossFault = (spec: PacketLoss): Fault => ({
   name: spec.kind,
-  about: linksText(spec.between),
-  ...instants(spec),
+  about: formatLinks(spec.between),
+  ...toSimTimes(spec),
   machines: [],
   zones: [],
-  begin: (world) => demandPlaces(world, spec.between?.flat() ?? []),
+  begin: (world) => assertPlacesExist(world, spec.between?.flat() ?? []),
   filter(from, to, verdict, random) {
-    if (runsBetween(spec.between, from, to) && happens(spec.share, random)) verdict.drop = true;
+    if (isOnLinks(spec.between, from, to) && drawFaultChance(spec.share, random))
+      verdict.drop = true;
   },
 });
 
 export const describePacketLoss = (spec: PacketLoss): string =>
-  `${percentText(spec.share)} of ${messagesText(spec.between)} lost ${spellText(spec)}`;
+  `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} lost ${formatFaultInterval(spec)}`;

@@ -1,9 +1,9 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { spellText } from "./words.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Pause {
   readonly kind: "pause";
@@ -12,31 +12,33 @@ export interface Pause {
   readonly until: Duration;
 }
 
-export const pauseShape: Shape<Pause> = {
+export const pauseShape: FaultShape<Pause> = {
   kind: "pause",
   does:
-    "The machine's roles do nothing, while its clock runs and messages pile up. At the end they go " +
-    "on with what they believed before, as after a long garbage collection or a moved virtual " +
+    "The machine's processes are suspended while its clock keeps running and messages queue up. When the fault ends, they " +
+    "resume with their old state, as after a long garbage collection or the migration of a virtual " +
     "machine.",
   source: "Jepsen `pause` (SIGSTOP); VOPR replica pause, at least 0 to 10 s; Antithesis hang",
-  fields: { machine: machine("which machine"), ...spellFields },
-  clash: neverLasts,
+  fields: { machine: machineField("the machine that is paused"), ...intervalFields },
+  clash: checkInterval,
 };
 
 /**
- * A machine that does nothing from `from` until `until`, and then goes on. Throws a RangeError for
- * a field that makes no sense.
+ * Pauses a machine at `from` and resumes it at `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const pause = (options: Omit<Pause, "kind">): Pause => specFrom(pauseShape, options);
+export const pause = (options: Omit<Pause, "kind">): Pause => parseFaultSpec(pauseShape, options);
 
 export const pauseFault = (spec: Pause): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
   begin: (world) => world.pause(spec.machine),
   end: (world) => world.resume(spec.machine),
 });
 
-export const describePause = (spec: Pause): string => `${spec.machine} paused ${spellText(spec)}`;
+export const describePause = (spec: Pause): string =>
+  `${spec.machine} paused ${formatFaultInterval(spec)}`;

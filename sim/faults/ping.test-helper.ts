@@ -1,7 +1,7 @@
 /**
- * The smallest world in which faults can be seen: machines storage-a, storage-b and storage-c in
- * zones a, b and c, and storage-a-2 in zone a. Each writes a number to its disk and sends it to the
- * others every 2 ms; a message takes 1 ms, a flush 5 ms. A run lasts a second.
+ * A minimal cluster for testing faults: machines storage-a, storage-b and storage-c in zones a, b
+ * and c, and storage-a-2 in zone a. Every 2 ms, each writes a number to its disk and sends it to
+ * the others. A message takes 1 ms, a flush takes 5 ms, and a run lasts one second.
  */
 
 import type { MessageRecord } from "../kernel/observer.ts";
@@ -9,10 +9,12 @@ import type { Address, AnyMessage, Role } from "../kernel/role.ts";
 import { createSimulation, type Simulation } from "../kernel/simulation.ts";
 import { at, type Duration, ms, seconds, us } from "../kernel/time.ts";
 import { place } from "../kernel/topology.ts";
-import { type FaultSpec, faultOf } from "./schedule.ts";
+import { createFault, type FaultSpec } from "./schedule.ts";
 
-/** What most tests let a fault last: it begins and ends between two ticks, with all at rest. */
-export const spell = { from: us(301_500), until: us(601_500) };
+/**
+ * The fault interval of most tests. It starts and ends between ticks, when no message is in flight.
+ */
+export const faultWindow = { from: us(301_500), until: us(601_500) };
 
 const machines = ["storage-a", "storage-b", "storage-c", "storage-a-2"].map((name) => ({
   name,
@@ -25,7 +27,7 @@ interface Count extends AnyMessage {
   readonly count: number;
 }
 
-/** A role's own words, `at` µs. Clocks in µs too. */
+/** An observation that a role recorded at `at`. Times and clock values are in µs. */
 export type Note = { readonly at: number; readonly machine: string } & (
   | { readonly kind: "started"; readonly records: readonly number[]; readonly torn: boolean }
   | { readonly kind: "ticked"; readonly clock: number }
@@ -60,7 +62,7 @@ const ping: Role<PingSetup & { count: number }, Count, Count, PingSetup> = {
 
 export interface PingRun {
   readonly simulation: Simulation;
-  /** Delivered, dropped and copied messages, in the order in which they came to their end. */
+  /** Delivered, dropped and duplicated messages, in order of delivery or loss. */
   readonly messages: readonly MessageRecord[];
   readonly notes: readonly Note[];
 }
@@ -71,8 +73,8 @@ interface PingOptions {
   readonly mode?: "fast" | "check";
 }
 
-/** Runs the world under these faults: for a second, fast, and with seed 1, unless said otherwise. */
-export function pingUnder(
+/** Runs the cluster with these faults, by default for one second in fast mode with seed 1. */
+export function runPingCluster(
   faults: readonly FaultSpec[],
   { until = seconds(1), seed = 1, mode = "fast" }: PingOptions = {},
 ): PingRun {
@@ -88,7 +90,7 @@ export function pingUnder(
       const setup = { peers: addresses.filter((other) => other !== address) };
       return place({ address, machine: address, role: ping, setup });
     }),
-    faults: faults.map(faultOf),
+    faults: faults.map(createFault),
     mode,
     observers: [
       {
@@ -102,13 +104,13 @@ export function pingUnder(
   return { simulation, messages, notes };
 }
 
-/** Messages from one machine to another. */
+/** Returns the messages from one machine to another. */
 export const sent = (run: PingRun, from: string, to: string): readonly MessageRecord[] =>
   run.messages.filter((message) => message.from === from && message.to === to);
 
 type NoteOf<Kind extends Note["kind"]> = Extract<Note, { readonly kind: Kind }>;
 
-/** Notes of one machine and kind. */
+/** Returns one machine's notes of one kind. */
 export const noted = <Kind extends Note["kind"]>(
   run: PingRun,
   machine: string,
@@ -116,7 +118,7 @@ export const noted = <Kind extends Note["kind"]>(
 ): readonly NoteOf<Kind>[] =>
   run.notes.filter((note): note is NoteOf<Kind> => note.machine === machine && note.kind === kind);
 
-/** How many of these messages were lost that were sent before, during and after `spell`. */
+/** Counts the lost messages that were sent before, during and after `faultWindow`. */
 export function lostByPhase(messages: readonly MessageRecord[]): readonly [number, number, number] {
   const lost = messages.filter(({ fate }) => fate === "dropped");
   const { before, during, after } = byPhase(lost, ({ sentAt }) => sentAt);
@@ -129,12 +131,14 @@ export interface Phases<Thing> {
   readonly after: readonly Thing[];
 }
 
-/** Things told apart by whether they happened before, during or after `spell`. */
+/** Groups items by whether they happened before, during or after `faultWindow`. */
 export const byPhase = <Thing>(
   things: readonly Thing[],
   when: (thing: Thing) => number,
 ): Phases<Thing> => ({
-  before: things.filter((thing) => when(thing) < spell.from),
-  during: things.filter((thing) => when(thing) >= spell.from && when(thing) < spell.until),
-  after: things.filter((thing) => when(thing) >= spell.until),
+  before: things.filter((thing) => when(thing) < faultWindow.from),
+  during: things.filter(
+    (thing) => when(thing) >= faultWindow.from && when(thing) < faultWindow.until,
+  ),
+  after: things.filter((thing) => when(thing) >= faultWindow.until),
 });

@@ -1,12 +1,12 @@
 import test from "ava";
 import { ms } from "../kernel/time.ts";
-import { byPhase, pingUnder, sent, spell } from "./ping.test-helper.ts";
+import { byPhase, faultWindow, runPingCluster, sent } from "./ping.test-helper.ts";
 import { priorities } from "./priorities.ts";
 
 const order = ["storage-c", "b", "storage-a"];
 
-test("each waits longer than the one before, the last one the whole delay, while it lasts", (t) => {
-  const run = pingUnder([priorities({ order, delay: ms(8), ...spell })]);
+test("during the fault, each receiver waits longer than the previous one, and the last waits the full delay", (t) => {
+  const run = runPingCluster([priorities({ order, delay: ms(8), ...faultWindow })]);
   const delays = (from: string, to: string) => {
     const { before, during, after } = byPhase(sent(run, from, to), ({ sentAt }) => sentAt);
     return [before, during, after].map((phase) => [
@@ -19,8 +19,8 @@ test("each waits longer than the one before, the last one the whole delay, while
   t.deepEqual(delays("storage-b", "storage-a-2"), [[1_000], [1_000], [1_000]]);
 });
 
-test("nobody stands in an order twice", (t) => {
-  t.throws(() => priorities({ order: ["a", "b", "a"], ...spell }), {
+test("a place cannot appear twice in the order", (t) => {
+  t.throws(() => priorities({ order: ["a", "b", "a"], ...faultWindow }), {
     instanceOf: RangeError,
     message: 'priorities: "order" has a twice; expected each place once.',
   });

@@ -1,71 +1,75 @@
 import type { Endpoint, Fault } from "../kernel/fault.ts";
 import { type Duration, ms } from "../kernel/time.ts";
-import { length, type Place, places } from "./field.ts";
-import { demandPlaces } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { listText, spellText, timeText } from "./words.ts";
+import { formatExactDuration, formatFaultInterval, formatPlaces } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { durationField, type Place, placeListField } from "./field.ts";
+import { assertPlacesExist } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Priorities {
   readonly kind: "priorities";
-  /** Whose messages come at once stands first. */
+  /** In descending priority. The first receives its messages without added delay. */
   readonly order: readonly Place[];
   readonly delay: Duration;
   readonly from: Duration;
   readonly until: Duration;
 }
 
-export const prioritiesShape: Shape<Priorities> = {
+export const prioritiesShape: FaultShape<Priorities> = {
   kind: "priorities",
   does:
-    "Whoever stands later in `order` gets its messages later: the first at once, the last after " +
-    "`delay`, the others evenly between them; the order on a link stays.",
-  source: "PCT (Burckhardt et al., ASPLOS 2010), which lets the most urgent thread run alone",
+    "Messages to machines later in `order` are delayed more: the first gets no delay, the last gets " +
+    "`delay`, and the others are spaced evenly in between. Message order on each link is preserved.",
+  source: "PCT (Burckhardt et al., ASPLOS 2010), which always runs the highest-priority thread",
   fields: {
-    order: places("who is served before whom"),
-    delay: length("what the last one waits", {
+    order: placeListField("machines or zones, from highest to lowest priority"),
+    delay: durationField("the delay for the lowest priority", {
       least: 1,
       default: { value: ms(50), source: "Jepsen's delay" },
     }),
-    ...spellFields,
+    ...intervalFields,
   },
-  clash: (spec) => neverLasts(spec) ?? standsTwice(spec),
+  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
 };
 
-function standsTwice({ order }: Priorities): string | undefined {
-  const twice = order.find((place, index) => order.indexOf(place) !== index);
-  return twice === undefined ? undefined : `"order" has ${twice} twice; expected each place once`;
+function checkDuplicatePlaces({ order }: Priorities): string | undefined {
+  const duplicate = order.find((place, index) => order.indexOf(place) !== index);
+  return duplicate === undefined
+    ? undefined
+    : `"order" lists ${duplicate} twice; expected each machine or zone only once`;
 }
 
 /**
- * Machines, or zones for all of theirs, that are served in this order from `from` until `until`, the
- * last 50 ms late unless said otherwise. Throws a RangeError for a field that makes no sense.
+ * Delays messages by the receiver's position in `order` from `from` to `until`, by up to `delay`
+ * (default 50 ms). A zone stands for all its machines.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const priorities = (
   options: Omit<Priorities, "kind" | "delay"> & { readonly delay?: Duration },
-): Priorities => specFrom(prioritiesShape, options);
+): Priorities => parseFaultSpec(prioritiesShape, options);
 
 export function prioritiesFault(spec: Priorities): Fault {
   const { order, delay } = spec;
   const step = delay / Math.max(1, order.length - 1);
-  const placeOf = ({ machine, zone }: Endpoint): number => {
+  const findRank = ({ machine, zone }: Endpoint): number => {
     const byName = order.indexOf(machine);
     return byName === -1 ? order.indexOf(zone) : byName;
   };
   return {
     name: spec.kind,
-    about: listText(order),
-    ...instants(spec),
+    about: formatPlaces(order),
+    ...toSimTimes(spec),
     machines: [],
     zones: [],
-    begin: (world) => demandPlaces(world, order),
+    begin: (world) => assertPlacesExist(world, order),
     filter(_from, to, verdict) {
-      const place = placeOf(to);
+      const place = findRank(to);
       if (place > 0) verdict.delay = (verdict.delay + Math.round(place * step)) as Duration;
     },
   };
 }
 
 export const describePriorities = (spec: Priorities): string =>
-  `messages to ${listText(spec.order)} in this order of urgency, up to ${timeText(spec.delay)} ` +
-  `late, ${spellText(spec)}`;
+  `messages to ${formatPlaces(spec.order)} delayed by priority, by up to ${formatExactDuration(spec.delay)} ` +
+  `for the last, ${formatFaultInterval(spec)}`;

@@ -4,11 +4,11 @@ import { readSchedule } from "./read-schedule.ts";
 
 const spell = { from: 10, until: 20 };
 
-test("every kind of fault is printed and read back equal", (t) => {
+test("every kind of fault survives a JSON round trip", (t) => {
   t.deepEqual(readSchedule(JSON.parse(JSON.stringify(everyKind))), everyKind.slice());
 });
 
-test("what was left out gets its default", (t) => {
+test("omitted fields get their defaults", (t) => {
   t.deepEqual(readSchedule([{ kind: "packet-loss", ...spell }]) as unknown[], [
     { kind: "packet-loss", share: 0.2, ...spell },
   ]);
@@ -98,7 +98,7 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
 ];
 
 for (const [data, sentence] of refusals) {
-  test(`refused: ${sentence}`, (t) => {
+  test(`rejected: ${sentence}`, (t) => {
     t.throws(() => readSchedule(data), { instanceOf: RangeError, message: sentence });
   });
 }

@@ -1,32 +1,34 @@
-/** The reference of faults in Markdown, written from the shapes: `docs/faults.md` contains it. */
+/** Generates the Markdown fault reference in `docs/faults.md` from the fault definitions. */
 
 import type { Field } from "./field.ts";
-import { kinds, shapes } from "./shapes.ts";
+import { faultKindNames, faultShapes } from "./shapes.ts";
 
-/** Two tables: what every kind does, and its fields. Ends with a line break. */
-export const faultReference = (): string =>
+/** Returns two tables, one of fault kinds and one of their fields, followed by a newline. */
+export const formatFaultReference = (): string =>
   [
     "| kind | what it does | source |",
     "| --- | --- | --- |",
-    ...kinds.map((kind) => row([`\`${kind}\``, shapes[kind].does, shapes[kind].source])),
+    ...faultKindNames.map((kind) =>
+      formatRow([`\`${kind}\``, faultShapes[kind].does, faultShapes[kind].source]),
+    ),
     "",
     "| kind | field | unit | default | meaning |",
     "| --- | --- | --- | --- | --- |",
-    ...kinds.flatMap((kind) =>
-      Object.entries<Field<unknown>>(shapes[kind].fields).map(([name, field]) =>
-        row([`\`${kind}\``, `\`${name}\``, field.unit, defaultOf(field), field.meaning]),
+    ...faultKindNames.flatMap((kind) =>
+      Object.entries<Field<unknown>>(faultShapes[kind].fields).map(([name, field]) =>
+        formatRow([`\`${kind}\``, `\`${name}\``, field.unit, formatDefault(field), field.meaning]),
       ),
     ),
     "",
   ].join("\n");
 
-const row = (cells: readonly string[]): string =>
+const formatRow = (cells: readonly string[]): string =>
   `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
 
-function defaultOf({ whenAbsent }: Field<unknown>): string {
+function formatDefault({ whenAbsent }: Field<unknown>): string {
   switch (whenAbsent.kind) {
     case "refused":
-      return "none: must be given";
+      return "none (required)";
     case "left-out":
       return whenAbsent.means;
     case "default":

@@ -1,10 +1,16 @@
 import type { Fault } from "../kernel/fault.ts";
 import { type Duration, ms } from "../kernel/time.ts";
-import { type Between, between, length, share } from "./field.ts";
-import { demandPlaces, happens, runsBetween } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { linksText, messagesText, percentText, spellText, timeText } from "./words.ts";
+import {
+  formatAffectedMessages,
+  formatExactDuration,
+  formatExactPercent,
+  formatFaultInterval,
+  formatLinks,
+} from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { type Between, between, durationField, fractionField } from "./field.ts";
+import { assertPlacesExist, drawFaultChance, isOnLinks } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Reordering {
   readonly kind: "reordering";
@@ -15,49 +21,54 @@ export interface Reordering {
   readonly until: Duration;
 }
 
-export const reorderingShape: Shape<Reordering> = {
+export const reorderingShape: FaultShape<Reordering> = {
   kind: "reordering",
   does:
-    "Each message is with this probability held back for a time drawn from 1 µs to `delay`, and " +
-    "whatever is sent after it on its link may overtake it.",
+    "With this probability, a message is delayed by a random time from 1 µs to `delay`, and " +
+    "later messages on the same link may overtake it.",
   source: "Jepsen reorders 20 % by means of a delay; VOPR reorders by random delay",
   fields: {
-    share: share("share of the messages that is held back", { value: 0.2, source: "Jepsen" }),
-    delay: length("longest time that a message is held back", {
+    share: fractionField("the fraction of messages that are delayed", {
+      value: 0.2,
+      source: "Jepsen",
+    }),
+    delay: durationField("the maximum added delay", {
       least: 1,
       default: { value: ms(50), source: "Jepsen's delay" },
     }),
     between,
-    ...spellFields,
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A share of the messages held back and overtaken from `from` until `until`: 0.2 of them by up to
- * 50 ms unless said otherwise. Throws a RangeError for a field that makes no sense.
+ * Delays a fraction of the messages (default 0.2) by up to `delay` (default 50 ms) from `from` to
+ * `until`, so that later messages overtake them.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const reordering = (
   options: Omit<Reordering, "kind" | "share" | "delay"> & {
     readonly share?: number;
     readonly delay?: Duration;
   },
-): Reordering => specFrom(reorderingShape, options);
+): Reordering => parseFaultSpec(reorderingShape, options);
 
 export const reorderingFault = (spec: Reordering): Fault => ({
   name: spec.kind,
-  about: linksText(spec.between),
-  ...instants(spec),
+  about: formatLinks(spec.between),
+  ...toSimTimes(spec),
   machines: [],
   zones: [],
-  begin: (world) => demandPlaces(world, spec.between?.flat() ?? []),
+  begin: (world) => assertPlacesExist(world, spec.between?.flat() ?? []),
   filter(from, to, verdict, random) {
-    if (!runsBetween(spec.between, from, to) || !happens(spec.share, random)) return;
+    if (!isOnLinks(spec.between, from, to) || !drawFaultChance(spec.share, random)) return;
     verdict.delay = (verdict.delay + 1 + random.below(spec.delay)) as Duration;
     verdict.unordered = true;
   },
 });
 
 export const describeReordering = (spec: Reordering): string =>
-  `${percentText(spec.share)} of ${messagesText(spec.between)} held back up to ` +
-  `${timeText(spec.delay)} and overtaken ${spellText(spec)}`;
+  `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} delayed by up to ` +
+  `${formatExactDuration(spec.delay)} and reordered ${formatFaultInterval(spec)}`;

@@ -1,9 +1,9 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, spellFields } from "./spell.ts";
-import { spellText, timeText } from "./words.ts";
+import { formatExactDuration, formatFaultInterval } from "./fault-formatting.ts";
+import { intervalFields, toSimTimes } from "./fault-interval.ts";
+import { machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Restart {
   readonly kind: "restart";
@@ -12,30 +12,31 @@ export interface Restart {
   readonly until: Duration;
 }
 
-export const restartShape: Shape<Restart> = {
+export const restartShape: FaultShape<Restart> = {
   kind: "restart",
   does:
-    "The machine's processes are stopped and started again from its disk, as in a deployment or " +
-    "after a panic: at once when `until` equals `from`, which `restart()` takes as its default. " +
-    "Whoever plans it is told nothing: a hand-over beforehand is the system's own doing.",
+    "The machine's processes stop and restart from its disk, as in a deployment or " +
+    "after a panic. The restart is immediate if `until` equals `from`, which is the default of `restart()`. " +
+    "The system gets no advance notice, so it must arrange any leadership handover itself.",
   source: "FoundationDB Reboot; rolling deployments of USENIX ATC '22, §6.4",
-  fields: { machine: machine("which machine"), ...spellFields },
+  fields: { machine: machineField("the machine that restarts"), ...intervalFields },
   clash: ({ from, until }) =>
-    until >= from ? undefined : `"until" is ${until}; expected "from", which is ${from}, or more`,
+    until >= from ? undefined : `"until" is ${until}; expected at least "from", which is ${from}`,
 };
 
 /**
- * A machine stopped at `from` and started at `until`; without `until`, at once. Throws a RangeError
- * for a field that makes no sense.
+ * Stops a machine at `from` and starts it at `until`, by default immediately.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const restart = (
   options: Omit<Restart, "kind" | "until"> & { readonly until?: Duration },
-): Restart => specFrom(restartShape, { until: options.from, ...options });
+): Restart => parseFaultSpec(restartShape, { until: options.from, ...options });
 
 export const restartFault = (spec: Restart): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
   begin: (world) => world.crash(spec.machine),
@@ -44,5 +45,5 @@ export const restartFault = (spec: Restart): Fault => ({
 
 export const describeRestart = (spec: Restart): string =>
   spec.from === spec.until
-    ? `${spec.machine} restarted at ${timeText(spec.from)}`
-    : `${spec.machine} restarted, down ${spellText(spec)}`;
+    ? `${spec.machine} restarted at ${formatExactDuration(spec.from)}`
+    : `${spec.machine} restarted, down ${formatFaultInterval(spec)}`;

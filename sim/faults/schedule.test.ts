@@ -5,26 +5,33 @@ import { clockDrift } from "./clock-drift.ts";
 import { crash } from "./crash.ts";
 import { cut } from "./cut.ts";
 import { everyKind } from "./every-kind.test-helper.ts";
-import { byPhase, lostByPhase, noted, pingUnder, sent, spell } from "./ping.test-helper.ts";
-import { endOf, faultOf, healedAt } from "./schedule.ts";
-import { kinds } from "./shapes.ts";
+import {
+  byPhase,
+  faultWindow,
+  lostByPhase,
+  noted,
+  runPingCluster,
+  sent,
+} from "./ping.test-helper.ts";
+import { createFault, getFaultEnd, healedAt } from "./schedule.ts";
+import { faultKindNames } from "./shapes.ts";
 import { slowLink } from "./slow-link.ts";
 
-test("every kind has a behaviour with its own name and times, which does something", (t) => {
+test("every kind creates a fault that has the right name and times and has an effect", (t) => {
   t.deepEqual(
     everyKind.map(({ kind }) => kind),
-    kinds.slice(),
+    faultKindNames.slice(),
   );
   for (const spec of everyKind) {
-    const fault: Fault = faultOf(spec);
+    const fault: Fault = createFault(spec);
     t.is(fault.name, spec.kind);
-    t.deepEqual([fault.from, fault.until] as number[], [spec.from, endOf(spec)]);
+    t.deepEqual([fault.from, fault.until] as number[], [spec.from, getFaultEnd(spec)]);
     t.not(fault.about, "");
     t.true(fault.begin !== undefined || fault.filter !== undefined, spec.kind);
   }
 });
 
-test("a schedule has healed with its last end, even if that is not of the last fault", (t) => {
+test("a schedule heals at its latest end time, even if that is not the last fault's", (t) => {
   const machine = "storage-a";
   const long = crash({ machine, from: us(10), until: us(90) });
   const short = crash({ machine, from: us(20), until: us(30) });
@@ -33,12 +40,12 @@ test("a schedule has healed with its last end, even if that is not of the last f
   t.is(healedAt([]), us(0));
 });
 
-test("faults of different kinds are in force side by side", (t) => {
-  const run = pingUnder([
-    slowLink({ delay: ms(7), jitter: ms(0), between: [["b"], ["c"]], ...spell }),
-    cut({ groups: [["a"], ["b", "c"]], ...spell }),
-    clockDrift({ machine: "storage-b", partsPerMillion: 10_000, ...spell }),
-    crash({ machine: "storage-a-2", ...spell }),
+test("faults of different kinds can be active at the same time", (t) => {
+  const run = runPingCluster([
+    slowLink({ delay: ms(7), jitter: ms(0), between: [["b"], ["c"]], ...faultWindow }),
+    cut({ groups: [["a"], ["b", "c"]], ...faultWindow }),
+    clockDrift({ machine: "storage-b", partsPerMillion: 10_000, ...faultWindow }),
+    crash({ machine: "storage-a-2", ...faultWindow }),
   ]);
   t.deepEqual(lostByPhase(sent(run, "storage-a", "storage-b")), [0, 150, 0]);
   t.deepEqual(noted(run, "storage-a-2", "started").length, 2);
@@ -48,8 +55,8 @@ test("faults of different kinds are in force side by side", (t) => {
   t.is(clock - at, 3_000);
 });
 
-test("after all kinds at once, everything is as before", (t) => {
-  const run = pingUnder(everyKind);
+test("the cluster returns to normal after all kinds of faults overlap", (t) => {
+  const run = runPingCluster(everyKind);
   const healed = healedAt(everyKind) + ms(50);
   t.true(healed < 900_000);
 
@@ -71,9 +78,9 @@ test("after all kinds at once, everything is as before", (t) => {
   t.true(later.every(({ fate, sentAt, now }) => fate === "delivered" && now - sentAt === 1_000));
 });
 
-test("the same schedule and seed give the same run, in check mode too", (t) => {
-  const print = (options: Parameters<typeof pingUnder>[1]) =>
-    pingUnder(everyKind, options).simulation.fingerprint();
+test("the same schedule and seed give the same run, also in check mode", (t) => {
+  const print = (options: Parameters<typeof runPingCluster>[1]) =>
+    runPingCluster(everyKind, options).simulation.fingerprint();
   const first = print({ seed: 1 });
   t.is(print({ seed: 1 }), first);
   t.is(print({ seed: 1, mode: "check" }), first);

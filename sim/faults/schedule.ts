@@ -1,4 +1,4 @@
-/** Fault schedules as plain data: what can be printed, stored, read back and shrunk. */
+/** Fault schedules as plain data, so that they can be printed, stored, parsed and shrunk. */
 
 import { assertNever } from "../kernel/assert.ts";
 import type { Fault } from "../kernel/fault.ts";
@@ -24,7 +24,7 @@ import { type TornWrite, tornWriteFault } from "./torn-write.ts";
 import { type Wipe, wipeFault } from "./wipe.ts";
 import { type ZoneOutage, zoneOutageFault } from "./zone-outage.ts";
 
-/** One fault as plain data. Its constructor is in the file of its kind. */
+/** One fault as plain data. Each kind's constructor is in its own file. */
 export type FaultSpec =
   | Crash
   | Restart
@@ -47,8 +47,8 @@ export type FaultSpec =
   | ClockDrift
   | ClockJump;
 
-/** The behaviour of a fault. Faults of one schedule may overlap in any way. */
-export function faultOf(spec: FaultSpec): Fault {
+/** Creates the runtime behavior of a fault. The faults of a schedule may overlap in any way. */
+export function createFault(spec: FaultSpec): Fault {
   switch (spec.kind) {
     case "crash":
       return crashFault(spec);
@@ -95,10 +95,10 @@ export function faultOf(spec: FaultSpec): Fault {
   }
 }
 
-/** When a fault is over: at once, for one that only happens. */
-export const endOf = (spec: FaultSpec): Duration =>
+/** Returns a fault's end time, which for an instantaneous fault is its start time. */
+export const getFaultEnd = (spec: FaultSpec): Duration =>
   spec.kind === "clock-jump" ? spec.from : spec.until;
 
-/** When the last fault is over; 0 for an empty schedule. */
+/** Returns the time at which the last fault ends, or 0 for an empty schedule. */
 export const healedAt = (schedule: readonly FaultSpec[]): Duration =>
-  schedule.reduce((latest, spec) => Math.max(latest, endOf(spec)), 0) as Duration;
+  schedule.reduce((latest, spec) => Math.max(latest, getFaultEnd(spec)), 0) as Duration;

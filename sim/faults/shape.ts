@@ -1,59 +1,67 @@
 import { suggestNearest } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
 
-/** One kind of fault, documented: what it does, where it comes from, and its fields. */
-export interface Shape<Spec extends { readonly kind: string }> {
-  /** The file's name: "zone-outage". */
+/** The definition of one kind of fault: its effect, its source and its fields. */
+export interface FaultShape<Spec extends { readonly kind: string }> {
+  /** Matches the file name, such as "zone-outage". */
   readonly kind: Spec["kind"];
-  /** What it does to the world while it lasts, and what is left when it ends. */
+  /** The fault's effect while it is active, and what remains after it ends. */
   readonly does: string;
-  /** Who injects it elsewhere; or what it stands for. */
+  /** Other tools that inject this fault, or the real event that it models. */
   readonly source: string;
   readonly fields: {
     readonly [Name in Exclude<keyof Spec, "kind">]-?: Field<Exclude<Spec[Name], undefined>>;
   };
-  /** What is wrong with fields that are right one by one, as the rest of a sentence. */
+  /**
+   * Validates the fields together. Returns the end of an error sentence, or undefined if they are
+   * consistent.
+   */
   readonly clash?: (spec: Spec) => string | undefined;
 }
 
-type Given = Readonly<Record<string, unknown>>;
+type RawFields = Readonly<Record<string, unknown>>;
 
 /**
- * A fault of this shape, with defaults filled in. Throws a RangeError, a sentence that begins with
- * `where` and names the field and what was expected.
+ * Validates the input and returns a fault of this kind with defaults filled in.
+ *
+ * @throws RangeError that starts with `where` and names the field and what was expected
  */
-export function specFrom<Spec extends { readonly kind: string }>(
-  shape: Shape<Spec>,
-  given: object,
+export function parseFaultSpec<Spec extends { readonly kind: string }>(
+  shape: FaultShape<Spec>,
+  input: object,
   where: string = shape.kind,
 ): Spec {
   const fields: Readonly<Record<string, Field<unknown>>> = shape.fields;
-  refuseUnknown(Object.keys(given), Object.keys(fields), where);
-  const read: Record<string, unknown> = { kind: shape.kind };
+  rejectUnknownFields(Object.keys(input), Object.keys(fields), where);
+  const parsed: Record<string, unknown> = { kind: shape.kind };
   for (const [name, field] of Object.entries(fields)) {
-    const value = valueIn(name, field, given as Given, where);
-    if (value !== undefined) read[name] = value;
+    const value = readField(name, field, input as RawFields, where);
+    if (value !== undefined) parsed[name] = value;
   }
-  // Every field of the shape has been read, so the record has the shape's type.
-  const spec = read as unknown as Spec;
+  // Every field has been validated, so the record has the fault's type.
+  const spec = parsed as unknown as Spec;
   const clash = shape.clash?.(spec);
   if (clash !== undefined) throw new RangeError(`${where}: ${clash}.`);
   return spec;
 }
 
-function refuseUnknown(given: readonly string[], known: readonly string[], where: string): void {
-  for (const name of given) {
+function rejectUnknownFields(
+  input: readonly string[],
+  known: readonly string[],
+  where: string,
+): void {
+  for (const name of input) {
     if (name === "kind" || known.includes(name)) continue;
     throw new RangeError(`${where}: there is no field "${name}"; ${suggestNearest(name, known)}.`);
   }
 }
 
-function valueIn(name: string, field: Field<unknown>, given: Given, where: string): unknown {
-  const value = given[name];
+function readField(name: string, field: Field<unknown>, input: RawFields, where: string): unknown {
+  const value = input[name];
   if (value === undefined && field.whenAbsent.kind === "default") return field.whenAbsent.value;
   if (value === undefined && field.whenAbsent.kind === "left-out") return undefined;
-  const reading = field.read(value);
-  if ("value" in reading) return reading.value;
+  const result = field.read(value);
+  if ("value" in result) return result.value;
   const found = value === undefined ? "missing" : JSON.stringify(value);
-  throw new RangeError(`${where}: "${name}" is ${found}; expected ${reading.expected}.`);
+  throw new RangeError(`${where}: "${name}" is ${found}; expected ${result.expected}.`);
 }

@@ -14,7 +14,7 @@ import { prioritiesShape } from "./priorities.ts";
 import { reorderingShape } from "./reordering.ts";
 import { restartShape } from "./restart.ts";
 import type { FaultSpec } from "./schedule.ts";
-import type { Shape } from "./shape.ts";
+import type { FaultShape } from "./shape.ts";
 import { slowDiskShape } from "./slow-disk.ts";
 import { slowLinkShape } from "./slow-link.ts";
 import { tornWriteShape } from "./torn-write.ts";
@@ -22,11 +22,13 @@ import { wipeShape } from "./wipe.ts";
 import { zoneOutageShape } from "./zone-outage.ts";
 
 type Shapes = {
-  readonly [Kind in FaultSpec["kind"]]: Shape<Extract<FaultSpec, { readonly kind: Kind }>>;
+  readonly [Kind in FaultSpec["kind"]]: FaultShape<Extract<FaultSpec, { readonly kind: Kind }>>;
 };
 
-/** The documentation of every kind of fault, in the order of the reference: machines first. */
-export const shapes: Shapes = {
+/**
+ * The definition of every kind of fault, in the order of the reference, with machine faults first.
+ */
+export const faultShapes: Shapes = {
   crash: crashShape,
   restart: restartShape,
   pause: pauseShape,
@@ -49,6 +51,6 @@ export const shapes: Shapes = {
   "clock-jump": clockJumpShape,
 };
 
-export type Kind = FaultSpec["kind"];
+export type FaultKindName = FaultSpec["kind"];
 
-export const kinds = Object.keys(shapes) as readonly Kind[];
+export const faultKindNames = Object.keys(faultShapes) as readonly FaultKindName[];

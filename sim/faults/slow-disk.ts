@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { factor, machine } from "./field.ts";
-import { inForce } from "./in-force.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { spellText } from "./words.ts";
+import { trackActiveFaults } from "./active-faults.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { factorField, machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface SlowDisk {
   readonly kind: "slow-disk";
@@ -14,43 +14,44 @@ export interface SlowDisk {
   readonly until: Duration;
 }
 
-export const slowDiskShape: Shape<SlowDisk> = {
+export const slowDiskShape: FaultShape<SlowDisk> = {
   kind: "slow-disk",
-  does: "The disk takes this many times as long to append, flush and read. Factors multiply.",
+  does: "Disk appends, flushes and reads take this many times as long. Overlapping factors multiply.",
   source: "FoundationDB DiskFailureInjection, throttle",
   fields: {
-    machine: machine("whose disk"),
-    factor: factor("how many times as long it takes", {
+    machine: machineField("the machine whose disk is slow"),
+    factor: factorField("the slowdown factor", {
       value: 10,
-      source: "assumption: a worn SSD that clears its blocks",
+      source: "assumption: a worn SSD that is busy erasing blocks",
     }),
-    ...spellFields,
+    ...intervalFields,
   },
-  clash: neverLasts,
+  clash: checkInterval,
 };
 
 /**
- * A disk ten times slower, unless said otherwise, from `from` until `until`. Throws a RangeError
- * for a field that makes no sense.
+ * Slows a disk by `factor` (default 10) from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const slowDisk = (
   options: Omit<SlowDisk, "kind" | "factor"> & { readonly factor?: number },
-): SlowDisk => specFrom(slowDiskShape, options);
+): SlowDisk => parseFaultSpec(slowDiskShape, options);
 
-const slowDisks = inForce<SlowDisk>();
+const slowDisks = trackActiveFaults<SlowDisk>();
 
 export const slowDiskFault = (spec: SlowDisk): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
-  begin: (world) => world.slowDisk(spec.machine, productOf(slowDisks.begin(world, spec))),
-  end: (world) => world.slowDisk(spec.machine, productOf(slowDisks.end(world, spec))),
+  begin: (world) => world.slowDisk(spec.machine, multiplyFactors(slowDisks.begin(world, spec))),
+  end: (world) => world.slowDisk(spec.machine, multiplyFactors(slowDisks.end(world, spec))),
 });
 
-const productOf = (specs: readonly SlowDisk[]): number =>
+const multiplyFactors = (specs: readonly SlowDisk[]): number =>
   specs.reduce((product, { factor }) => product * factor, 1);
 
 export const describeSlowDisk = (spec: SlowDisk): string =>
-  `the disk of ${spec.machine} ${spec.factor} times slower ${spellText(spec)}`;
+  `the disk of ${spec.machine} ${spec.factor} times slower ${formatFaultInterval(spec)}`;

@@ -1,10 +1,15 @@
 import type { Fault } from "../kernel/fault.ts";
 import { type Duration, ms } from "../kernel/time.ts";
-import { type Between, between, length } from "./field.ts";
-import { demandPlaces, runsBetween } from "./link.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { linksText, messagesText, spellText, timeText } from "./words.ts";
+import {
+  formatAffectedMessages,
+  formatExactDuration,
+  formatFaultInterval,
+  formatLinks,
+} from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { type Between, between, durationField } from "./field.ts";
+import { assertPlacesExist, isOnLinks } from "./link.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface SlowLink {
   readonly kind: "slow-link";
@@ -15,59 +20,60 @@ export interface SlowLink {
   readonly until: Duration;
 }
 
-const jepsen = "Jepsen, which draws from a normal distribution";
+const jepsenSource = "Jepsen, which draws from a normal distribution";
 
-export const slowLinkShape: Shape<SlowLink> = {
+export const slowLinkShape: FaultShape<SlowLink> = {
   kind: "slow-link",
   does:
-    "Every message takes longer, by a time drawn evenly from `delay` less `jitter` to `delay` plus " +
-    "`jitter`; the order on a link stays.",
+    "Every message is delayed by an additional time, drawn uniformly from `delay` minus `jitter` to `delay` plus " +
+    "`jitter`. Message order on each link is preserved.",
   source: "Jepsen 50 ms ± 10 ms; VOPR means of 30 to 100 ms",
   fields: {
-    delay: length("time added to each message", {
+    delay: durationField("the mean delay added to each message", {
       least: 1,
-      default: { value: ms(50), source: jepsen },
+      default: { value: ms(50), source: jepsenSource },
     }),
-    jitter: length("how far the added time is off, either way", {
+    jitter: durationField("the maximum deviation from the mean delay, in either direction", {
       least: 0,
-      default: { value: ms(10), source: jepsen },
+      default: { value: ms(10), source: jepsenSource },
     }),
     between,
-    ...spellFields,
+    ...intervalFields,
   },
-  clash: (spec) => neverLasts(spec) ?? tooMuchJitter(spec),
+  clash: (spec) => checkInterval(spec) ?? checkJitter(spec),
 };
 
-const tooMuchJitter = ({ delay, jitter }: SlowLink): string | undefined =>
+const checkJitter = ({ delay, jitter }: SlowLink): string | undefined =>
   jitter <= delay
     ? undefined
     : `"jitter" is ${jitter}; expected at most "delay", which is ${delay}`;
 
 /**
- * Links slower by 50 ms ± 10 ms, unless said otherwise, from `from` until `until`. Throws a
- * RangeError for a field that makes no sense.
+ * Adds a delay (default 50 ms ± 10 ms) to links from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const slowLink = (
   options: Omit<SlowLink, "kind" | "delay" | "jitter"> & {
     readonly delay?: Duration;
     readonly jitter?: Duration;
   },
-): SlowLink => specFrom(slowLinkShape, options);
+): SlowLink => parseFaultSpec(slowLinkShape, options);
 
 export const slowLinkFault = (spec: SlowLink): Fault => ({
   name: spec.kind,
-  about: linksText(spec.between),
-  ...instants(spec),
+  about: formatLinks(spec.between),
+  ...toSimTimes(spec),
   machines: [],
   zones: [],
-  begin: (world) => demandPlaces(world, spec.between?.flat() ?? []),
+  begin: (world) => assertPlacesExist(world, spec.between?.flat() ?? []),
   filter(from, to, verdict, random) {
-    if (!runsBetween(spec.between, from, to)) return;
+    if (!isOnLinks(spec.between, from, to)) return;
     const added = spec.delay - spec.jitter + random.below(2 * spec.jitter + 1);
     verdict.delay = (verdict.delay + added) as Duration;
   },
 });
 
 export const describeSlowLink = (spec: SlowLink): string =>
-  `${messagesText(spec.between)} ${timeText(spec.delay)} ± ${timeText(spec.jitter)} later ` +
-  spellText(spec);
+  `${formatAffectedMessages(spec.between)} delayed by ${formatExactDuration(spec.delay)} ± ${formatExactDuration(spec.jitter)} ` +
+  formatFaultInterval(spec);

@@ -1,10 +1,10 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { edgesOf } from "./unsynced.ts";
-import { spellText } from "./words.ts";
+import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface TornWrite {
   readonly kind: "torn-write";
@@ -13,32 +13,33 @@ export interface TornWrite {
   readonly until: Duration;
 }
 
-export const tornWriteShape: Shape<TornWrite> = {
+export const tornWriteShape: FaultShape<TornWrite> = {
   kind: "torn-write",
   does:
-    "A crash while it lasts leaves half of a record that was being written: its checksum is " +
-    "wrong, and nothing after it is there. Without a crash, or with nothing being written, it does " +
+    "A crash during this fault leaves the record that was being written half-written. Its checksum is " +
+    "invalid, and all later records are lost. Without a crash during a write, the fault does " +
     "nothing.",
   source: "VOPR crash faults: 80 to 100 % of the sectors with a write pending",
-  fields: { machine: machine("whose disk"), ...spellFields },
-  clash: neverLasts,
+  fields: { machine: machineField("the machine whose disk is affected"), ...intervalFields },
+  clash: checkInterval,
 };
 
 /**
- * A disk on which a crash tears the record being written, from `from` until `until`. Throws a
- * RangeError for a field that makes no sense.
+ * Makes a crash between `from` and `until` tear the record that is being written.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const tornWrite = (options: Omit<TornWrite, "kind">): TornWrite =>
-  specFrom(tornWriteShape, options);
+  parseFaultSpec(tornWriteShape, options);
 
 export const tornWriteFault = (spec: TornWrite): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
-  ...edgesOf(spec),
+  ...createCrashDiskHandlers(spec),
 });
 
 export const describeTornWrite = (spec: TornWrite): string =>
-  `a crash of ${spec.machine} tears the record being written ${spellText(spec)}`;
+  `a crash of ${spec.machine} tears the record being written ${formatFaultInterval(spec)}`;

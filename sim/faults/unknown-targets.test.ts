@@ -4,7 +4,7 @@ import { crash } from "./crash.ts";
 import { everyKind } from "./every-kind.test-helper.ts";
 import { oneWayCut } from "./one-way-cut.ts";
 import { packetLoss } from "./packet-loss.ts";
-import { refuseUnknownTargets } from "./unknown-targets.ts";
+import { validateFaultTargets } from "./unknown-targets.ts";
 import { zoneOutage } from "./zone-outage.ts";
 
 const known = {
@@ -13,39 +13,39 @@ const known = {
 };
 const spell = { from: us(10), until: us(20) };
 
-test("a schedule that names what exists is let through", (t) => {
-  t.notThrows(() => refuseUnknownTargets(everyKind, known));
+test("a schedule with valid targets is accepted", (t) => {
+  t.notThrows(() => validateFaultTargets(everyKind, known));
 });
 
-test("a machine that does not exist is refused, with the nearest that does", (t) => {
+test("an unknown machine is rejected with the closest match", (t) => {
   const schedule = [...everyKind, crash({ machine: "storage_b", ...spell })];
-  t.throws(() => refuseUnknownTargets(schedule, known), {
+  t.throws(() => validateFaultTargets(schedule, known), {
     instanceOf: RangeError,
     message:
       'Fault 21 (crash): "machine" names "storage_b"; expected a machine that exists: the nearest is "storage-b".',
   });
 });
 
-test("a zone is not taken for a machine, nor a machine for a zone", (t) => {
-  t.throws(() => refuseUnknownTargets([crash({ machine: "a", ...spell })], known), {
+test("a zone is not accepted as a machine, nor a machine as a zone", (t) => {
+  t.throws(() => validateFaultTargets([crash({ machine: "a", ...spell })], known), {
     message: /expected a machine that exists/,
   });
-  t.throws(() => refuseUnknownTargets([zoneOutage({ zone: "storage-a", ...spell })], known), {
+  t.throws(() => validateFaultTargets([zoneOutage({ zone: "storage-a", ...spell })], known), {
     message: /expected a zone that exists: a, b or c/,
   });
 });
 
-test("places are looked for among machines and zones, however deep in a list", (t) => {
+test("places in nested lists are looked up among both machines and zones", (t) => {
   t.throws(
     () =>
-      refuseUnknownTargets(
+      validateFaultTargets(
         [oneWayCut({ senders: ["storage-a"], receivers: ["b", "d"], ...spell })],
         known,
       ),
     { message: /"receivers" names "d"; expected a machine or zone that exists/ },
   );
   t.throws(
-    () => refuseUnknownTargets([packetLoss({ between: [["a"], ["storage-z"]], ...spell })], known),
+    () => validateFaultTargets([packetLoss({ between: [["a"], ["storage-z"]], ...spell })], known),
     { message: /"between" names "storage-z"/ },
   );
 });

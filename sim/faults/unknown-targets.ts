@@ -1,49 +1,51 @@
-import { nearest, oneOf } from "../parts/nearest.ts";
+import { findNearestName, oneOf } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
-import { kindOf } from "./read-schedule.ts";
+import { parseFaultKind } from "./read-schedule.ts";
 import type { FaultSpec } from "./schedule.ts";
-import { shapes } from "./shapes.ts";
+import { faultShapes } from "./shapes.ts";
 
-/** What there is to hurt. */
+/** The machines and zones that faults can target. */
 export interface Targets {
   readonly machines: readonly string[];
   readonly zones: readonly string[];
 }
 
 /**
- * Throws a RangeError if a fault is of a kind, or names a machine or a zone, that does not exist: a sentence
- * with the number of the fault, the field and the nearest name that does.
+ * Validates the kinds, machines and zones of a schedule.
+ *
+ * @throws RangeError that gives the fault's number, the field and the closest existing name
  */
-export function refuseUnknownTargets(schedule: readonly FaultSpec[], known: Targets): void {
+export function validateFaultTargets(schedule: readonly FaultSpec[], known: Targets): void {
   for (const [index, spec] of schedule.entries()) {
-    const kind = kindOf(spec?.kind, `Fault ${index + 1}`);
-    for (const [name, field] of Object.entries<Field<unknown>>(shapes[kind].fields)) {
+    const kind = parseFaultKind(spec?.kind, `Fault ${index + 1}`);
+    for (const [name, field] of Object.entries<Field<unknown>>(faultShapes[kind].fields)) {
       if (field.names === undefined) continue;
       const where = `Fault ${index + 1} (${kind}): "${name}"`;
-      // A spec has the fields of its shape and no others.
+      // A spec has exactly the fields of its shape.
       const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
-      for (const given of textsIn(value)) refuseName(given, field.names, known, where);
+      for (const target of flattenStrings(value))
+        requireKnownTarget(target, field.names, known, where);
     }
   }
 }
 
-function refuseName(
-  given: string,
-  what: "machine" | "zone" | "place",
+function requireKnownTarget(
+  target: string,
+  targetType: "machine" | "zone" | "place",
   { machines, zones }: Targets,
   where: string,
 ): void {
-  const known = { machine: machines, zone: zones, place: [...zones, ...machines] }[what];
-  if (known.includes(given)) return;
-  const kind = what === "place" ? "machine or zone" : what;
-  const near = nearest(given, known);
+  const known = { machine: machines, zone: zones, place: [...zones, ...machines] }[targetType];
+  if (known.includes(target)) return;
+  const kind = targetType === "place" ? "machine or zone" : targetType;
+  const near = findNearestName(target, known);
   const choice = near === undefined ? oneOf(known) : `the nearest is "${near}"`;
-  const hint = known.length === 0 ? "there is none" : choice;
-  throw new RangeError(`${where} names "${given}"; expected a ${kind} that exists: ${hint}.`);
+  const hint = known.length === 0 ? "none exists" : choice;
+  throw new RangeError(`${where} refers to the unknown ${kind} "${target}"; ${hint}.`);
 }
 
-/** All texts in lists within lists. */
-function textsIn(value: unknown): readonly string[] {
+/** Flattens nested lists to their strings. */
+function flattenStrings(value: unknown): readonly string[] {
   if (typeof value === "string") return [value];
-  return Array.isArray(value) ? value.flatMap(textsIn) : [];
+  return Array.isArray(value) ? value.flatMap(flattenStrings) : [];
 }

@@ -1,9 +1,9 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { machine } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { timeText } from "./words.ts";
+import { formatExactDuration } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { machineField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface Wipe {
   readonly kind: "wipe";
@@ -12,26 +12,27 @@ export interface Wipe {
   readonly until: Duration;
 }
 
-export const wipeShape: Shape<Wipe> = {
+export const wipeShape: FaultShape<Wipe> = {
   kind: "wipe",
   does:
-    "The machine loses power and all that is on its disk. At the end it starts with an empty disk, " +
-    "under its old name and configuration.",
+    "The machine loses power and all data on its disk. When the fault ends, it restarts with an empty disk, " +
+    "under the same name and configuration.",
   source: "VOPR reformat, in 30 % of its runs; FoundationDB RebootAndDelete",
-  fields: { machine: machine("which machine"), ...spellFields },
-  clash: neverLasts,
+  fields: { machine: machineField("the machine that is wiped"), ...intervalFields },
+  clash: checkInterval,
 };
 
 /**
- * A machine that loses its disk at `from` and is back, empty, at `until`. Throws a RangeError for a
- * field that makes no sense.
+ * Erases a machine's disk at `from` and restarts it empty at `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
-export const wipe = (options: Omit<Wipe, "kind">): Wipe => specFrom(wipeShape, options);
+export const wipe = (options: Omit<Wipe, "kind">): Wipe => parseFaultSpec(wipeShape, options);
 
 export const wipeFault = (spec: Wipe): Fault => ({
   name: spec.kind,
   about: spec.machine,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [spec.machine],
   zones: [],
   begin(world) {
@@ -42,4 +43,4 @@ export const wipeFault = (spec: Wipe): Fault => ({
 });
 
 export const describeWipe = (spec: Wipe): string =>
-  `${spec.machine} loses its disk at ${timeText(spec.from)}, back empty at ${timeText(spec.until)}`;
+  `${spec.machine} loses its disk at ${formatExactDuration(spec.from)} and restarts empty at ${formatExactDuration(spec.until)}`;

@@ -1,9 +1,9 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
-import { zone } from "./field.ts";
-import { type Shape, specFrom } from "./shape.ts";
-import { instants, neverLasts, spellFields } from "./spell.ts";
-import { spellText } from "./words.ts";
+import { formatFaultInterval } from "./fault-formatting.ts";
+import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
+import { zoneField } from "./field.ts";
+import { type FaultShape, parseFaultSpec } from "./shape.ts";
 
 export interface ZoneOutage {
   readonly kind: "zone-outage";
@@ -12,27 +12,29 @@ export interface ZoneOutage {
   readonly until: Duration;
 }
 
-export const zoneOutageShape: Shape<ZoneOutage> = {
+export const zoneOutageShape: FaultShape<ZoneOutage> = {
   kind: "zone-outage",
   does:
-    "Every machine of the zone loses power, clients' machines included; so no message enters or " +
-    "leaves the zone. At the end they all start again from their disks.",
+    "Every machine in the zone loses power, including client machines, so no message enters or " +
+    "leaves the zone. When the fault ends, they all restart from their disks.",
   source: "FoundationDB killZone; availability of a zone in USENIX ATC '22, §6.1",
-  fields: { zone: zone("which zone"), ...spellFields },
-  clash: neverLasts,
+  fields: { zone: zoneField("the zone that goes down"), ...intervalFields },
+  clash: checkInterval,
 };
 
 /**
- * A whole zone dark from `from` until `until`. Throws a RangeError for a field that makes no sense.
+ * Takes a whole zone down from `from` to `until`.
+ *
+ * @throws RangeError if a field is invalid
  */
 export const zoneOutage = (options: Omit<ZoneOutage, "kind">): ZoneOutage =>
-  specFrom(zoneOutageShape, options);
+  parseFaultSpec(zoneOutageShape, options);
 
-/** It needs no say about messages: machines without power neither send nor hear. */
+/** No message filter is needed, because machines without power neither send nor receive. */
 export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
   name: spec.kind,
   about: spec.zone,
-  ...instants(spec),
+  ...toSimTimes(spec),
   machines: [],
   zones: [spec.zone],
   begin(world) {
@@ -44,4 +46,4 @@ export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
 });
 
 export const describeZoneOutage = (spec: ZoneOutage): string =>
-  `zone ${spec.zone} dark ${spellText(spec)}`;
+  `outage of zone ${spec.zone} ${formatFaultInterval(spec)}`;

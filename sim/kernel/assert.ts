@@ -1,18 +1,18 @@
-/** Where in a run something happened: put on a violation by the kernel, which alone knows it. */
-export interface Whereabouts {
-  /** Virtual time, µs. */
+/** The point in a run at which a violation occurred. The kernel fills it in. */
+export interface ViolationLocation {
+  /** Virtual time in µs. */
   readonly time: number;
-  /** Number of the event, counted from 0. */
+  /** Zero-based event number. */
   readonly event: number;
-  /** Address of the role that was handling it. */
+  /** Address of the role that was handling the event. */
   readonly role: string;
-  /** The event in words. */
+  /** A description of the event. */
   readonly doing: string;
 }
 
-/** A bug of a protocol or of the kernel: never an outcome of the simulated world. */
+/** Signals a bug in a protocol or in the kernel, never a normal outcome of the simulation. */
 export class InvariantViolation extends Error {
-  where: Whereabouts | undefined;
+  where: ViolationLocation | undefined;
 
   constructor(message: string) {
     super(message);
@@ -21,14 +21,15 @@ export class InvariantViolation extends Error {
 }
 
 /**
- * States what must be true. `message` says what is wrong, with the numbers in it. It is put together
- * on every call: where each record or message passes, throw an `InvariantViolation` oneself.
+ * Throws an `InvariantViolation` if the condition is false. `message` should say what is wrong and
+ * include the relevant values. It is built on every call, so hot paths should throw directly
+ * instead.
  */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantViolation(message);
 }
 
-/** Closes a switch over a union: a forgotten case does not compile. */
+/** Makes a switch over a union exhaustive, so that a missing case does not compile. */
 export function assertNever(value: never): never {
   throw new InvariantViolation(`unexpected ${JSON.stringify(value)}`);
 }

@@ -1,15 +1,24 @@
-/** For tests of faults: a role b that is told something every 10 ms, and what befalls its machine. */
+/**
+ * Fixtures for fault tests: a role b that receives a message every 10 ms, and faults for its
+ * machine.
+ */
 
-import { address, fault, listener, sketch, type Word } from "./sketch.test-helper.ts";
+import {
+  address,
+  createTestRole,
+  fault,
+  listener,
+  type TestMessage,
+} from "./sketch.test-helper.ts";
 import { ms } from "./time.ts";
 
 const b = address("b");
-/** The machine of role b, to whom `clockwork` sends. */
+/** The machine of role b, the receiver of `clockwork`'s messages. */
 export const machine = "on-b";
 
-/** Sends b a numbered word every 10 ms, the first at 9 ms, so that it arrives at 10 ms. */
+/** Sends b a numbered message every 10 ms. The first is sent at 9 ms and arrives at 10 ms. */
 export const clockwork = () =>
-  sketch({
+  createTestRole({
     start: (effects) => {
       effects.setTimer("next", ms(9), ms(9));
       return { n: 0 };
@@ -20,7 +29,7 @@ export const clockwork = () =>
     },
   });
 
-/** The machine is down from ... until ..., in ms. */
+/** Crashes the machine from `from` to `until`, in ms. */
 export const crashed = (from: number, until: number) =>
   fault(
     from,
@@ -29,7 +38,7 @@ export const crashed = (from: number, until: number) =>
     (world) => world.restart(machine),
   );
 
-/** The machine is paused from ... until ..., in ms. */
+/** Pauses the machine from `from` to `until`, in ms. */
 export const paused = (from: number, until: number) =>
   fault(
     from,
@@ -38,7 +47,7 @@ export const paused = (from: number, until: number) =>
     (world) => world.resume(machine),
   );
 
-/** Writes what it hears to disk, and starts with what it finds there. */
+/** A role that writes every message it receives to disk, and recovers them on start. */
 export const diary = () =>
   listener({
     start: (_effects, { records, torn }) => [
@@ -46,6 +55,6 @@ export const diary = () =>
       ...(torn === undefined ? [] : [`torn ${torn.n}`]),
     ],
     handle: (_, event, effects) => {
-      if (event.kind === "message") effects.persist(event.message as Word);
+      if (event.kind === "message") effects.persist(event.message as TestMessage);
     },
   });

@@ -1,17 +1,20 @@
-/** What becomes of events that are due: held, void, queued for a processor, or handed to a role. */
+/**
+ * Handles events that are due. Each is held during a pause, discarded, queued for a CPU, or
+ * delivered to a role.
+ */
 
 import { InvariantViolation } from "./assert.ts";
 import type { EventDispatcher } from "./event-dispatcher.ts";
 import type { Link } from "./hardware/link.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { Network } from "./hardware/network.ts";
-import { due, isCopy, isUnordered } from "./pending-events.ts";
+import { duplicateFlag, eventKinds, unorderedFlag } from "./pending-events.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { Starter } from "./starter.ts";
 import type { Duration, LocalTime, SimTime } from "./time.ts";
-import { noIndex, traced } from "./trace/trace.ts";
+import { noIndex, traceCodes } from "./trace/trace.ts";
 
 export class Delivery {
   private readonly run: Run;
@@ -19,7 +22,7 @@ export class Delivery {
   private readonly dispatcher: EventDispatcher;
   private readonly starter: Starter;
 
-  // One event object of each kind for the whole run: handlers may not keep them.
+  // One event object of each kind is reused for the whole run, so handlers must not keep them.
   private readonly arrival = {
     kind: "message" as const,
     at: 0 as LocalTime,
@@ -52,23 +55,23 @@ export class Delivery {
       this.hold(slot, machine);
       return;
     }
-    const service = serviceOf(link.to, pending.what[slot] as AnyMessage);
-    const unordered = (pending.flags[slot]! & isUnordered) !== 0;
-    // What needs no service still waits for its turn behind what was sent before it.
-    const turn = unordered ? now : link.lastServed + machine.stalled;
-    if (service === 0 && turn <= now) {
+    const service = getServiceTime(link.to, pending.what[slot] as AnyMessage);
+    const unordered = (pending.flags[slot]! & unorderedFlag) !== 0;
+    // A message with no service time still waits for earlier messages on its link.
+    const earliestStart = unordered ? now : link.lastServed + machine.stalled;
+    if (service === 0 && earliestStart <= now) {
       this.deliver(slot, link);
       return;
     }
 
-    let done: number = service === 0 ? now : machine.processor.admit(now, service);
+    let finishAt: number = service === 0 ? now : machine.processor.admit(now, service);
     if (!unordered) {
-      done = Math.max(done, turn);
-      link.lastServed = done - machine.stalled;
+      finishAt = Math.max(finishAt, earliestStart);
+      link.lastServed = finishAt - machine.stalled;
     }
-    pending.kind[slot] = due.served;
+    pending.kind[slot] = eventKinds.served;
     pending.stalled[slot] = machine.stalled;
-    pending.queue.requeue(done, slot);
+    pending.queue.requeue(finishAt, slot);
   }
 
   onServed(slot: number, link: Link): void {
@@ -78,11 +81,11 @@ export class Delivery {
       this.lose(slot, link);
       return;
     }
-    const lag = machine.stalled - pending.stalled[slot]!;
-    if (lag > 0) {
-      // A pause interrupted the work: it is done later by as much.
+    const pausedFor = machine.stalled - pending.stalled[slot]!;
+    if (pausedFor > 0) {
+      // A pause interrupted the work, so it finishes later by the length of the pause.
       pending.stalled[slot] = machine.stalled;
-      pending.queue.requeue(now + lag, slot);
+      pending.queue.requeue(now + pausedFor, slot);
       return;
     }
     if (machine.pauses > 0) {
@@ -101,7 +104,7 @@ export class Delivery {
     const timer = pending.what[slot] as string;
     instance.timers.delete(timer);
     const label = recorder.labels.of(timer);
-    this.run.begin(traced.timer, instance.index, noIndex, label, pending.cause[slot]!);
+    this.run.begin(traceCodes.timer, instance.index, noIndex, label, pending.cause[slot]!);
     pending.release(slot);
     this.alarm.at = instance.machine.clock.read(now);
     this.alarm.timer = timer;
@@ -113,7 +116,7 @@ export class Delivery {
     if (this.isVoidOrHeld(slot, instance)) return;
     const record = instance.log.flush(instance.machine.disk.lying);
     const label = recorder.labels.of(recordKind(record));
-    this.run.begin(traced.persisted, instance.index, noIndex, label, pending.cause[slot]!);
+    this.run.begin(traceCodes.persisted, instance.index, noIndex, label, pending.cause[slot]!);
     pending.release(slot);
     this.flushed.at = instance.machine.clock.read(now);
     this.flushed.record = record;
@@ -124,14 +127,14 @@ export class Delivery {
     const { pending, now, recorder } = this.run;
     if (this.isVoidOrHeld(slot, instance)) return;
     const label = recorder.labels.of("page");
-    this.run.begin(traced.fetched, instance.index, noIndex, label, pending.cause[slot]!);
+    this.run.begin(traceCodes.fetched, instance.index, noIndex, label, pending.cause[slot]!);
     this.page.at = instance.machine.clock.read(now);
     this.page.ticket = pending.value[slot]!;
     pending.release(slot);
     this.dispatcher.handle(instance, this.page);
   }
 
-  /** The first start of a role that another one has created. */
+  /** Starts a role that another role has created. */
   onHosted(slot: number, instance: RoleInstance): void {
     const { pending } = this.run;
     if (this.isVoidOrHeld(slot, instance)) return;
@@ -144,21 +147,21 @@ export class Delivery {
     const { run } = this;
     const { pending, now } = run;
     if (!link.to.started) {
-      // Observers of the start find the message that brings it about on its way.
+      // Observers of the start must count the message that triggers it as still in flight.
       this.network.atTheDoor = 1;
       this.starter.instance(link.to, pending.cause[slot]!);
       this.network.atTheDoor = 0;
-      // It may have ended itself at once.
+      // The role may have stopped itself immediately.
       if (!link.to.started) return this.lose(slot, link);
     }
     const message = pending.what[slot] as AnyMessage;
-    const isCopied = (pending.flags[slot]! & isCopy) !== 0;
+    const isDuplicate = (pending.flags[slot]! & duplicateFlag) !== 0;
     const label = run.recorder.labels.of(message.kind);
-    const kind = isCopied ? traced.copy : traced.message;
+    const kind = isDuplicate ? traceCodes.copy : traceCodes.message;
     run.begin(kind, link.to.index, link.from.index, label, pending.cause[slot]!);
     this.network.delivered++;
     if (run.observers.messages.length > 0) {
-      this.tell(link, message, pending.value[slot]!, isCopied ? "copy" : "delivered");
+      this.tell(link, message, pending.value[slot]!, isDuplicate ? "copy" : "delivered");
     }
     pending.release(slot);
     this.arrival.at = link.to.machine.clock.read(now);
@@ -173,12 +176,18 @@ export class Delivery {
     observers.message({ sentAt: sentAt as SimTime, now, from, to, message, fate, event: current });
   }
 
-  /** The receiver is down, or has been since: the connection that carried it is gone. */
+  /**
+   * True if the receiver is down or has restarted since the message was sent, which closes its
+   * connection.
+   */
   private isLost(slot: number, instance: RoleInstance): boolean {
     return this.run.pending.epoch[slot] !== instance.epoch || !instance.machine.running;
   }
 
-  /** Whether nothing is to be done now: nobody is left who asked for it, or the machine is paused. */
+  /**
+   * Discards the event if its role has restarted or stopped, or holds it if the machine is paused.
+   * Returns true in either case.
+   */
   private isVoidOrHeld(slot: number, instance: RoleInstance): boolean {
     const { pending } = this.run;
     if (pending.epoch[slot] !== instance.epoch) {
@@ -193,8 +202,8 @@ export class Delivery {
   private lose(slot: number, link: Link): void {
     const { pending } = this.run;
     const message = pending.what[slot] as AnyMessage;
-    const [sent, cause] = [pending.value[slot]!, pending.cause[slot]!];
-    this.network.drop(link.from, link.to.address, message, sent, cause);
+    const [sentAt, cause] = [pending.value[slot]!, pending.cause[slot]!];
+    this.network.drop(link.from, link.to.address, message, sentAt, cause);
     pending.release(slot);
   }
 
@@ -203,20 +212,23 @@ export class Delivery {
   }
 }
 
-/** How long a core is busy with the message, as its role states it; 0 if it states nothing. */
-export function serviceOf(instance: RoleInstance, message: AnyMessage): Duration {
+/** Returns the processor time that the role declares for the message, or 0 if it declares none. */
+export function getServiceTime(instance: RoleInstance, message: AnyMessage): Duration {
   const { role } = instance;
   if (role.serviceTime === undefined) return 0 as Duration;
   const service = role.serviceTime(message, instance.setup);
   if (!(Number.isInteger(service) && service >= 0)) {
     throw new InvariantViolation(
-      `${instance.address} states ${service} µs of service for ${message.kind}, expected a whole length`,
+      `${instance.address} declared a service time of ${service} µs for ${message.kind}, expected a non-negative integer`,
     );
   }
   return service;
 }
 
-/** A record's kind, where records have kinds: the label of its completion in the trace. */
+/**
+ * Returns a disk record's `kind` field, or "record" if it has none. The trace uses it to label the
+ * write completion.
+ */
 export function recordKind(record: unknown): string {
   if (typeof record !== "object" || record === null) return "record";
   const { kind } = record as { readonly kind?: unknown };

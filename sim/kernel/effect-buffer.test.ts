@@ -16,7 +16,7 @@ test("effects are listed as plain data, in the order in which they were written"
   ]);
 });
 
-test("a cleared buffer has written nothing, and writes into the same objects again", (t) => {
+test("a cleared buffer is empty and reuses its effect objects", (t) => {
   const buffer = new EffectBuffer();
   buffer.mark("one");
   const [first] = buffer.effects();
@@ -27,7 +27,7 @@ test("a cleared buffer has written nothing, and writes into the same objects aga
   t.deepEqual(buffer.effects(), [{ kind: "mark", name: "two" }]);
 });
 
-test("timers take whole lengths in order", (t) => {
+test("a timer's bounds must be integers with min <= max", (t) => {
   const buffer = new EffectBuffer();
   const refused: readonly (readonly [number, number])[] = [
     [1.5, 2],
@@ -46,7 +46,7 @@ test("timers take whole lengths in order", (t) => {
   t.is(buffer.count, 0);
 });
 
-test("one cannot pick from nothing", (t) => {
+test("picking from zero options is rejected", (t) => {
   for (const count of [0, -1, 1.5]) {
     t.throws(() => new EffectBuffer().pick(count), { message: `cannot pick one of ${count}` });
   }

@@ -3,22 +3,22 @@ import type { Address, AnyMessage, Effect, Effects, Hosting } from "./role.ts";
 import type { Duration } from "./time.ts";
 
 type AnyEffect = Effect<AnyMessage, unknown>;
-type Written<Kind extends AnyEffect["kind"]> = {
+type MutableEffect<Kind extends AnyEffect["kind"]> = {
   -readonly [Field in keyof Extract<AnyEffect, { kind: Kind }>]: Extract<
     AnyEffect,
     { kind: Kind }
   >[Field];
 };
 
-export type Send = Written<"send">;
-export type Persist = Written<"persist" | "checkpoint">;
-export type Fetch = Written<"fetch">;
-export type SetTimer = Written<"set-timer">;
-export type CancelTimer = Written<"cancel-timer">;
-export type Mark = Written<"mark">;
-export type Note = Written<"note">;
+export type Send = MutableEffect<"send">;
+export type Persist = MutableEffect<"persist" | "checkpoint">;
+export type Fetch = MutableEffect<"fetch">;
+export type SetTimer = MutableEffect<"set-timer">;
+export type CancelTimer = MutableEffect<"cancel-timer">;
+export type Mark = MutableEffect<"mark">;
+export type Note = MutableEffect<"note">;
 
-/** Effects of one kind, used again and again: a handler's wishes leave no garbage behind. */
+/** A pool of reusable effect objects of one kind, so that handlers create no garbage. */
 class Pool<E> {
   private readonly items: E[] = [];
   private used = 0;
@@ -38,24 +38,24 @@ class Pool<E> {
   }
 }
 
-const nobody = "" as Address;
-const nothing: AnyMessage = { kind: "" };
-const noTime = 0 as Duration;
+const noAddress = "" as Address;
+const emptyMessage: AnyMessage = { kind: "" };
+const zeroDuration = 0 as Duration;
 
 /**
- * Where a handler writes its effects. It holds the effects of one event, as plain data, until the kernel
- * has interpreted them; `clear` makes room for the next. Picks are answered at once by `chooser`.
+ * Collects the effects of one event as plain data until the kernel has interpreted them. `clear`
+ * resets it for the next event. Random picks are answered immediately by `chooser`.
  */
 export class EffectBuffer implements Effects<AnyMessage, unknown> {
   count = 0;
   readonly written: AnyEffect[] = [];
-  /** Answers picks: the stream of the role that writes. */
+  /** The random stream of the current role, used for picks. */
   chooser: { below(count: number): number } | undefined;
 
   private readonly sends = new Pool<Send>(() => ({
     kind: "send",
-    to: nobody,
-    message: nothing,
+    to: noAddress,
+    message: emptyMessage,
     bytes: 0,
   }));
   private readonly persists = new Pool<Persist>(() => ({
@@ -67,13 +67,13 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
   private readonly setTimers = new Pool<SetTimer>(() => ({
     kind: "set-timer",
     timer: "",
-    min: noTime,
-    max: noTime,
+    min: zeroDuration,
+    max: zeroDuration,
   }));
   private readonly cancels = new Pool<CancelTimer>(() => ({ kind: "cancel-timer", timer: "" }));
   private readonly marks = new Pool<Mark>(() => ({ kind: "mark", name: "" }));
-  private readonly notes = new Pool<Note>(() => ({ kind: "note", fact: nothing }));
-  /** Arrays of every length so far, lent to observers. */
+  private readonly notes = new Pool<Note>(() => ({ kind: "note", fact: emptyMessage }));
+  /** Reusable arrays of every length so far, which are lent to observers. */
   private readonly lent: AnyEffect[][] = [];
 
   clear(): void {
@@ -87,7 +87,7 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
     this.notes.reset();
   }
 
-  /** What has been written. Valid until the next `clear`. */
+  /** Returns the effects written so far. The result is valid until the next `clear`. */
   effects(): readonly AnyEffect[] {
     while (this.lent.length <= this.count) {
       this.lent.push(new Array<AnyEffect>(this.lent.length).fill(this.written[0]!));
@@ -122,7 +122,7 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
   setTimer(timer: string, min: Duration, max: Duration): void {
     if (!(min >= 0 && max >= min && Number.isInteger(min) && Number.isInteger(max))) {
       throw new InvariantViolation(
-        `timer "${timer}" is set for ${min} to ${max} µs, expected whole lengths in order`,
+        `invalid range ${min} to ${max} µs for timer "${timer}": expected nonnegative integers with min <= max`,
       );
     }
     const effect = this.setTimers.next();
@@ -140,7 +140,7 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
 
   pick(count: number): number {
     if (!(Number.isInteger(count) && count >= 1)) {
-      throw new InvariantViolation(`cannot pick one of ${count}`);
+      throw new InvariantViolation(`pick(${count}) is invalid: expected an integer of at least 1`);
     }
     return this.chooser!.below(count);
   }
@@ -157,7 +157,7 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
     this.written[this.count++] = effect;
   }
 
-  // Rare, so that there is no pool for it; nor is an object of the caller's kept.
+  // Hosting is rare, so it has no pool. The caller's object is not retained.
   host({ address, role, setup, disk = [] }: Hosting): void {
     this.written[this.count++] = { kind: "host", address, role, setup, disk };
   }

@@ -1,4 +1,4 @@
-/** The loop: take the next event, and hand it on by its kind. */
+/** The event loop, which takes the next event and dispatches it by kind. */
 
 import { InvariantViolation } from "./assert.ts";
 import type { Delivery } from "./delivery.ts";
@@ -7,14 +7,14 @@ import type { Fault } from "./fault.ts";
 import type { FaultDriver } from "./fault-driver.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { Network } from "./hardware/network.ts";
-import { due } from "./pending-events.ts";
+import { eventKinds } from "./pending-events.ts";
 import type { RoleRegistry } from "./role-registry.ts";
 import type { Run } from "./run.ts";
 import type { Starter } from "./starter.ts";
 import type { SimTime } from "./time.ts";
 
-/** What the loop needs; built by `simulation.ts`. */
-export interface Parts {
+/** The components that the loop needs, built by `simulation.ts`. */
+export interface EngineParts {
   readonly run: Run;
   readonly network: Network;
   readonly registry: RoleRegistry;
@@ -26,21 +26,21 @@ export interface Parts {
   readonly maxEvents: number;
 }
 
-/** So many events at one instant come from a timer of no length that sets itself again. */
-const patience = 1 << 18;
+/** This many events at one instant indicate a zero-length timer that keeps resetting itself. */
+const maxEventsPerInstant = 1 << 18;
 
 export class Engine {
-  private readonly parts: Parts;
-  /** Behind so many events it is looked whether there are too many. */
+  private readonly parts: EngineParts;
+  /** The event count at which to check the limits next. */
   private nextLook: number;
   private lookedAt = -1;
 
-  constructor(parts: Parts) {
+  constructor(parts: EngineParts) {
     this.parts = parts;
-    this.nextLook = Math.min(parts.maxEvents, patience);
+    this.nextLook = Math.min(parts.maxEvents, maxEventsPerInstant);
   }
 
-  /** Handles all events up to and including `until`, which is the time then. */
+  /** Processes all events up to and including `until`, and advances the clock to that time. */
   runUntil(until: SimTime): void {
     const { run } = this.parts;
     const { queue } = run.pending;
@@ -52,13 +52,13 @@ export class Engine {
     run.now = Math.max(run.now, until) as SimTime;
   }
 
-  /** Handles one event; false if there is none. */
+  /** Processes one event. Returns false if there is none. */
   step(): boolean {
     const { run } = this.parts;
     const { queue } = run.pending;
     const before = run.events;
     try {
-      // What is void or held is no event.
+      // Discarded and held entries do not count as events.
       while (run.events === before) {
         const time = queue.nextTime();
         if (time === Number.POSITIVE_INFINITY) return false;
@@ -94,60 +94,60 @@ export class Engine {
     const { run, maxEvents } = this.parts;
     if (run.events > maxEvents) {
       throw new InvariantViolation(
-        `more than ${maxEvents} events by ${run.now} µs: the run does not come to an end`,
+        `the run exceeded the limit of ${maxEvents} events at ${run.now} µs`,
       );
     }
     if (run.now === this.lookedAt) {
       throw new InvariantViolation(
-        `virtual time stands still at ${run.now} µs, for more than ${patience} events`,
+        `virtual time is stuck at ${run.now} µs after more than ${maxEventsPerInstant} events`,
       );
     }
     this.lookedAt = run.now;
-    this.nextLook = Math.min(maxEvents, run.events + patience);
+    this.nextLook = Math.min(maxEvents, run.events + maxEventsPerInstant);
   }
 
   private handle(slot: number): void {
     const { run, network, delivery } = this.parts;
     const { instances } = this.parts.registry;
-    const who = run.pending.who[slot]!;
+    const target = run.pending.who[slot]!;
     switch (run.pending.kind[slot]) {
-      case due.message:
-        delivery.onMessage(slot, network.links[who]!);
+      case eventKinds.message:
+        delivery.onMessage(slot, network.links[target]!);
         break;
-      case due.served:
-        delivery.onServed(slot, network.links[who]!);
+      case eventKinds.served:
+        delivery.onServed(slot, network.links[target]!);
         break;
-      case due.timer:
-        delivery.onTimer(slot, instances[who]!);
+      case eventKinds.timer:
+        delivery.onTimer(slot, instances[target]!);
         break;
-      case due.flushed:
-        delivery.onFlushed(slot, instances[who]!);
+      case eventKinds.flushed:
+        delivery.onFlushed(slot, instances[target]!);
         break;
-      case due.fetched:
-        delivery.onFetched(slot, instances[who]!);
+      case eventKinds.fetched:
+        delivery.onFetched(slot, instances[target]!);
         break;
-      case due.hosted:
-        delivery.onHosted(slot, instances[who]!);
+      case eventKinds.hosted:
+        delivery.onHosted(slot, instances[target]!);
         break;
       default:
-        this.handleRare(slot, who);
+        this.handleRare(slot, target);
     }
   }
 
-  private handleRare(slot: number, who: number): void {
+  private handleRare(slot: number, target: number): void {
     const { run, machines, faults, dispatcher, starter } = this.parts;
     const kind = run.pending.kind[slot]!;
     const cause = run.pending.cause[slot]!;
     run.pending.release(slot);
-    if (kind === due.start) {
-      const machine = machines[who]!;
-      const isFree = machine.downs === 0 && machine.pauses === 0;
-      if (isFree && !machine.running) starter.machine(machine, cause);
+    if (kind === eventKinds.start) {
+      const machine = machines[target]!;
+      const canStart = machine.downs === 0 && machine.pauses === 0;
+      if (canStart && !machine.running) starter.machine(machine, cause);
       return;
     }
-    dispatcher.rest(faults.describe(who));
-    if (kind === due.faultBegins) faults.begin(who);
-    else faults.end(who);
+    dispatcher.rest(faults.describe(target));
+    if (kind === eventKinds.faultBegins) faults.begin(target);
+    else faults.end(target);
   }
 
   private located(error: unknown): unknown {

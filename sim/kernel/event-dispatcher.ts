@@ -8,13 +8,18 @@ import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { CurrentStep, RunningWorld } from "./world.ts";
 
-/** Numbers of the events that run in check mode: from the first up to, not including, the second. */
+/**
+ * The event numbers that run in check mode: `checkFrom` is inclusive and `checkUntil` is exclusive.
+ */
 export interface CheckWindow {
   readonly checkFrom: number;
   readonly checkUntil: number;
 }
 
-/** Calls the roles: directly, or in check mode; then has their effects done and observers told. */
+/**
+ * Calls role handlers, directly or in check mode, and then applies their effects and notifies
+ * observers.
+ */
 export class EventDispatcher {
   private readonly run: Run;
   private readonly interpreter: Interpreter;
@@ -46,7 +51,7 @@ export class EventDispatcher {
     this.window = parts.window;
   }
 
-  /** Starts a role, for the first time or again. */
+  /** Starts or restarts a role. */
   start(instance: RoleInstance): void {
     this.instance = instance;
     this.event = undefined;
@@ -85,13 +90,16 @@ export class EventDispatcher {
     this.finish(instance, buffer);
   }
 
-  /** No role is being called: what is thrown now is the doing of something else. */
+  /**
+   * Records that no role is running, so that an error is attributed to the described activity
+   * instead.
+   */
   rest(doing: string): void {
     this.instance = undefined;
     this.doing = doing;
   }
 
-  /** Says on a violation where it happened, if it does not say so already. */
+  /** Adds the current location to a violation that does not have one. */
   locate(error: unknown): void {
     if (!(error instanceof InvariantViolation) || error.where !== undefined) return;
     const { now, current } = this.run;
@@ -100,7 +108,7 @@ export class EventDispatcher {
       event: current,
       role: this.instance?.address ?? "",
       doing:
-        this.instance === undefined ? this.doing : eventInWords(this.instance.role, this.event),
+        this.instance === undefined ? this.doing : describeEvent(this.instance.role, this.event),
     };
   }
 
@@ -122,13 +130,16 @@ export class EventDispatcher {
       this.step.set(current, instance, this.event, buffer);
       observers.step(this.step, this.world);
     }
-    // Observers have seen the last state of a role that ends itself.
+    // A role that stops itself is removed only after observers have seen its last state.
     if (this.hosts.leaving !== undefined) this.hosts.letLeave();
   }
 }
 
-/** An event in the words of the role, or else by its kinds and names. */
-export function eventInWords(role: AnyRole, event: Event<AnyMessage, unknown> | undefined): string {
+/** Describes an event with the role's `describe` function, or otherwise by its kind and name. */
+export function describeEvent(
+  role: AnyRole,
+  event: Event<AnyMessage, unknown> | undefined,
+): string {
   switch (event?.kind) {
     case undefined:
       return "start";

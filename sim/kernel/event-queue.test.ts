@@ -2,7 +2,7 @@ import test from "ava";
 import fc from "fast-check";
 import { EventQueue } from "./event-queue.ts";
 
-/** The slow, obvious queue: a list, sorted whenever somebody asks. */
+/** A slow reference implementation: a list that is sorted on every read. */
 class SortedList {
   private entries: { readonly time: number; readonly order: number; readonly slot: number }[] = [];
   private asked = 0;
@@ -40,8 +40,12 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("pop" as const) }) },
 );
 
-/** Both do the command; returns what they popped. */
-function obey(queue: EventQueue, list: SortedList, command: Command): readonly [number, number] {
+/** Applies the command to both queues and returns the values that they popped. */
+function applyCommand(
+  queue: EventQueue,
+  list: SortedList,
+  command: Command,
+): readonly [number, number] {
   if (command.kind === "push") {
     list.push(command.time, queue.push(command.time));
   } else if (command.kind === "cancel") {
@@ -58,16 +62,16 @@ function obey(queue: EventQueue, list: SortedList, command: Command): readonly [
   return [0, 0];
 }
 
-test("any mix of pushes, cancels and pops comes out as from a sorted list", (t) => {
+test("any sequence of pushes, cancels and pops matches a sorted list", (t) => {
   const commands = fc.array(command, { maxLength: 600, size: "max" });
   const agrees = fc.property(commands, (script) => {
     const [queue, list] = [new EventQueue(), new SortedList()];
     for (const next of script) {
-      const [popped, expected] = obey(queue, list, next);
+      const [popped, expected] = applyCommand(queue, list, next);
       if (popped !== expected || queue.pending !== list.length) return false;
     }
     while (list.length > 0) {
-      const [popped, expected] = obey(queue, list, { kind: "pop" });
+      const [popped, expected] = applyCommand(queue, list, { kind: "pop" });
       if (popped !== expected) return false;
     }
     return queue.pop() === -1 && queue.nextTime() === Number.POSITIVE_INFINITY;
@@ -75,7 +79,7 @@ test("any mix of pushes, cancels and pops comes out as from a sorted list", (t) 
   t.notThrows(() => fc.assert(agrees, { seed: 1, numRuns: 300 }));
 });
 
-test("events of one time come up in the order in which they were pushed", (t) => {
+test("events with equal times are popped in insertion order", (t) => {
   const queue = new EventQueue();
   const pushed = Array.from({ length: 1_000 }, () => queue.push(7));
   t.deepEqual(
@@ -84,7 +88,7 @@ test("events of one time come up in the order in which they were pushed", (t) =>
   );
 });
 
-test("timers that are set and cancelled for ever do not fill the memory", (t) => {
+test("repeatedly setting and canceling timers does not grow memory", (t) => {
   const queue = new EventQueue();
   let time = 0;
   let timer = queue.push(time);
@@ -96,7 +100,7 @@ test("timers that are set and cancelled for ever do not fill the memory", (t) =>
   t.true(queue.slotsUsed < 1_000, `${queue.slotsUsed} slots for one pending timer`);
 });
 
-test("a slot taken out keeps its number when it is queued again", (t) => {
+test("a popped slot keeps its number when it is requeued", (t) => {
   const queue = new EventQueue();
   const held = queue.push(1);
   t.is(queue.pop(), held);

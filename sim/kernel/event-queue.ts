@@ -1,58 +1,70 @@
 /**
- * The pending events of a run, ordered by (time, order of asking): a binary heap over typed arrays.
+ * A priority queue of pending events, ordered by (time, insertion order) and implemented as a
+ * binary heap over typed arrays.
  *
- * An event is a slot: a small whole number that its owner uses as an index into columns of its own,
- * and that is given out again once released. Typed arrays, because a heap of objects (tinyqueue, heap-js)
- * costs two to five times as much; flatqueue has them too, but does not order events of one instant.
+ * An event is identified by a slot: a small integer that the caller uses to index its own arrays,
+ * and that is reused after release. A heap of objects (tinyqueue, heap-js) costs two to five times
+ * as much. flatqueue also uses typed arrays, but does not keep simultaneous events in order.
  */
 
-const smallest = 64;
+const initialCapacity = 64;
 
 export class EventQueue {
-  /** Entries in the heap, cancelled ones included. */
+  /** The number of heap entries, including canceled ones. */
   private size = 0;
-  /** Time and order of asking, side by side: two children of an entry share a cache line. */
-  private keys = new Float64Array(2 * smallest);
-  private slots = new Int32Array(smallest);
+  /**
+   * Interleaved (time, sequence number) pairs, so that the two children of an entry share a cache
+   * line.
+   */
+  private keys = new Float64Array(2 * initialCapacity);
+  private slots = new Int32Array(initialCapacity);
   private asked = 0;
 
-  /** By slot: 1 when it was cancelled and still lies in the heap. */
-  private dead = new Uint8Array(smallest);
+  /** Indexed by slot: 1 if the event was canceled but is still in the heap. */
+  private dead = new Uint8Array(initialCapacity);
   private deadCount = 0;
   private slotCount = 0;
-  private free = new Int32Array(smallest);
+  private free = new Int32Array(initialCapacity);
   private freeCount = 0;
 
-  /** Events that will come up. */
+  /** The number of queued events that have not been canceled. */
   get pending(): number {
     return this.size - this.deadCount;
   }
 
-  /** Every slot ever given out is below this: how long the owner's columns must be. */
+  /**
+   * An exclusive upper bound on all slots allocated so far. The caller's arrays must be at least
+   * this long.
+   */
   get slotsUsed(): number {
     return this.slotCount;
   }
 
-  /** Queues an event in a new slot. Events of one time come up in the order they were pushed. */
+  /**
+   * Queues an event and returns its slot. Events with equal times are popped in insertion order.
+   */
   push(time: number): number {
     const slot = this.freeCount > 0 ? this.free[--this.freeCount]! : this.newSlot();
     this.insert(time, slot);
     return slot;
   }
 
-  /** Queues a slot again that `pop` has given back and that was not released. */
+  /** Requeues a slot that `pop` returned and that has not been released. */
   requeue(time: number, slot: number): void {
     this.insert(time, slot);
   }
 
-  /** The event will not come up. Its slot is released when its time comes, or earlier. */
+  /**
+   * Cancels an event. Its slot is released when it reaches the top of the heap or the heap is
+   * compacted.
+   */
   cancel(slot: number): void {
     this.dead[slot] = 1;
     this.deadCount++;
-    if (this.deadCount > smallest && this.deadCount * 2 > this.size) this.compact();
+    if (this.deadCount > initialCapacity && this.deadCount * 2 > this.size) this.compact();
   }
 
-  /** When the next event is due; Infinity if there is none. */
+  /** Returns the time of the next event, or Infinity if the queue is empty. */
   nextTime(): number {
     while (this.size > 0) {
       const slot = this.slots[0]!;
@@ -63,7 +75,10 @@ export class EventQueue {
     return Number.POSITIVE_INFINITY;
   }
 
-  /** Takes the next event out; -1 if there is none. Release its slot once it has been handled. */
+  /**
+   * Removes the next event and returns its slot, or -1 if the queue is empty. Release the slot
+   * after handling the event.
+   */
   pop(): number {
     if (this.nextTime() === Number.POSITIVE_INFINITY) return -1;
     const slot = this.slots[0]!;
@@ -75,7 +90,7 @@ export class EventQueue {
     this.free[this.freeCount++] = slot;
   }
 
-  /** Visits the slots that will come up, in no particular order. */
+  /** Visits the slot of every pending event, in no particular order. */
   forEach(visit: (slot: number) => void): void {
     for (let at = 0; at < this.size; at++) {
       const slot = this.slots[at]!;
@@ -87,12 +102,13 @@ export class EventQueue {
     if (this.size === this.slots.length) this.growHeap();
     const { keys, slots } = this;
     let at = this.size++;
-    // The newest of equal times goes last, so only strictly later parents sink.
+    // A new entry goes after entries with the same time, so it only passes parents that are
+    // strictly later.
     while (at > 0) {
       const parent = (at - 1) >> 1;
-      const above = keys[2 * parent]!;
-      if (above <= time) break;
-      keys[2 * at] = above;
+      const parentTime = keys[2 * parent]!;
+      if (parentTime <= time) break;
+      keys[2 * at] = parentTime;
       keys[2 * at + 1] = keys[2 * parent + 1]!;
       slots[at] = slots[parent]!;
       at = parent;
@@ -107,7 +123,7 @@ export class EventQueue {
     if (last > 0) this.sink(0, this.keys[2 * last]!, this.keys[2 * last + 1]!, this.slots[last]!);
   }
 
-  /** Puts an entry at `at` or below it, wherever the order of the heap wants it. */
+  /** Sifts an entry down from index `start` until the heap order is restored. */
   private sink(start: number, time: number, order: number, slot: number): void {
     const { keys, slots, size } = this;
     let at = start;
@@ -135,7 +151,9 @@ export class EventQueue {
     slots[at] = slot;
   }
 
-  /** Drops the cancelled entries, so that memory follows what is pending, not what was asked. */
+  /**
+   * Removes canceled entries, so that memory use is proportional to the number of pending events.
+   */
   private compact(): void {
     const { keys, slots } = this;
     let kept = 0;
@@ -163,15 +181,15 @@ export class EventQueue {
 
   private newSlot(): number {
     if (this.slotCount === this.dead.length) {
-      this.dead = longer(this.dead, new Uint8Array(this.slotCount * 2));
-      this.free = longer(this.free, new Int32Array(this.slotCount * 2));
+      this.dead = copyInto(this.dead, new Uint8Array(this.slotCount * 2));
+      this.free = copyInto(this.free, new Int32Array(this.slotCount * 2));
     }
     return this.slotCount++;
   }
 
   private growHeap(): void {
-    this.keys = longer(this.keys, new Float64Array(this.size * 4));
-    this.slots = longer(this.slots, new Int32Array(this.size * 2));
+    this.keys = copyInto(this.keys, new Float64Array(this.size * 4));
+    this.slots = copyInto(this.slots, new Int32Array(this.size * 2));
   }
 }
 
@@ -179,8 +197,8 @@ interface Column {
   set(values: this): void;
 }
 
-/** `grown`, beginning with what `column` holds. */
-function longer<C extends Column>(column: C, grown: C): C {
+/** Copies `column` to the start of `grown` and returns `grown`. */
+function copyInto<C extends Column>(column: C, grown: C): C {
   grown.set(column);
   return grown;
 }

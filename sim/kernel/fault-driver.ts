@@ -1,13 +1,16 @@
 import type { Fault } from "./fault.ts";
 import type { MachineFaults } from "./hardware/machine-faults.ts";
 import type { Network } from "./hardware/network.ts";
-import { due } from "./pending-events.ts";
+import { eventKinds } from "./pending-events.ts";
 import type { RandomStream } from "./random/random.ts";
 import type { Run } from "./run.ts";
-import { noCause, noIndex, traced } from "./trace/trace.ts";
+import { noCause, noIndex, traceCodes } from "./trace/trace.ts";
 
-/** A fault in its run, with the slots of its edges while they are pending. */
-interface Scheduled {
+/**
+ * A scheduled fault. `begins` and `ends` hold the queue slots of its start and end events while
+ * they are pending.
+ */
+interface ScheduledFault {
   readonly fault: Fault;
   readonly label: number;
   readonly random: RandomStream;
@@ -16,12 +19,12 @@ interface Scheduled {
   inForce: boolean;
 }
 
-/** Begins and ends faults at their times. */
+/** Starts and ends faults at their scheduled times. */
 export class FaultDriver {
   private readonly run: Run;
   private readonly network: Network;
   private readonly machineFaults: MachineFaults;
-  private readonly faults: Scheduled[] = [];
+  private readonly faults: ScheduledFault[] = [];
 
   constructor(run: Run, network: Network, machineFaults: MachineFaults, faults: readonly Fault[]) {
     this.run = run;
@@ -30,7 +33,7 @@ export class FaultDriver {
     for (const fault of faults) this.add(fault);
   }
 
-  /** It begins at its time; at once, if that has passed. */
+  /** Schedules a fault. It starts immediately if its start time has passed. */
   add(fault: Fault): void {
     const { pending, now, recorder, streams, draws } = this.run;
     const index = this.faults.length;
@@ -39,9 +42,9 @@ export class FaultDriver {
       fault,
       label: recorder.labels.of(`${fault.name} ${fault.about}`),
       random: draws?.faultStream(index, stream) ?? stream,
-      begins: pending.add(Math.max(now, fault.from), due.faultBegins, index, noCause),
+      begins: pending.add(Math.max(now, fault.from), eventKinds.faultBegins, index, noCause),
       ends: Number.isFinite(fault.until)
-        ? pending.add(Math.max(now, fault.until), due.faultEnds, index, noCause)
+        ? pending.add(Math.max(now, fault.until), eventKinds.faultEnds, index, noCause)
         : undefined,
       inForce: false,
     });
@@ -52,7 +55,7 @@ export class FaultDriver {
     const { fault, label } = scheduled;
     scheduled.begins = undefined;
     scheduled.inForce = true;
-    this.run.begin(traced["fault begins"], noIndex, noIndex, label, noCause);
+    this.run.begin(traceCodes["fault begins"], noIndex, noIndex, label, noCause);
     this.run.observers.fault(fault, "begin", this.run.now);
     this.chooseFilters();
     fault.begin?.(this.machineFaults);
@@ -63,13 +66,13 @@ export class FaultDriver {
     const { fault, label } = scheduled;
     scheduled.ends = undefined;
     scheduled.inForce = false;
-    this.run.begin(traced["fault ends"], noIndex, noIndex, label, noCause);
+    this.run.begin(traceCodes["fault ends"], noIndex, noIndex, label, noCause);
     this.run.observers.fault(fault, "end", this.run.now);
     this.chooseFilters();
     fault.end?.(this.machineFaults);
   }
 
-  /** Ends what is in force, calls off what is to come, and gets every machine to run. */
+  /** Ends all active faults, cancels future ones, and restarts or resumes every machine. */
   endAll(): void {
     for (const [index, scheduled] of this.faults.entries()) {
       const { begins, ends, inForce } = scheduled;
@@ -82,7 +85,7 @@ export class FaultDriver {
     this.machineFaults.heal();
   }
 
-  /** The fault being begun or ended, in words. */
+  /** Returns the name and target of the fault at `index`. */
   describe(index: number): string {
     const { fault } = this.faults[index]!;
     return `${fault.name} ${fault.about}`;

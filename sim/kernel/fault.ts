@@ -1,63 +1,75 @@
 /**
- * The contract of faults. A fault has a beginning and an end; while it lasts it may filter
- * messages, or act on machines, disks and clocks. Faults name zones, machines and links, never
- * "the leader", so that every system meets the same faults.
+ * The fault injection interface. A fault has a start time and an end time. While active, it can
+ * filter messages or act on machines, disks and clocks. Faults target zones, machines and links,
+ * never "the leader", so that every system can be tested with the same faults.
  */
 
 import type { RandomStream } from "./random/random.ts";
 import type { Duration, SimTime } from "./time.ts";
 
 /**
- * What becomes of a message. Every fault in force adds its part: one `drop` is enough, delays add
- * up, copies add up.
+ * The combined effect of all active faults on one message. Any fault can drop the message; delays
+ * and duplicates are summed.
  */
 export interface DeliveryVerdict {
   drop: boolean;
   delay: Duration;
-  /** Extra deliveries. */
+  /** The number of duplicate deliveries. */
   copies: number;
-  /** The message may overtake, and be overtaken by, others on its link. */
+  /** If true, the message may be reordered with other messages on its link. */
   unordered: boolean;
 }
 
-/** What a fault may do to the world. Names that do not exist are refused before the run starts. */
+/**
+ * The actions available to a fault. Unknown machine and zone names are rejected before the run
+ * starts.
+ */
 export interface FaultActions {
   readonly now: SimTime;
-  /** All machines of a zone, in the order of the topology. */
+  /** Returns all machines in a zone, in topology order. */
   machinesIn(zone: string): readonly string[];
   zoneOf(machine: string): string;
   crash(machine: string): void;
-  /** Starts a crashed machine again, from its disk. */
+  /** Restarts a crashed machine, which recovers from its disk. */
   restart(machine: string): void;
   pause(machine: string): void;
   resume(machine: string): void;
-  /** Empties the disks of a machine's roles. */
+  /** Erases the disk contents of every role on the machine. */
   wipe(machine: string): void;
-  /** What a crash does to records not yet flushed; `drawn` keeps a prefix drawn by the kernel. */
+  /** Sets what a crash does to unflushed records. `drawn` keeps a random prefix of them. */
   unsynced(machine: string, keep: "drawn" | "nothing" | "torn"): void;
-  /** While on, the disk says "flushed" and a crash proves it a lie. */
+  /**
+   * While enabled, the disk acknowledges flushes without making the data durable, so a crash loses
+   * it.
+   */
   lieAboutFlush(machine: string, on: boolean): void;
-  /** Multiplies the disk's times; 1 is ordinary. */
+  /** Multiplies disk latency by `factor`; 1 is normal speed. */
   slowDisk(machine: string, factor: number): void;
-  /** Adds to the reading of the machine's clock. */
+  /** Adds an offset to the machine's clock. */
   jumpClock(machine: string, by: Duration): void;
-  /** The machine's clock gains this many µs per second; 0 is ordinary. */
+  /** Makes the machine's clock gain this many µs per second; 0 means no drift. */
   driftClock(machine: string, partsPerMillion: number): void;
 }
 
 export interface Fault {
-  /** The file's name: "zone-outage". */
+  /** The fault type, which matches its file name, such as "zone-outage". */
   readonly name: string;
-  /** What it concerns, for the report's lane: "a", "storage-a", "a | b, c". */
+  /** The target of the fault, as shown in the report's timeline: "a", "storage-a", "a | b, c". */
   readonly about: string;
   readonly from: SimTime;
   readonly until: SimTime;
-  /** Machine and zone names it mentions, so that a typing error is refused. */
+  /**
+   * The machines and zones that the fault refers to, listed so that misspelled names can be
+   * rejected.
+   */
   readonly machines: readonly string[];
   readonly zones: readonly string[];
   begin?(world: FaultActions): void;
   end?(world: FaultActions): void;
-  /** Called for every message sent while the fault lasts; adds its part to the verdict. */
+  /**
+   * Called for every message sent while the fault is active. It updates `verdict` with the fault's
+   * effect.
+   */
   filter?(
     from: Endpoint,
     to: Endpoint,
@@ -65,11 +77,11 @@ export interface Fault {
     random: RandomStream,
     now: SimTime,
   ): void;
-  /** @deprecated The name is `filter`. */
+  /** @deprecated Use `filter`. */
   judge?: Fault["filter"];
 }
 
-/** One end of a link, as faults see it. */
+/** One end of a network link. */
 export interface Endpoint {
   readonly machine: string;
   readonly zone: string;

@@ -2,7 +2,7 @@ import test from "ava";
 import fc from "fast-check";
 import { Fifo } from "./fifo.ts";
 
-test("any mix of pushes and shifts comes out as from an array", (t) => {
+test("any sequence of pushes and shifts matches an array", (t) => {
   const script = fc.array(fc.oneof(fc.nat(), fc.constant("shift" as const)), { maxLength: 200 });
   const agrees = fc.property(script, (commands) => {
     const [fifo, list] = [new Fifo<number>(), [] as number[]];
@@ -19,7 +19,7 @@ test("any mix of pushes and shifts comes out as from an array", (t) => {
   t.notThrows(() => fc.assert(agrees, { seed: 1, numRuns: 300 }));
 });
 
-test("a cleared queue is empty and goes on working", (t) => {
+test("a cleared queue is empty and still usable", (t) => {
   const fifo = new Fifo<string>();
   for (const item of ["a", "b", "c"]) fifo.push(item);
   fifo.clear();

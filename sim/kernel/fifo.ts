@@ -1,4 +1,4 @@
-/** A first-in-first-out queue that allocates only when it grows: a ring over an array. */
+/** A FIFO queue backed by a ring buffer. It allocates only when it grows. */
 export class Fifo<T> {
   private items: (T | undefined)[] = new Array<T | undefined>(4).fill(undefined);
   private head = 0;
@@ -9,7 +9,7 @@ export class Fifo<T> {
     this.items[(this.head + this.size++) & (this.items.length - 1)] = item;
   }
 
-  /** The oldest, taken out; the queue must not be empty. */
+  /** Removes and returns the oldest item. The queue must not be empty. */
   shift(): T {
     const item = this.items[this.head] as T;
     this.items[this.head] = undefined;
@@ -18,7 +18,7 @@ export class Fifo<T> {
     return item;
   }
 
-  /** Oldest first. */
+  /** Returns the items, oldest first. */
   toArray(): T[] {
     const all: T[] = [];
     for (let at = 0; at < this.size; at++) {

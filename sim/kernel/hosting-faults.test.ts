@@ -1,21 +1,21 @@
 import test from "ava";
 import {
-  g,
+  createScriptedRole,
+  fingerprintAllModes,
   guest,
-  hosted,
+  guestAddress,
   hostGuest,
-  printsOfAllModes,
-  scripted,
-  told,
+  readGuestLog,
+  simulateHosting,
 } from "./hosting.test-helper.ts";
 import { constant } from "./random/distribution.ts";
 import type { Role } from "./role.ts";
 import {
   address,
+  createTestRole,
   fault,
   simulate,
-  sketch,
-  type Word,
+  type TestMessage,
   type WordEffects,
 } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
@@ -28,8 +28,8 @@ const crashed = (from: number, until: number) =>
     (world) => world.restart("on-a"),
   );
 
-/** Hosts a guest when told so, and only then: a restart does not repeat it. */
-const host = sketch({
+/** Hosts a guest only on request, so a restart does not host it again. */
+const host = createTestRole({
   name: "host",
   handle: (_, event, effects) => {
     if (event.kind === "message" && event.message.kind === "host") hostGuest(effects);
@@ -41,61 +41,64 @@ const tell =
   (effects: WordEffects): void =>
     effects.send(address(to), { kind, n });
 
-/** From another machine, 1 ms away: host a guest, have it save a word, ask it something later. */
-const director = scripted({
+/**
+ * Runs on a machine 1 ms away. It requests a guest, has the guest save a record, and sends it a
+ * message later.
+ */
+const director = createScriptedRole({
   1: tell("a", "host"),
   3: tell("g", "save", 1),
   12: tell("g", "lost"),
   29: tell("g", "hello"),
 });
 
-test("a hosted role outlives crashes of its machine, with its setup and its disk", (t) => {
-  const simulation = hosted({ a: host, c: director }, 11, { faults: [crashed(10, 20)] });
-  t.is(told(simulation), undefined, "down");
+test("a hosted role survives machine crashes with its setup and disk", (t) => {
+  const simulation = simulateHosting({ a: host, c: director }, 11, { faults: [crashed(10, 20)] });
+  t.is(readGuestLog(simulation), undefined, "down");
   simulation.runUntil(at(ms(40)));
-  t.deepEqual(told(simulation), ["start again with 1", "30 hello 0"]);
-  t.is(simulation.world.at(g)?.starts, 2);
+  t.deepEqual(readGuestLog(simulation), ["start again with 1", "30 hello 0"]);
+  t.is(simulation.world.at(guestAddress)?.starts, 2);
   t.is(simulation.world.traffic().dropped, 1);
 });
 
-test("a wipe takes the disk of a hosted role, not the role", (t) => {
+test("a wipe erases the disk of a hosted role but keeps the role", (t) => {
   const wiped = fault(15, 16, (world) => world.wipe("on-a"));
   const faults = [crashed(10, 20), wiped];
-  const simulation = hosted({ a: host, c: director }, 40, { faults });
-  t.deepEqual(told(simulation), ["start again with ", "30 hello 0"]);
+  const simulation = simulateHosting({ a: host, c: director }, 40, { faults });
+  t.deepEqual(readGuestLog(simulation), ["start again with ", "30 hello 0"]);
 });
 
-test("what a hosted role has not flushed is lost in a crash as with any other", (t) => {
+test("a hosted role loses unflushed records in a crash, like any other role", (t) => {
   const keepNothing = fault(0, 1, (world) => world.unsynced("on-a", "nothing"));
   const machine = { flush: constant(ms(8)) };
   const faults = [keepNothing, crashed(10, 20)];
-  const simulation = hosted({ a: host, c: director }, 40, { faults, machine });
-  t.deepEqual(told(simulation), ["start again with ", "30 hello 0"]);
+  const simulation = simulateHosting({ a: host, c: director }, 40, { faults, machine });
+  t.deepEqual(readGuestLog(simulation), ["start again with ", "30 hello 0"]);
 });
 
-test("a crash before a role was hosted is none of its business", (t) => {
-  const late = scripted({ 9: tell("a", "host") });
-  const simulation = hosted({ a: host, c: late }, 20, { faults: [crashed(2, 4)] });
-  t.deepEqual(told(simulation), ["start anew with "]);
+test("a crash before a role was hosted does not count as a restart of that role", (t) => {
+  const late = createScriptedRole({ 9: tell("a", "host") });
+  const simulation = simulateHosting({ a: host, c: late }, 20, { faults: [crashed(2, 4)] });
+  t.deepEqual(readGuestLog(simulation), ["start anew with "]);
 });
 
-test("a role ended before a crash is not there after it", (t) => {
-  const short = scripted({ 1: tell("a", "host"), 5: tell("g", "leave") });
-  const simulation = hosted({ a: host, c: short }, 40, { faults: [crashed(10, 20)] });
-  t.is(told(simulation), undefined);
+test("a role that was unhosted before a crash does not come back after it", (t) => {
+  const short = createScriptedRole({ 1: tell("a", "host"), 5: tell("g", "leave") });
+  const simulation = simulateHosting({ a: host, c: short }, 40, { faults: [crashed(10, 20)] });
+  t.is(readGuestLog(simulation), undefined);
 });
 
-test("what a role hosts while its machine starts is started once", (t) => {
-  const eager = sketch({
+test("a role that is hosted during machine startup starts only once", (t) => {
+  const eager = createTestRole({
     start: (effects, { restarted }) => {
       if (!restarted) hostGuest(effects);
     },
   });
-  const simulation = hosted({ a: eager }, 1, { faults: [crashed(5, 6)] });
+  const simulation = simulateHosting({ a: eager }, 1, { faults: [crashed(5, 6)] });
   t.is(simulation.events, 2);
-  t.is(simulation.world.at(g)?.starts, 1);
+  t.is(simulation.world.at(guestAddress)?.starts, 1);
   simulation.runUntil(at(ms(10)));
-  t.is(simulation.world.at(g)?.starts, 2, "and again after a crash");
+  t.is(simulation.world.at(guestAddress)?.starts, 2, "and again after a crash");
 });
 
 interface Parent {
@@ -103,8 +106,8 @@ interface Parent {
   born: number;
 }
 
-/** A parent whose children's setups and disks are made of parts of its state. */
-const parent = sketch<Parent>({
+/** A parent role that builds its children's setups and disks from parts of its own state. */
+const parent = createTestRole<Parent>({
   name: "parent",
   start: (effects, { restarted }) => {
     effects.setTimer("next", ms(5), ms(9));
@@ -126,7 +129,7 @@ interface ChildSetup {
   readonly peers: readonly ReturnType<typeof address>[];
 }
 
-const child: Role<{ setup: ChildSetup; n: number }, Word, Word, ChildSetup> = {
+const child: Role<{ setup: ChildSetup; n: number }, TestMessage, TestMessage, ChildSetup> = {
   name: "child",
   start(_self, setup, { records }, _at, effects) {
     effects.persist({ kind: "entry", n: effects.pick(10) });
@@ -139,7 +142,7 @@ const child: Role<{ setup: ChildSetup; n: number }, Word, Word, ChildSetup> = {
   },
 };
 
-test("hosting is the same run in fast mode, in check mode and in a window", (t) => {
+test("hosting produces the same run in fast mode, check mode and a check window", (t) => {
   const run = (mode: Parameters<typeof simulate>[1] & object) => {
     const faults = [crashed(30, 33)];
     const simulation = simulate({ a: parent }, { hostable: [child], faults, ...mode });
@@ -148,13 +151,13 @@ test("hosting is the same run in fast mode, in check mode and in a window", (t) 
     t.is(simulation.world.playing(child).length, 3);
     return simulation;
   };
-  const [fast, ...others] = printsOfAllModes((mode) => run({ mode }));
+  const [fast, ...others] = fingerprintAllModes((mode) => run({ mode }));
   t.deepEqual(others, [fast, fast]);
 });
 
-test("check mode watches a hosted role, and what it was hosted with", (t) => {
+test("check mode covers a hosted role, its setup and its initial disk", (t) => {
   let hidden = 0;
-  const sly = sketch({
+  const sly = createTestRole({
     name: "guest",
     start: () => ({ n: 0 }),
     handle: (state: { n: number }) => {
@@ -162,30 +165,32 @@ test("check mode watches a hosted role, and what it was hosted with", (t) => {
     },
   });
   const options = { mode: "check", hostable: [sly] } as const;
-  const sender = scripted({ 1: hostGuest, 2: tell("g", "hello") });
-  t.throws(() => hosted({ a: sender }, 5, options), { message: /^g, run twice .* another state/ });
+  const sender = createScriptedRole({ 1: hostGuest, 2: tell("g", "hello") });
+  t.throws(() => simulateHosting({ a: sender }, 5, options), {
+    message: /^g, run twice .* another state/,
+  });
 
-  const meddler = sketch({
+  const meddler = createTestRole({
     start: (effects) => {
-      const disk: Word[] = [];
+      const disk: TestMessage[] = [];
       effects.setTimer("next", ms(1), ms(1));
-      effects.host({ address: g, role: "guest", setup: {}, disk });
+      effects.host({ address: guestAddress, role: "guest", setup: {}, disk });
       return { disk };
     },
-    handle: (state: { disk: Word[] }) => void state.disk.push({ kind: "mine" }),
+    handle: (state: { disk: TestMessage[] }) => void state.disk.push({ kind: "mine" }),
   });
   const checked = { mode: "check", hostable: [guest] } as const;
-  t.throws(() => hosted({ a: meddler }, 5, checked), {
+  t.throws(() => simulateHosting({ a: meddler }, 5, checked), {
     message: /^a changes what it may only read/,
   });
 });
 
-test("a host that asks for another role the second time is caught", (t) => {
+test("check mode detects a host that requests a different role on the second execution", (t) => {
   let hidden = 0;
-  const fickle = scripted({
+  const fickle = createScriptedRole({
     1: (effects) => effects.host({ address: address(`g${hidden++}`), role: "guest", setup: {} }),
   });
-  t.throws(() => hosted({ a: fickle }, 5, { mode: "check" }), {
+  t.throws(() => simulateHosting({ a: fickle }, 5, { mode: "check" }), {
     message: /^a, run twice on the same event, gives another effect 1: first .*"g0"/,
   });
 });

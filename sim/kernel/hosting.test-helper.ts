@@ -1,26 +1,26 @@
-/** For tests of roles that come and go: a host that acts by the clock, and its guest. */
+/** Test helpers for dynamically hosted roles: a scripted host and a guest role. */
 
 import type { AnyRole } from "./role.ts";
 import type { Simulation } from "./simulation.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
 import {
   address,
+  createTestRole,
   listener,
   simulate,
-  sketch,
-  type Word,
+  type TestMessage,
   type WordEffects,
 } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
 
-/** Where guests live. */
-export const g = address("g");
+/** The address of the guest role. */
+export const guestAddress = address("g");
 
 type Act = (effects: WordEffects) => void;
 
-/** A role that does something at certain times, in ms since its start. */
-export const scripted = (acts: Readonly<Record<number, Act>>) =>
-  sketch({
+/** Creates a role that performs actions at given times, in ms since it started. */
+export const createScriptedRole = (acts: Readonly<Record<number, Act>>) =>
+  createTestRole({
     name: "host",
     start: (effects) => {
       for (const time of Object.keys(acts)) {
@@ -33,8 +33,8 @@ export const scripted = (acts: Readonly<Record<number, Act>>) =>
   });
 
 /**
- * A role that lists how it started and what happened to it. Told "save 1" it writes that to disk,
- * told "alarm" it sets a timer of 5 ms, told "leave" it ends itself.
+ * A role that logs its start and its events. On "save 1" it writes that message to disk, on "alarm"
+ * it sets a 5 ms timer, and on "leave" it unhosts itself.
  */
 export const guest = listener({
   name: "guest",
@@ -44,16 +44,17 @@ export const guest = listener({
   handle: (_, event, effects) => {
     if (event.kind !== "message") return;
     const { kind } = event.message;
-    if (kind === "save") effects.persist(event.message as Word);
+    if (kind === "save") effects.persist(event.message as TestMessage);
     if (kind === "alarm") effects.setTimer("alarm", ms(5), ms(5));
-    if (kind === "leave") effects.unhost(g);
+    if (kind === "leave") effects.unhost(guestAddress);
   },
 });
 
-export const hostGuest: Act = (effects) => effects.host({ address: g, role: "guest", setup: {} });
+export const hostGuest: Act = (effects) =>
+  effects.host({ address: guestAddress, role: "guest", setup: {} });
 
-/** A simulation in which guests may be hosted, run until `until` ms. */
-export function hosted(
+/** Creates a simulation in which guests can be hosted, and runs it until `until` ms. */
+export function simulateHosting(
   roles: Readonly<Record<string, AnyRole>>,
   until: number,
   options: Parameters<typeof simulate>[1] = {},
@@ -63,12 +64,12 @@ export function hosted(
   return simulation;
 }
 
-/** What the guest has to tell; undefined if there is none. */
-export const told = (simulation: Simulation): readonly string[] | undefined =>
-  simulation.world.at(g, guest)?.state;
+/** Returns the guest's event log, or undefined if no guest is running. */
+export const readGuestLog = (simulation: Simulation): readonly string[] | undefined =>
+  simulation.world.at(guestAddress, guest)?.state;
 
-/** The fingerprints of one run in all modes. */
-export const printsOfAllModes = (run: (mode: SimulationOptions["mode"]) => Simulation) =>
+/** Returns the fingerprint of the same run in each mode. */
+export const fingerprintAllModes = (run: (mode: SimulationOptions["mode"]) => Simulation) =>
   (["fast", "check", { checkFrom: 3, checkUntil: 9 }] as const).map((mode) =>
     run(mode).fingerprints.states(),
   );

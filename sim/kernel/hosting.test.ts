@@ -1,68 +1,82 @@
 import test from "ava";
 import { InvariantViolation } from "./assert.ts";
-import { g, guest, hosted, hostGuest, scripted, told } from "./hosting.test-helper.ts";
+import {
+  createScriptedRole,
+  guest,
+  guestAddress,
+  hostGuest,
+  readGuestLog,
+  simulateHosting,
+} from "./hosting.test-helper.ts";
 import type { Step } from "./observer.ts";
 import { constant } from "./random/distribution.ts";
 import type { Role } from "./role.ts";
-import { address, simulate, sketch, type Word } from "./sketch.test-helper.ts";
+import { address, createTestRole, simulate, type TestMessage } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
-import { recordInWords } from "./trace/trace-text.ts";
+import { formatTraceRecord } from "./trace/trace-text.ts";
 
 const say =
   (kind: string, n?: number) =>
   (effects: Parameters<typeof hostGuest>[0]): void =>
-    effects.send(g, n === undefined ? { kind } : { kind, n });
+    effects.send(guestAddress, n === undefined ? { kind } : { kind, n });
 
-test("a hosted role starts at the same instant, as an event of its own, after the others", (t) => {
-  const host = scripted({
+test("a hosted role starts in its own event, at the same instant and after events already queued", (t) => {
+  const host = createScriptedRole({
     5: (effects) => {
       hostGuest(effects);
-      effects.send(g, { kind: "hello" });
+      effects.send(guestAddress, { kind: "hello" });
       effects.mark("hosted");
     },
   });
-  const simulation = hosted({ a: host }, 10, { keepTrace: true });
-  t.deepEqual([...simulation.trace!.records()].map(recordInWords), [
+  const simulation = simulateHosting({ a: host }, 10, { keepTrace: true });
+  t.deepEqual([...simulation.trace!.records()].map(formatTraceRecord), [
     "0.000 ms  a  start as host  (event 0)",
     "5.000 ms  a  timer 5  (event 1, after 0)",
     "5.000 ms  a  mark hosted  (after 1)",
     "5.000 ms  g  start as guest  (event 2, after 1)",
     "5.000 ms  g  hello from a  (event 3, after 1)",
   ]);
-  t.deepEqual(told(simulation), ["start anew with ", "5 hello"]);
-  t.is(simulation.world.at(g)?.machine, "on-a");
+  t.deepEqual(readGuestLog(simulation), ["start anew with ", "5 hello"]);
+  t.is(simulation.world.at(guestAddress)?.machine, "on-a");
 });
 
-test("a hosted role is given its setup, the same object if it was one, and its disk", (t) => {
+test("a hosted role receives its disk and its setup, and an existing setup keeps its identity", (t) => {
   const seen: unknown[] = [];
-  const child: Role<null, Word, Word, { readonly depth: number }> = {
+  const child: Role<null, TestMessage, TestMessage, { readonly depth: number }> = {
     name: "child",
     start(self, setup, disk, _at, effects) {
       seen.push([self, setup.depth, disk], setup);
       const next = address(`${self}+`);
-      // The first makes a setup of its own, its child hands on what it was given.
+      // The first role creates a new setup; its child passes on the setup that it received.
       if (self.length < 3) effects.host({ address: next, role: "child", setup, disk: [] });
       return null;
     },
     handle() {},
   };
-  const disk: Word[] = [{ kind: "entry", n: 1 }];
-  const host = scripted({
-    1: (effects) => effects.host({ address: g, role: "child", setup: { depth: 7 }, disk }),
+  const disk: TestMessage[] = [{ kind: "entry", n: 1 }];
+  const host = createScriptedRole({
+    1: (effects) =>
+      effects.host({ address: guestAddress, role: "child", setup: { depth: 7 }, disk }),
   });
   const simulation = simulate({ a: host }, { hostable: [child] });
   simulation.runUntil(at(ms(2)));
-  const survived = (records: readonly Word[]) => ({ records, torn: undefined, restarted: false });
+  const survived = (records: readonly TestMessage[]) => ({
+    records,
+    torn: undefined,
+    restarted: false,
+  });
   t.deepEqual(seen[0], ["g", 7, survived(disk)]);
   t.deepEqual(seen[2], ["g+", 7, survived([])]);
   t.is(seen[3], seen[1]);
-  t.deepEqual(simulation.world.at(g, child)?.disk, disk, "durable at once");
+  t.deepEqual(simulation.world.at(guestAddress, child)?.disk, disk, "durable at once");
 });
 
-test("what was sent before the role was hosted is dropped, what was sent after it arrives", (t) => {
-  const early = scripted({ 1: say("early"), 4.5: say("on the way"), 6: say("late") });
-  const simulation = hosted({ a: scripted({ 5: hostGuest }), b: early }, 10, { keepTrace: true });
-  t.deepEqual(told(simulation), ["start anew with ", "7 late"]);
+test("messages sent before a role is hosted are dropped, and later messages are delivered", (t) => {
+  const early = createScriptedRole({ 1: say("early"), 4.5: say("on the way"), 6: say("late") });
+  const simulation = simulateHosting({ a: createScriptedRole({ 5: hostGuest }), b: early }, 10, {
+    keepTrace: true,
+  });
+  t.deepEqual(readGuestLog(simulation), ["start anew with ", "7 late"]);
   t.deepEqual(
     { ...simulation.world.traffic() },
     {
@@ -74,17 +88,17 @@ test("what was sent before the role was hosted is dropped, what was sent after i
     },
   );
   const drops = [...simulation.trace!.records()].filter(({ kind }) => kind === "dropped");
-  t.deepEqual(drops.map(recordInWords), [
+  t.deepEqual(drops.map(formatTraceRecord), [
     "1.000 ms  g  dropped: early from b  (after 2)",
     "4.500 ms  g  dropped: on the way from b  (after 3)",
   ]);
 });
 
-test("only listed kinds can be hosted, and only where nobody is", (t) => {
-  const refusal = (act: Parameters<typeof scripted>[0][number], options = {}): string => {
+test("only hostable role types can be hosted, and only at a free address", (t) => {
+  const refusal = (act: Parameters<typeof createScriptedRole>[0][number], options = {}): string => {
     const error = t.throws(
       () => {
-        const simulation = simulate({ a: scripted({ 1: act }), b: guest }, options);
+        const simulation = simulate({ a: createScriptedRole({ 1: act }), b: guest }, options);
         simulation.runUntil(at(ms(2)));
       },
       { instanceOf: InvariantViolation },
@@ -108,71 +122,72 @@ test("only listed kinds can be hosted, and only where nobody is", (t) => {
     'a ends "b", where a role of on-b is, expected one of on-a',
   );
   t.is(
-    refusal((effects) => effects.unhost(g), some),
+    refusal((effects) => effects.unhost(guestAddress), some),
     'a ends "g", where no role is, expected one of on-a',
   );
 });
 
-test("hosting again what is hosted here already changes nothing", (t) => {
-  const twice = scripted({
+test("hosting a role that is already hosted on the same machine is a no-op", (t) => {
+  const twice = createScriptedRole({
     1: (effects) => {
       hostGuest(effects);
-      effects.send(g, { kind: "save", n: 7 });
+      effects.send(guestAddress, { kind: "save", n: 7 });
     },
-    5: (effects) => effects.host({ address: g, role: "guest", setup: { other: true }, disk: [1] }),
+    5: (effects) =>
+      effects.host({ address: guestAddress, role: "guest", setup: { other: true }, disk: [1] }),
     9: say("hello", 0),
   });
-  const simulation = hosted({ a: twice }, 20);
-  t.deepEqual(told(simulation), [
+  const simulation = simulateHosting({ a: twice }, 20);
+  t.deepEqual(readGuestLog(simulation), [
     "start anew with ",
     "1 save 7",
     "1 persisted save 7",
     "9 hello 0",
   ]);
-  t.is(simulation.world.at(g)?.starts, 1);
-  t.is(simulation.world.at(g)?.disk.length, 1);
+  t.is(simulation.world.at(guestAddress)?.starts, 1);
+  t.is(simulation.world.at(guestAddress)?.disk.length, 1);
 });
 
-test("an ended role leaves nothing: no timer, no disk, no completion, no message on the way", (t) => {
-  const host = scripted({
+test("unhosting a role discards its timers, disk, pending I/O and in-flight messages", (t) => {
+  const host = createScriptedRole({
     1: hostGuest,
     2: say("save", 1),
     3: say("alarm"),
     4.2: say("save", 2),
     5: (effects) => {
-      effects.unhost(g);
+      effects.unhost(guestAddress);
       hostGuest(effects);
     },
   });
-  const other = scripted({ 4.5: say("on the way"), 7: say("after") });
+  const other = createScriptedRole({ 4.5: say("on the way"), 7: say("after") });
   const machine = { flush: constant(ms(2)) };
-  const simulation = hosted({ a: host, b: other }, 4.9, { machine });
+  const simulation = simulateHosting({ a: host, b: other }, 4.9, { machine });
   const before = ["2 save 1", "3 alarm", "4 persisted save 1", "4.2 save 2"];
-  t.deepEqual(told(simulation)?.slice(1), before);
-  const old = simulation.world.at(g)!;
+  t.deepEqual(readGuestLog(simulation)?.slice(1), before);
+  const old = simulation.world.at(guestAddress)!;
   simulation.runUntil(at(ms(20)));
-  t.deepEqual(told(simulation), ["start anew with ", "8 after"]);
-  t.deepEqual(simulation.world.at(g)?.disk, []);
+  t.deepEqual(readGuestLog(simulation), ["start anew with ", "8 after"]);
+  t.deepEqual(simulation.world.at(guestAddress)?.disk, []);
   t.is(simulation.world.traffic().dropped, 1);
   t.false(old.up, "a view of the old role is not one of the new");
   t.is<unknown, undefined>(old.state, undefined);
 });
 
-test("hosted and ended by one handler, a role never starts", (t) => {
-  const host = scripted({
+test("a role that one handler both hosts and unhosts never starts", (t) => {
+  const host = createScriptedRole({
     1: (effects) => {
       hostGuest(effects);
-      effects.send(g, { kind: "hello" });
-      effects.unhost(g);
+      effects.send(guestAddress, { kind: "hello" });
+      effects.unhost(guestAddress);
     },
   });
-  const simulation = hosted({ a: host }, 5);
-  t.is(told(simulation), undefined);
+  const simulation = simulateHosting({ a: host }, 5);
+  t.is(readGuestLog(simulation), undefined);
   t.is(simulation.events, 2);
   t.is(simulation.world.traffic().dropped, 1);
 });
 
-test("a role that ends itself does so last, and observers see its last state", (t) => {
+test("a role that unhosts itself is removed after its other effects, and observers see its final state", (t) => {
   const seen: string[] = [];
   const observer = {
     onStep: (step: Step) => {
@@ -180,54 +195,63 @@ test("a role that ends itself does so last, and observers see its last state", (
       if (state !== undefined) seen.push(state.at(-1)!);
     },
   };
-  const host = scripted({ 1: hostGuest, 2: say("leave"), 3: say("anybody"), 4: hostGuest });
+  const host = createScriptedRole({
+    1: hostGuest,
+    2: say("leave"),
+    3: say("anybody"),
+    4: hostGuest,
+  });
   const options = { observers: [observer], keepTrace: true };
-  const simulation = hosted({ a: host }, 10, options);
+  const simulation = simulateHosting({ a: host }, 10, options);
   t.deepEqual(seen, ["start anew with ", "2 leave", "start anew with "]);
   const ends = [...simulation.trace!.records()].filter(({ kind }) => kind === "unhost");
-  t.deepEqual(ends.map(recordInWords), ["2.000 ms  g  ends as guest  (after 4)"]);
+  t.deepEqual(ends.map(formatTraceRecord), ["2.000 ms  g  ends as guest  (after 4)"]);
 });
 
-test("an address hosted again on another machine is reached there, at that machine's distance", (t) => {
+test("an address that is rehosted on another machine is reached with that machine's latency", (t) => {
   const far = {
     withinZone: constant(ms(1)),
     acrossZones: constant(ms(1)),
     pairs: { "zone-c>zone-b": constant(ms(3)) },
   };
   const roles = {
-    a: scripted({ 1: hostGuest, 10: (effects) => effects.unhost(g) }),
-    b: scripted({ 20: hostGuest, 25: say("next door") }),
-    c: scripted({ 5: say("one"), 15: say("nobody"), 21: say("two") }),
+    a: createScriptedRole({ 1: hostGuest, 10: (effects) => effects.unhost(guestAddress) }),
+    b: createScriptedRole({ 20: hostGuest, 25: say("next door") }),
+    c: createScriptedRole({ 5: say("one"), 15: say("nobody"), 21: say("two") }),
   };
-  const simulation = hosted(roles, 9, { network: far });
-  t.deepEqual(told(simulation), ["start anew with ", "6 one"]);
+  const simulation = simulateHosting(roles, 9, { network: far });
+  t.deepEqual(readGuestLog(simulation), ["start anew with ", "6 one"]);
   simulation.runUntil(at(ms(30)));
-  t.deepEqual(told(simulation), ["start anew with ", "24 two", "25 next door"]);
-  t.is(simulation.world.at(g)?.zone, "zone-b");
+  t.deepEqual(readGuestLog(simulation), ["start anew with ", "24 two", "25 next door"]);
+  t.is(simulation.world.at(guestAddress)?.zone, "zone-b");
 });
 
-test("draws of an address go on when it is hosted again, and do not repeat", (t) => {
-  const picker = sketch({
+test("the random stream of an address continues when it is rehosted, instead of repeating", (t) => {
+  const picker = createTestRole({
     name: "guest",
     start: (effects) => ({ pick: effects.pick(1_000_000) }),
   });
   const picks: number[] = [];
-  const host = scripted({ 1: hostGuest, 2: (effects) => effects.unhost(g), 3: hostGuest });
+  const host = createScriptedRole({
+    1: hostGuest,
+    2: (effects) => effects.unhost(guestAddress),
+    3: hostGuest,
+  });
   const simulation = simulate({ a: host }, { hostable: [picker] });
   for (const time of [1, 3]) {
     simulation.runUntil(at(ms(time)));
-    picks.push(simulation.world.at(g, picker)!.state.pick);
+    picks.push(simulation.world.at(guestAddress, picker)!.state.pick);
   }
   t.not(picks[0], picks[1]);
 });
 
-test("a run has as many addresses as its trace can tell apart", (t) => {
-  const babbler = sketch({
+test("the number of addresses in a run is limited by the trace format", (t) => {
+  const babbler = createTestRole({
     start: (effects) => {
       for (let n = 0; n < 65_535; n++) effects.send(address(`nobody-${n}`), { kind: "word" });
     },
   });
-  t.throws(() => hosted({ a: babbler }, 1), {
+  t.throws(() => simulateHosting({ a: babbler }, 1), {
     message: 'a run has at most 65535 addresses, "nobody-65534" is one more',
   });
 });

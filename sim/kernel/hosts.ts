@@ -1,16 +1,22 @@
 import { InvariantViolation } from "./assert.ts";
 import type { Network } from "./hardware/network.ts";
-import { due } from "./pending-events.ts";
+import { eventKinds } from "./pending-events.ts";
 import type { Address, AnyRole, Hosting } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { RoleRegistry } from "./role-registry.ts";
 import type { Run } from "./run.ts";
 import { asSetup } from "./topology.ts";
-import { noIndex, traced } from "./trace/trace.ts";
+import { noIndex, traceCodes } from "./trace/trace.ts";
 
-/** Roles that create others on their own machine, and end them. */
+/**
+ * Implements the `host` and `unhost` effects, with which a role creates and removes roles on its
+ * own machine.
+ */
 export class Hosts {
-  /** Who has asked for its own end, which comes when all else that it asked for is done. */
+  /**
+   * The role that has asked to unhost itself. It is removed after its other effects have been
+   * applied.
+   */
   leaving: RoleInstance | undefined;
   private readonly run: Run;
   private readonly registry: RoleRegistry;
@@ -24,41 +30,49 @@ export class Hosts {
     this.kinds = new Map(hostable.map((role) => [role.name, role]));
   }
 
-  host(by: RoleInstance, { address, role: name, setup, disk }: Required<Hosting>): void {
+  host(caller: RoleInstance, { address, role: name, setup, disk }: Required<Hosting>): void {
     const { pending, now, current } = this.run;
     const role = this.kinds.get(name);
     if (role === undefined) {
       const known = this.kinds.size === 0 ? "none" : [...this.kinds.keys()].join(", ");
       throw new InvariantViolation(
-        `${by.address} hosts a role "${name}", expected one of the hostable ones: ${known}`,
+        `${caller.address} tried to host role "${name}", expected one of the hostable roles: ${known}`,
       );
     }
-    const there = this.registry.find(address);
-    if (there !== undefined) {
-      // A role that replays its log after a crash asks again for what it has.
-      if (there.machine === by.machine && there.role === role) return;
-      throw new InvariantViolation(`${by.address} hosts "${address}", where a role is already`);
+    const existing = this.registry.find(address);
+    if (existing !== undefined) {
+      // A role that replays its log after a crash repeats host requests that have already been
+      // applied.
+      if (existing.machine === caller.machine && existing.role === role) return;
+      throw new InvariantViolation(
+        `${caller.address} tried to host a role at "${address}", but that address is in use`,
+      );
     }
-    const instance = this.registry.host({ address, role, setup: asSetup(setup), disk }, by.machine);
+    const instance = this.registry.host(
+      { address, role, setup: asSetup(setup), disk },
+      caller.machine,
+    );
     this.network.reconnect(instance);
-    const slot = pending.add(now, due.hosted, instance.index, current);
+    const slot = pending.add(now, eventKinds.hosted, instance.index, current);
     pending.epoch[slot] = instance.epoch;
   }
 
-  unhost(by: RoleInstance, address: Address): void {
+  unhost(caller: RoleInstance, address: Address): void {
     const instance = this.registry.find(address);
-    if (instance === undefined || instance.machine !== by.machine) {
+    if (instance === undefined || instance.machine !== caller.machine) {
       const actual =
-        instance === undefined ? "no role is" : `a role of ${instance.machine.name} is`;
+        instance === undefined
+          ? "no role exists there"
+          : `that role is on machine ${instance.machine.name}`;
       throw new InvariantViolation(
-        `${by.address} ends "${address}", where ${actual}, expected one of ${by.machine.name}`,
+        `${caller.address} tried to unhost "${address}", but ${actual}; expected a role on machine ${caller.machine.name}`,
       );
     }
-    if (instance === by) this.leaving = instance;
+    if (instance === caller) this.leaving = instance;
     else this.end(instance);
   }
 
-  /** Ends whoever has asked for its own end. */
+  /** Removes the role that asked to unhost itself. */
   letLeave(): void {
     const instance = this.leaving!;
     this.leaving = undefined;
@@ -68,7 +82,7 @@ export class Hosts {
   private end(instance: RoleInstance): void {
     const { recorder, now, current } = this.run;
     const label = recorder.labels.of(instance.role.name);
-    recorder.record(now, traced.unhost, instance.index, noIndex, label, current);
+    recorder.record(now, traceCodes.unhost, instance.index, noIndex, label, current);
     this.registry.unhost(instance);
   }
 }

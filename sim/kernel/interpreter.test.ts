@@ -1,9 +1,9 @@
 import test from "ava";
 import { constant, exponential } from "./random/distribution.ts";
-import { heard, listener, simulate } from "./sketch.test-helper.ts";
+import { listener, readEventLogs, simulate } from "./sketch.test-helper.ts";
 import { at, ms, seconds } from "./time.ts";
 
-test("a timer set again is replaced, and fires once", (t) => {
+test("setting a timer again replaces it, so it fires once", (t) => {
   const role = listener({
     start: (effects) => {
       effects.setTimer("t", ms(5), ms(5));
@@ -15,10 +15,10 @@ test("a timer set again is replaced, and fires once", (t) => {
   });
   const simulation = simulate({ a: role });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role), [["9 timer t"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["9 timer t"]]);
 });
 
-test("one role's records complete in the order asked", (t) => {
+test("a role's writes complete in the order requested", (t) => {
   const role = listener({
     start: (effects) => {
       for (let n = 0; n < 50; n++) effects.persist({ kind: "record", n });
@@ -28,13 +28,15 @@ test("one role's records complete in the order asked", (t) => {
   const machine = { flush: exponential({ mean: ms(5) }) };
   const simulation = simulate({ a: role }, { machine });
   simulation.runUntil(at(seconds(1)));
-  const order = heard(simulation, role)[0]!.map((line) => Number(line.split(" record ")[1]));
+  const order = readEventLogs(simulation, role)[0]!.map((line) =>
+    Number(line.split(" record ")[1]),
+  );
   t.deepEqual(order, [...order.keys()]);
   t.is(order.length, 50);
   t.is(simulation.world.playing(role)[0]?.disk.length, 50);
 });
 
-test("records take the time that the disk's bandwidth says", (t) => {
+test("write time depends on disk bandwidth", (t) => {
   const role = listener({
     start: (effects) => {
       effects.persist({ kind: "record", n: 1 }, 5_000);
@@ -45,5 +47,5 @@ test("records take the time that the disk's bandwidth says", (t) => {
   const machine = { flush: constant(ms(1)), diskBandwidth: 1_000_000 };
   const simulation = simulate({ a: role }, { machine });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role), [["6 persisted record 1", "11 persisted record 2"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["6 persisted record 1", "11 persisted record 2"]]);
 });

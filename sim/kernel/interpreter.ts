@@ -2,13 +2,13 @@ import { assertNever } from "./assert.ts";
 import type { EffectBuffer } from "./effect-buffer.ts";
 import type { Network } from "./hardware/network.ts";
 import type { Hosts } from "./hosts.ts";
-import { due } from "./pending-events.ts";
+import { eventKinds } from "./pending-events.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { Duration } from "./time.ts";
-import { noIndex, traced } from "./trace/trace.ts";
+import { noIndex, traceCodes } from "./trace/trace.ts";
 
-/** Does what a handler asked for, in the order in which it asked. */
+/** Applies the effects that a handler requested, in order. */
 export class Interpreter {
   private readonly run: Run;
   private readonly network: Network;
@@ -70,14 +70,14 @@ export class Interpreter {
     const done = Math.max(instance.log.lastDone, instance.machine.disk.flushed(now, bytes, draws));
     instance.log.lastDone = done;
     instance.log.append(record, checkpoint);
-    const slot = pending.add(done, due.flushed, instance.index, current);
+    const slot = pending.add(done, eventKinds.flushed, instance.index, current);
     pending.epoch[slot] = instance.epoch;
   }
 
   private fetch(instance: RoleInstance, ticket: number): void {
     const { pending, now, current, draws } = this.run;
     const done = instance.machine.disk.read(now, draws);
-    const slot = pending.add(done, due.fetched, instance.index, current);
+    const slot = pending.add(done, eventKinds.fetched, instance.index, current);
     pending.epoch[slot] = instance.epoch;
     pending.value[slot] = ticket;
   }
@@ -92,7 +92,12 @@ export class Interpreter {
     }
     const { clock } = instance.machine;
     const target = clock.count(now) + wait;
-    const slot = pending.add(clock.whenCounted(target, now), due.timer, instance.index, current);
+    const slot = pending.add(
+      clock.whenCounted(target, now),
+      eventKinds.timer,
+      instance.index,
+      current,
+    );
     pending.value[slot] = target;
     pending.what[slot] = timer;
     instance.timers.set(timer, slot);
@@ -109,7 +114,7 @@ export class Interpreter {
     const { recorder, observers, now, current } = this.run;
     const label = recorder.labels.of(name);
     recorder.countMark(label);
-    recorder.record(now, traced.mark, instance.index, noIndex, label, current);
+    recorder.record(now, traceCodes.mark, instance.index, noIndex, label, current);
     observers.mark(instance.address, name, now);
   }
 }

@@ -1,12 +1,17 @@
 import test from "ava";
-import { guest, hostGuest, printsOfAllModes, scripted } from "./hosting.test-helper.ts";
+import {
+  createScriptedRole,
+  fingerprintAllModes,
+  guest,
+  hostGuest,
+} from "./hosting.test-helper.ts";
 import type { Observer } from "./observer.ts";
 import type { Address } from "./role.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
 import { address, fault, simulate, type WordEffects } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
 import { type Placement, place } from "./topology.ts";
-import { recordInWords } from "./trace/trace-text.ts";
+import { formatTraceRecord } from "./trace/trace-text.ts";
 
 const say =
   (to: string, kind: string, n = 0) =>
@@ -24,13 +29,18 @@ const lazily = (name: string, disk: Placement["disk"] = []): Placement => ({
   lazy: true,
 });
 
-/** Somebody who acts by the clock at a, and lazy guests 1 ms away. */
+/** Creates a simulation with a scripted role at address a and lazy guests 1 ms away. */
 function world(
-  acts: Parameters<typeof scripted>[0],
+  acts: Parameters<typeof createScriptedRole>[0],
   lazy: readonly Placement[],
   options: Partial<SimulationOptions> = {},
 ) {
-  const director = { address: address("a"), machine: "on-a", role: scripted(acts), setup: {} };
+  const director = {
+    address: address("a"),
+    machine: "on-a",
+    role: createScriptedRole(acts),
+    setup: {},
+  };
   return simulate({}, { machines: zones, placements: [...lazy, director], ...options });
 }
 
@@ -45,11 +55,11 @@ const crashed = (from: number, until: number) =>
     (world) => world.restart("on-b"),
   );
 
-test("a lazy role starts when the first message reaches it, as an event of its own", (t) => {
+test("a lazy role starts in its own event when its first message arrives", (t) => {
   const lazy = [lazily("x", [{ kind: "entry", n: 4 }]), lazily("y")];
   const simulation = world({ 5: say("x", "hello") }, lazy, { keepTrace: true });
   simulation.runUntil(at(ms(10)));
-  t.deepEqual([...simulation.trace!.records()].map(recordInWords), [
+  t.deepEqual([...simulation.trace!.records()].map(formatTraceRecord), [
     "0.000 ms  a  start as host  (event 0)",
     "5.000 ms  a  timer 5  (event 1, after 0)",
     "6.000 ms  x  start as guest  (event 2, after 1)",
@@ -59,7 +69,7 @@ test("a lazy role starts when the first message reaches it, as an event of its o
   t.is(simulation.world.at(address("y")), undefined);
 });
 
-test("the message that makes a role start is on its way until the role has it", (t) => {
+test("the message that starts a lazy role counts as in flight until the role handles it", (t) => {
   const books: string[] = [];
   const accountant: Observer = {
     onStep(_step, world) {
@@ -72,7 +82,7 @@ test("the message that makes a role start is on its way until the role has it", 
   t.deepEqual(books, ["0 = 0 + 0 + 0", "1 = 0 + 0 + 1", "1 = 0 + 0 + 1", "1 = 1 + 0 + 0"]);
 });
 
-test("thirty thousand lazy roles cost no event, and no place in the trace", (t) => {
+test("30,000 unused lazy roles produce no events and no trace entries", (t) => {
   const lazy = Array.from({ length: 30_000 }, (_, n) => lazily(`x${n}`));
   const simulation = world({ 1: say("x77", "hello") }, lazy, { keepTrace: true });
   simulation.runUntil(at(ms(10)));
@@ -81,7 +91,7 @@ test("thirty thousand lazy roles cost no event, and no place in the trace", (t) 
   t.is(simulation.world.playing(guest).length, 1);
 });
 
-test("after a crash those that had started start again, and the others stay lazy", (t) => {
+test("after a crash, lazy roles that had started restart and the others stay lazy", (t) => {
   const acts = { 1: say("x", "save", 1), 30: say("y", "hello") };
   const simulation = world(acts, [lazily("y"), lazily("x")], { faults: [crashed(10, 20)] });
   simulation.runUntil(at(ms(29)));
@@ -95,7 +105,7 @@ test("after a crash those that had started start again, and the others stay lazy
   );
 });
 
-test("a message that is lost on its way starts nobody", (t) => {
+test("a lost message does not start a lazy role", (t) => {
   const acts = { 12: say("x", "lost"), 19.5: say("x", "lost"), 30: say("x", "hello") };
   const simulation = world(acts, [lazily("x")], { faults: [crashed(10, 20)] });
   simulation.runUntil(at(ms(29)));
@@ -106,7 +116,7 @@ test("a message that is lost on its way starts nobody", (t) => {
   t.is(simulation.world.at(address("x"))?.starts, 1);
 });
 
-test("a wipe empties the disks of lazy roles too", (t) => {
+test("a wipe also erases the disks of lazy roles", (t) => {
   const wiped = fault(10, 11, (world) => world.wipe("on-b"));
   const disk = [{ kind: "entry", n: 4 }];
   const acts = { 1: say("x", "hello"), 20: say("y", "hello") };
@@ -116,7 +126,7 @@ test("a wipe empties the disks of lazy roles too", (t) => {
   t.deepEqual(told(simulation, "y")?.[0], "start anew with ");
 });
 
-test("where a lazy role waits, nobody can be hosted from elsewhere; but it can be ended", (t) => {
+test("the address of an unstarted lazy role cannot be hosted from another machine, but can be unhosted", (t) => {
   const here = { ...lazily("g"), machine: "on-a" };
   const acts = { 1: hostGuest };
   t.throws(() => world(acts, [lazily("g")], { hostable: [guest] }).runUntil(at(ms(2))), {
@@ -132,7 +142,7 @@ test("where a lazy role waits, nobody can be hosted from elsewhere; but it can b
   t.is(simulation.world.traffic().dropped, 1);
 });
 
-test("lazy roles give the same run in fast mode, in check mode and in a window", (t) => {
+test("lazy roles produce the same run in fast mode, check mode and a check window", (t) => {
   const acts = {
     1: say("x", "save", 1),
     2: say("x", "alarm"),
@@ -140,7 +150,7 @@ test("lazy roles give the same run in fast mode, in check mode and in a window",
     30: say("y", "alarm"),
   };
   const lazy = [place({ ...lazily("x"), setup: {} }), place({ ...lazily("y"), setup: {} })];
-  const [fast, ...others] = printsOfAllModes((mode) => {
+  const [fast, ...others] = fingerprintAllModes((mode) => {
     const simulation = world(acts, lazy, { mode, faults: [crashed(10, 20)] });
     simulation.runUntil(at(ms(50)));
     t.deepEqual(told(simulation, "y"), ["start again with 2", "31 alarm 0", "36 timer alarm"]);

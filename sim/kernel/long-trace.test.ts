@@ -2,7 +2,7 @@ import test from "ava";
 import { scratchInMemory } from "./scratch.test-helper.ts";
 import { Trace } from "./trace/trace.ts";
 
-test("a trace that is mostly outside memory has the same records", (t) => {
+test("a trace that is mostly spilled to scratch storage has the same records", (t) => {
   const scratch = scratchInMemory(1);
   const [held, long] = [new Trace([], []), new Trace([], [], scratch)];
   const count = 200_000;
@@ -20,7 +20,7 @@ test("a trace that is mostly outside memory has the same records", (t) => {
   for (let index = 0; index < 100; index += 1) t.deepEqual(other.next(), one.next());
 });
 
-test("an instant is found in a long trace, be it in memory or not", (t) => {
+test("lookup by time works in a long trace, whether in memory or spilled", (t) => {
   const trace = new Trace([], [], scratchInMemory(1));
   const count = 200_000;
   // Three records at each instant.

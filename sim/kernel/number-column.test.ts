@@ -12,7 +12,7 @@ for (const [what, values] of Object.entries({
   "fractions first": [0.5, none, 1],
   "minus nothing": [0, -0, 1],
 })) {
-  test(`a column gives back ${what}`, (t) => {
+  test(`a column round-trips ${what}`, (t) => {
     const column = new NumberColumn(values.length);
     for (const [row, value] of values.entries()) column.put(row, value);
     t.deepEqual(

@@ -1,13 +1,13 @@
-/** Stands for NaN among whole numbers. */
-const none = -2_147_483_648;
+/** The sentinel that represents NaN in an Int32Array. */
+const nanSentinel = -2_147_483_648;
 
 /**
- * A column of numbers, filled from the first row on and as narrow as what is in it: one number for all
- * rows, 32 bits a row for whole numbers and NaN, or 64.
+ * A column of numbers that is filled in row order and uses the smallest representation that fits: a
+ * single value if all rows are equal, 32 bits per row for integers and NaN, and 64 bits otherwise.
  */
 export class NumberColumn {
   private readonly length: number;
-  /** In every row, as long as there are no `rows`. */
+  /** The value of every row while `rows` is undefined. */
   private same = Number.NaN;
   private rows: Int32Array | Float64Array | undefined;
 
@@ -19,24 +19,28 @@ export class NumberColumn {
     if (this.rows === undefined) {
       if (row === 0) this.same = value;
       if (Object.is(value, this.same)) return;
-      this.rows = isNarrow(this.same) ? new Int32Array(this.length) : new Float64Array(this.length);
-      this.rows.fill(narrow(this.rows, this.same), 0, row);
+      this.rows = fitsInInt32(this.same)
+        ? new Int32Array(this.length)
+        : new Float64Array(this.length);
+      this.rows.fill(encodeValue(this.rows, this.same), 0, row);
     }
-    if (this.rows instanceof Int32Array && !isNarrow(value)) {
-      this.rows = Float64Array.from(this.rows, (each) => (each === none ? Number.NaN : each));
+    if (this.rows instanceof Int32Array && !fitsInInt32(value)) {
+      this.rows = Float64Array.from(this.rows, (each) =>
+        each === nanSentinel ? Number.NaN : each,
+      );
     }
-    this.rows[row] = narrow(this.rows, value);
+    this.rows[row] = encodeValue(this.rows, value);
   }
 
   at(row: number): number {
     if (this.rows === undefined) return this.same;
     const value = this.rows[row]!;
-    return value === none && this.rows instanceof Int32Array ? Number.NaN : value;
+    return value === nanSentinel && this.rows instanceof Int32Array ? Number.NaN : value;
   }
 }
 
-const isNarrow = (value: number): boolean =>
-  Number.isNaN(value) || ((value | 0) === value && value !== none && !Object.is(value, -0));
+const fitsInInt32 = (value: number): boolean =>
+  Number.isNaN(value) || ((value | 0) === value && value !== nanSentinel && !Object.is(value, -0));
 
-const narrow = (rows: Int32Array | Float64Array, value: number): number =>
-  Number.isNaN(value) && rows instanceof Int32Array ? none : value;
+const encodeValue = (rows: Int32Array | Float64Array, value: number): number =>
+  Number.isNaN(value) && rows instanceof Int32Array ? nanSentinel : value;

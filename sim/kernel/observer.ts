@@ -1,6 +1,6 @@
 /**
- * What observers of a run may see, and when they are told. They see everything and change nothing;
- * a run is the same whether or not anybody looks.
+ * The observer interface. Observers can read all simulation state but cannot change it, so a run is
+ * identical with or without them.
  */
 
 import type { Fault } from "./fault.ts";
@@ -8,44 +8,51 @@ import type { Address, AnyMessage, Effect, Event, Role } from "./role.ts";
 import type { LocalTime, SimTime } from "./time.ts";
 
 /**
- * One running role, as observers may see it: everything, read-only. Once the role has ended, a view
- * that was kept stays down for ever, whoever may be hosted at its address.
+ * A read-only view of one running role. After the role is unhosted, a retained view stays down
+ * permanently, even if another role is hosted at the same address.
  */
 export interface RoleView<State, DiskRecord> {
   readonly address: Address;
   readonly machine: string;
   readonly zone: string;
   readonly state: Readonly<State>;
-  /** What its disk would certainly hold if its machine crashed now, oldest first. */
+  /** The records that are guaranteed to survive a crash at this moment, oldest first. */
   readonly disk: readonly DiskRecord[];
-  /** What the machine's clock says now. */
+  /** The current reading of the machine's clock. */
   readonly clock: LocalTime;
-  /** On a paused machine it is "up": the clock runs, and it will act again. */
+  /** A role on a paused machine counts as up, because its clock is running and it will resume. */
   readonly up: boolean;
-  /** How often this role has been started, from 1. */
+  /** The number of times this role has started; 1 after the first start. */
   readonly starts: number;
 }
 
-/** Messages since the start: every one sent (or copied) is delivered, dropped, or still in flight. */
+/**
+ * Message counts since the start of the run. Every sent or duplicated message is delivered, dropped
+ * or in flight.
+ */
 export interface Traffic {
   readonly sent: number;
   readonly copied: number;
   readonly delivered: number;
   readonly dropped: number;
-  /** Counted from the queue itself, not from the other four. */
+  /** Counted directly from the event queue, not derived from the other four counts. */
   readonly inFlight: number;
 }
 
 export interface World {
   readonly now: SimTime;
   /**
-   * All running roles of this kind, in the order of placement; lazy and hosted ones behind them, in
-   * the order in which their addresses were first of use. Valid until the next event.
+   * Returns all running instances of `role` in placement order, followed by lazy and hosted
+   * instances in the order in which their addresses were first used. The result is valid until the
+   * next event.
    */
   playing<S, M extends AnyMessage, R, Setup>(role: Role<S, M, R, Setup>): readonly RoleView<S, R>[];
-  /** The role at this address, if it is running: started, and its machine up since. */
+  /**
+   * Returns the role at this address if it is running, that is, it has started and its machine has
+   * not crashed since.
+   */
   at(address: Address): RoleView<unknown, unknown> | undefined;
-  /** The same, if it plays `role`. */
+  /** Like `at(address)`, but only if the instance is of type `role`. */
   at<S, M extends AnyMessage, R, Setup>(
     address: Address,
     role: Role<S, M, R, Setup>,
@@ -53,7 +60,10 @@ export interface World {
   traffic(): Traffic;
 }
 
-/** Who moved, on what, and what it asked for. Valid only during the call. */
+/**
+ * The role that handled an event, the event, and the resulting effects. Valid only during the
+ * observer call.
+ */
 export interface Move<State, Message, DiskRecord> {
   readonly who: RoleView<State, DiskRecord>;
   /** Undefined for a start or restart. */
@@ -61,36 +71,36 @@ export interface Move<State, Message, DiskRecord> {
   readonly effects: readonly Effect<Message, DiskRecord>[];
 }
 
-/** One event, handled. */
+/** One handled event. */
 export interface Step {
-  /** Who moved, whatever it plays. The same object for as long as the role lives. */
+  /** The role that handled the event. The view is the same object for the lifetime of the role. */
   readonly who: RoleView<unknown, unknown>;
-  /** Of the event, as in the trace. */
+  /** The event number, as in the trace. */
   readonly number: number;
-  /** Who moved, if it plays `role`. */
+  /** Returns the typed details of this step if it was taken by an instance of `role`. */
   by<S, M extends AnyMessage, R, Setup>(role: Role<S, M, R, Setup>): Move<S, M, R> | undefined;
 }
 
-/** One message, as it reached its end. A message that was copied reaches several. */
+/** The outcome of one message. A duplicated message produces several records. */
 export interface MessageRecord {
   readonly sentAt: SimTime;
-  /** When it was handled or dropped. */
+  /** The time at which the message was handled or dropped. */
   readonly now: SimTime;
   readonly from: Address;
   readonly to: Address;
   readonly message: AnyMessage;
   readonly fate: "delivered" | "dropped" | "copy";
-  /** Number of the event that handled it; undefined for the dropped. */
+  /** The number of the event that handled the message, or undefined if it was dropped. */
   readonly event: number | undefined;
 }
 
 export type MachineChange = "crash" | "restart" | "pause" | "resume" | "wipe";
 
-/** Told of a run while it goes on. What is handed over is valid only during the call. */
+/** Callbacks that are invoked during a run. Their arguments are valid only during the call. */
 export interface Observer {
-  /** After every event that a role handled, and every start. */
+  /** Called after a role starts or handles an event. */
   onStep?(step: Step, world: World): void;
-  /** A role noted a fact. */
+  /** Called when a role reports a fact with `effects.note`. */
   onNote?(from: Address, fact: AnyMessage, now: SimTime): void;
   onMark?(from: Address, name: string, now: SimTime): void;
   onMessage?(record: MessageRecord): void;

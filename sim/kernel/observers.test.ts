@@ -1,9 +1,9 @@
 import test from "ava";
 import type { Observer } from "./observer.ts";
-import { address, fault, simulate, sketch } from "./sketch.test-helper.ts";
+import { address, createTestRole, fault, simulate } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
 
-test("observers are told of steps, marks, notes, messages, faults and machines", (t) => {
+test("observers are notified of steps, coverage marks, notes, messages, faults and machine changes", (t) => {
   const told: string[] = [];
   const observer: Observer = {
     onStep: (step) => {
@@ -19,13 +19,13 @@ test("observers are told of steps, marks, notes, messages, faults and machines",
     onFault: ({ name }, phase, now) => told.push(`${name} ${phase} ${now}`),
     onMachine: (machine, change, now) => told.push(`${machine} ${change} ${now}`),
   };
-  const noter = sketch({
+  const noter = createTestRole({
     handle: (_, event, effects) => {
       effects.note({ kind: `saw-${event.kind}` });
       effects.mark("noted");
     },
   });
-  const sender = sketch({
+  const sender = createTestRole({
     start: (effects) => {
       effects.send(address("b"), { kind: "hello" });
       effects.setTimer("again", ms(2), ms(2));

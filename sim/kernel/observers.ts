@@ -3,26 +3,31 @@ import type { MachineChange, MessageRecord, Observer, Step, World } from "./obse
 import type { Address, AnyMessage } from "./role.ts";
 import type { SimTime } from "./time.ts";
 
-type Told<Method extends keyof Observer> = (Observer & Required<Pick<Observer, Method>>)[];
+type ObserversWith<Method extends keyof Observer> = (Observer & Required<Pick<Observer, Method>>)[];
 
-/** All observers of a run, by what they want to be told, so that nobody is asked in vain. */
+/**
+ * The observers of a run, grouped by the callbacks they implement, so that dispatch skips the
+ * others.
+ */
 export class Observers {
-  readonly steps: Told<"onStep">;
-  readonly notes: Told<"onNote">;
-  readonly marks: Told<"onMark">;
-  readonly messages: Told<"onMessage">;
-  readonly faults: Told<"onFault">;
-  readonly machines: Told<"onMachine">;
+  readonly steps: ObserversWith<"onStep">;
+  readonly notes: ObserversWith<"onNote">;
+  readonly marks: ObserversWith<"onMark">;
+  readonly messages: ObserversWith<"onMessage">;
+  readonly faults: ObserversWith<"onFault">;
+  readonly machines: ObserversWith<"onMachine">;
 
   constructor(observers: readonly Observer[]) {
-    const wanting = <Method extends keyof Observer>(method: Method): Told<Method> =>
-      observers.filter((observer) => observer[method] !== undefined) as Told<Method>;
-    this.steps = wanting("onStep");
-    this.notes = wanting("onNote");
-    this.marks = wanting("onMark");
-    this.messages = wanting("onMessage");
-    this.faults = wanting("onFault");
-    this.machines = wanting("onMachine");
+    const selectWithMethod = <Method extends keyof Observer>(
+      method: Method,
+    ): ObserversWith<Method> =>
+      observers.filter((observer) => observer[method] !== undefined) as ObserversWith<Method>;
+    this.steps = selectWithMethod("onStep");
+    this.notes = selectWithMethod("onNote");
+    this.marks = selectWithMethod("onMark");
+    this.messages = selectWithMethod("onMessage");
+    this.faults = selectWithMethod("onFault");
+    this.machines = selectWithMethod("onMachine");
   }
 
   step(step: Step, world: World): void {

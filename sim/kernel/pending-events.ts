@@ -1,9 +1,9 @@
 import { EventQueue } from "./event-queue.ts";
 
-/** Kinds of pending events. Numbers, because they live in a typed array. */
-export const due = {
+/** The kinds of pending events. They are numbers because they are stored in a typed array. */
+export const eventKinds = {
   message: 1,
-  /** A message whose service by the processor is complete. */
+  /** A message whose processor service time has elapsed. */
   served: 2,
   timer: 3,
   flushed: 4,
@@ -15,44 +15,55 @@ export const due = {
   hosted: 9,
 } as const;
 
-/** Flags of a message. */
-export const isCopy = 1;
-export const isUnordered = 2;
+/** Message flags. */
+export const duplicateFlag = 1;
+export const unorderedFlag = 2;
 
 /**
- * The event queue with what each event is about, in columns by slot: a pending event is no object,
- * so millions of them leave the garbage collector nothing to do.
+ * The event queue and the details of each event, stored in arrays indexed by slot. Pending events
+ * are not objects, so millions of them add no garbage collection load.
  */
 export class PendingEvents {
   readonly queue = new EventQueue();
-  /** One of `due`. */
+  /** A value of `eventKinds`. */
   kind = new Uint8Array(64);
   flags = new Uint8Array(64);
-  /** Index of the link (messages), of the role instance, of the machine (starts), or of the fault. */
+  /** The index of the link (for messages), role instance, machine (for starts) or fault. */
   who = new Int32Array(64);
-  /** The instance's epoch when it was asked for: after a crash, a restart or its end it is void. */
+  /**
+   * The instance's epoch when the event was scheduled. A crash, restart or unhost changes the epoch
+   * and invalidates the event.
+   */
   epoch = new Int32Array(64);
-  /** Number of the event that caused it. */
+  /** The number of the event that caused this one. */
   cause = new Uint32Array(64);
-  /** Messages: when sent. Timers: when due on the machine's own count. Fetches: the ticket. */
+  /**
+   * For a message, the send time. For a timer, the deadline on the machine's monotonic clock. For a
+   * fetch, the ticket.
+   */
   value = new Float64Array(64);
-  /** Served messages: how long the machine had been paused in all when they were admitted. */
+  /**
+   * For a served message, the machine's total paused time when the processor admitted the message.
+   */
   stalled = new Float64Array(64);
   /** The message, or the timer's name. */
   what: unknown[] = new Array<unknown>(64).fill(undefined);
 
-  /** Queues an event; the caller fills the columns that its kind needs. */
-  add(time: number, kind: number, who: number, cause: number): number {
+  /**
+   * Queues an event and returns its slot. The caller fills in the arrays that this kind of event
+   * needs.
+   */
+  add(time: number, kind: number, targetIndex: number, cause: number): number {
     const slot = this.queue.push(time);
     if (slot >= this.kind.length) this.grow();
     this.kind[slot] = kind;
     this.flags[slot] = 0;
-    this.who[slot] = who;
+    this.who[slot] = targetIndex;
     this.cause[slot] = cause;
     return slot;
   }
 
-  /** Gives a handled slot back. */
+  /** Releases the slot of a handled event. */
   release(slot: number): void {
     this.what[slot] = undefined;
     this.queue.release(slot);
@@ -60,10 +71,10 @@ export class PendingEvents {
 
   private grow(): void {
     const length = this.kind.length * 2;
-    const { kind, flags, who, epoch, cause, value, stalled } = this;
+    const { kind, flags, who: targetIndex, epoch, cause, value, stalled } = this;
     (this.kind = new Uint8Array(length)).set(kind);
     (this.flags = new Uint8Array(length)).set(flags);
-    (this.who = new Int32Array(length)).set(who);
+    (this.who = new Int32Array(length)).set(targetIndex);
     (this.epoch = new Int32Array(length)).set(epoch);
     (this.cause = new Uint32Array(length)).set(cause);
     (this.value = new Float64Array(length)).set(value);

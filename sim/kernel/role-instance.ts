@@ -8,8 +8,8 @@ import type { Address, AnyRole, Survived } from "./role.ts";
 import { RoleInstanceView } from "./role-instance-view.ts";
 import type { Run } from "./run.ts";
 
-/** Who comes to an address. */
-export interface Occupant {
+/** Describes the role to create at an address. */
+export interface RoleInstanceSpec {
   readonly address: Address;
   readonly role: AnyRole;
   readonly setup: unknown;
@@ -17,7 +17,7 @@ export interface Occupant {
   readonly lazy?: true;
 }
 
-/** A role in its place, with all that it owns: its state, its timers, its part of the disk. */
+/** A role placed on a machine, together with its state, timers and on-disk log. */
 export class RoleInstance {
   readonly index: number;
   readonly address: Address;
@@ -25,37 +25,42 @@ export class RoleInstance {
   readonly setup: unknown;
   readonly machine: Machine;
   readonly log: DiskLog;
-  /** It starts with the first message delivered to it. */
+  /** If true, the role starts when its first message is delivered. */
   readonly lazy: boolean;
-  /** False once the role has ended. */
+  /** False after the role has been unhosted. */
   present = true;
-  /** It has a state: it was started, and its machine has not crashed since. */
+  /** True if the role has started and its machine has not crashed since. */
   started = false;
-  /** Undefined while it is not started. */
+  /** Undefined unless `started` is true. */
   state: unknown;
-  /** Check mode's second opinion on the state; undefined in fast mode. */
+  /** Check mode's independent copy of the state. Undefined in fast mode. */
   shadow: Shadow | undefined;
   starts = 0;
-  /** Changes with every crash and restart, and its end: what was asked for in an earlier one is void. */
+  /**
+   * Incremented on every crash, restart and unhost. Events scheduled in an earlier epoch are
+   * discarded.
+   */
   epoch: number;
-  /** Slots of the pending timers, by name. */
+  /** The queue slots of pending timers, by timer name. */
   readonly timers = new Map<string, number>();
-  /** Links that begin here, by where they end. */
+  /** Outgoing links, by destination address. */
   readonly links: Map<Address, Link>;
   private readonly run: Run;
   private shown: RoleView<unknown, unknown> | undefined;
-  // Made when first drawn from: most roles of a large table never draw.
+  // The streams are created on first use, because most roles of a large table never need random
+  // numbers.
   private drawnDelays: RandomStream | undefined;
   private drawnPicks: RandomStream | undefined;
   private readonly crashesBefore: number;
 
   /**
-   * `earlier` is the role that was hosted at this address before. Its index, links and streams pass
-   * on to this one: the same address is the same name in the trace, and draws go on, not again.
+   * `earlier` is the role that was previously hosted at this address. This instance inherits its
+   * index, links and random streams, so the address keeps its identity in the trace and the streams
+   * continue instead of repeating.
    */
   constructor(
     index: number,
-    occupant: Occupant,
+    occupant: RoleInstanceSpec,
     machine: Machine,
     run: Run,
     crashesBefore = 0,
@@ -76,19 +81,19 @@ export class RoleInstance {
     this.run = run;
   }
 
-  /** As observers see it: one object for as long as the role is there. */
+  /** The view for observers. It is the same object for the lifetime of the role. */
   get view(): RoleView<unknown, unknown> {
     this.shown ??= new RoleInstanceView(this, this.run);
     return this.shown;
   }
 
-  /** Where its timers' delays are drawn from. */
+  /** The random stream for timer delays. */
   get delays(): RandomStream {
     this.drawnDelays ??= this.run.streams(`timer/${this.address}`);
     return this.drawnDelays;
   }
 
-  /** Where its picks are drawn from. */
+  /** The random stream for `effects.pick`. */
   get picks(): RandomStream {
     if (this.drawnPicks === undefined) {
       const stream = this.run.streams(`pick/${this.address}`);
@@ -97,13 +102,16 @@ export class RoleInstance {
     return this.drawnPicks;
   }
 
-  /** What it finds at the start that is under way. */
+  /** Returns the disk contents to pass to the current start. */
   survived(): Survived<unknown> {
     const restarted = this.starts > 1 || this.machine.crashes > this.crashesBefore;
     return { restarted, ...this.log.survived() };
   }
 
-  /** Loses what is not on disk; that what is pending is void now, the epoch says. */
+  /**
+   * Discards volatile state and cancels timers. Other pending events are invalidated by the epoch
+   * change.
+   */
   stop(run: Run): void {
     for (const slot of this.timers.values()) run.pending.queue.cancel(slot);
     this.timers.clear();

@@ -1,21 +1,27 @@
 import { InvariantViolation } from "./assert.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { Address } from "./role.ts";
-import { type Occupant, RoleInstance } from "./role-instance.ts";
+import { RoleInstance, type RoleInstanceSpec } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { Placement } from "./topology.ts";
 import { noIndex } from "./trace/trace.ts";
 
 /**
- * Which role is at which address: the role instances of a run, which grow as roles come to be. A lazy role has none before
- * something is sent to it; until then it is a line in a table.
+ * Maps addresses to role instances. A lazy role is instantiated only when a message is first sent
+ * to it; until then, only its placement is stored.
  */
 export class RoleRegistry {
-  /** By index; undefined for an address that was written to before anybody had it. */
+  /**
+   * Instances by index. An entry is undefined if a message was sent to the address before any role
+   * had it.
+   */
   readonly instances: (RoleInstance | undefined)[] = [];
   readonly machines: ReadonlyMap<string, Machine>;
   private readonly run: Run;
-  /** Never shrinks: an index is one address for the whole run, as the trace has it. */
+  /**
+   * Entries are never removed, because the trace identifies an address by its index for the whole
+   * run.
+   */
   private readonly indices = new Map<Address, number>();
   private readonly waiting = new Map<Address, Placement>();
 
@@ -28,13 +34,16 @@ export class RoleRegistry {
     }
   }
 
-  /** The last role at this address, if it has come to be. */
+  /** Returns the most recent instance at this address, without instantiating a lazy role. */
   at(address: Address): RoleInstance | undefined {
     const index = this.indices.get(address);
     return index === undefined ? undefined : this.instances[index];
   }
 
-  /** The role at this address; a lazy one comes to be. Undefined if there is none, or no longer. */
+  /**
+   * Returns the role at this address, instantiating it if it is lazy. Returns undefined if there is
+   * none or it was unhosted.
+   */
   find(address: Address): RoleInstance | undefined {
     const placement = this.waiting.get(address);
     if (placement === undefined) {
@@ -46,12 +55,12 @@ export class RoleRegistry {
     return this.put(machine.wiped ? { ...placement, disk: [] } : placement, machine);
   }
 
-  /** A new role on a machine that is up. Nobody must have the address. */
-  host(occupant: Occupant, machine: Machine): RoleInstance {
+  /** Creates a role on a running machine. The address must be free. */
+  host(occupant: RoleInstanceSpec, machine: Machine): RoleInstance {
     return this.put(occupant, machine, machine.crashes);
   }
 
-  /** Nobody is at the address of the instance from now on. */
+  /** Removes the instance and frees its address. */
   unhost(instance: RoleInstance): void {
     const { instances } = instance.machine;
     instance.stop(this.run);
@@ -61,14 +70,14 @@ export class RoleRegistry {
     this.run.generation++;
   }
 
-  /** The number that stands for an address in the trace. */
+  /** Returns the index that identifies an address in the trace, allocating one if needed. */
   indexOf(address: Address): number {
     const known = this.indices.get(address);
     if (known !== undefined) return known;
     const { roles } = this.run.recorder;
     if (roles.length >= noIndex) {
       throw new InvariantViolation(
-        `a run has at most ${noIndex} addresses, "${address}" is one more`,
+        `cannot add address "${address}": a run supports at most ${noIndex} addresses`,
       );
     }
     this.indices.set(address, roles.length);
@@ -76,7 +85,7 @@ export class RoleRegistry {
     return roles.push(address) - 1;
   }
 
-  private put(occupant: Occupant, machine: Machine, crashesBefore = 0): RoleInstance {
+  private put(occupant: RoleInstanceSpec, machine: Machine, crashesBefore = 0): RoleInstance {
     const index = this.indexOf(occupant.address);
     const instance = new RoleInstance(
       index,

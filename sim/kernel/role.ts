@@ -1,28 +1,29 @@
 /**
- * The contract between protocol code and everything else.
+ * The interface between protocol code and the simulator.
  *
- * A protocol is a set of roles. A role is a pair of functions over a state that it alone owns: it
- * is told events, and writes down what it wants done. It reaches no clock, no network, no disk and
- * no randomness except through these types, so one code runs fast, runs checked (`check-mode/checked.ts`),
- * replays, and can be searched.
+ * A protocol is a set of roles. A role is an actor: a pair of functions over private state that
+ * receive events and request effects. A role accesses the clock, network, disk and randomness only
+ * through these types, so the same code can run in fast mode, run in check mode
+ * (`check-mode/checked.ts`), be replayed and be searched.
  *
- * Why `fetch` exists: if reads took no time, a lease could never run out during one. Why `note` does:
- * clients say what they asked and got, so no observer has to guess histories from messages.
+ * `fetch` exists because a lease could never expire during a read if reads took no time. `note`
+ * exists so that clients can report their requests and responses, and observers need not
+ * reconstruct histories from messages.
  */
 
 import type { Duration, LocalTime } from "./time.ts";
 
-/** Where messages go: one role running on some machine. A machine may run several. */
+/** The destination of a message: one role on a machine. A machine can run several roles. */
 export type Address = string & { readonly brand: "Address" };
 
-/** Every message names its kind, so that traces and switches can tell them apart. */
+/** Every message has a `kind`, which traces and switch statements use to distinguish messages. */
 export interface AnyMessage {
   readonly kind: string;
 }
 
 /**
- * Everything that can happen to a role. `at` is its machine's clock, never the simulation's.
- * Valid only during the call: take from it what you need, do not keep it.
+ * An input to a role. `at` is the time on the machine's clock, not simulation time. The event
+ * object is valid only during the call, so copy the fields you need instead of keeping it.
  */
 export type Event<Message, DiskRecord> = { readonly at: LocalTime } & (
   | { readonly kind: "message"; readonly from: Address; readonly message: Message }
@@ -31,7 +32,10 @@ export type Event<Message, DiskRecord> = { readonly at: LocalTime } & (
   | { readonly kind: "fetched"; readonly ticket: number }
 );
 
-/** Everything a role can ask for. Plain data: tests compare it, the kernel interprets it. */
+/**
+ * An action that a role requests. Effects are plain data, which tests can compare and the kernel
+ * interprets.
+ */
 export type Effect<Message, DiskRecord> =
   | {
       readonly kind: "send";
@@ -54,87 +58,99 @@ export type Effect<Message, DiskRecord> =
   | ({ readonly kind: "host" } & Required<Hosting>)
   | { readonly kind: "unhost"; readonly address: Address };
 
-/** A role that another one creates, on its own machine. */
+/** Describes a role that another role creates on its own machine. */
 export interface Hosting {
   readonly address: Address;
-  /** Name of one of the kinds that `SimulationOptions.hostable` lists. */
+  /** The name of a role listed in `SimulationOptions.hostable`. */
   readonly role: string;
-  /** As in a placement: plain data, from now on never changed. */
+  /**
+   * The role's configuration, as in a placement. It must be plain data and must not be modified
+   * afterward.
+   */
   readonly setup: object;
-  /** Records that its disk holds before its first start, durable at once. Default: none. */
+  /** Durable records that are on the role's disk before its first start. Defaults to none. */
   readonly disk?: readonly unknown[];
 }
 
-/** What a handler asks of the kernel. Nothing happens until the handler returns. */
+/** The actions that a handler can request. The kernel applies them after the handler returns. */
 export interface Effects<Message, DiskRecord> {
-  /** `bytes` is the size on the wire: it takes the time that the link's bandwidth says. */
+  /**
+   * Sends a message. `bytes` is its size on the wire, which determines the transfer time at the
+   * link's bandwidth.
+   */
   send(to: Address, message: Message, bytes?: number): void;
   /**
-   * Appends to this role's log on disk and flushes it. Completes as a `persisted` event, or never,
-   * if the machine crashes first. One role's records complete in the order asked.
+   * Appends a record to this role's on-disk log and flushes it. A `persisted` event reports
+   * completion, unless the machine crashes first. A role's writes complete in the order requested.
    */
   persist(record: DiskRecord, bytes?: number): void;
   /**
-   * Like `persist`, but once durable the record takes the place of every record asked before it:
-   * how a log on disk is truncated below a snapshot.
+   * Like `persist`, but once the record is durable it replaces all earlier records. Use it to
+   * truncate the log after a snapshot.
    */
   checkpoint(record: DiskRecord, bytes?: number): void;
-  /** Reads a page from disk; completes as a `fetched` event with the same ticket. */
+  /** Reads a page from disk. A `fetched` event with the same ticket reports completion. */
   fetch(ticket: number): void;
   /**
-   * The kernel draws the delay from [min, max]: protocols own no randomness. A timer that has this
-   * name already is replaced, and will not fire.
+   * Sets a timer with a delay that the kernel draws from [min, max], since protocols have no random
+   * source of their own. An existing timer with the same name is replaced and does not fire.
    */
   setTimer(timer: string, min: Duration, max: Duration): void;
   cancelTimer(timer: string): void;
-  /** A whole number in [0, count), drawn by the kernel from this role's own stream. */
+  /** Returns a random integer in [0, count) from this role's random stream. */
   pick(count: number): number;
-  /** Leaves a name in the trace, so that a test can require this line to have been reached. */
+  /**
+   * Records a coverage mark in the trace, so that a test can require that this line was reached.
+   */
   mark(name: string): void;
-  /** Hands observers a fact as plain data, such as an entry of the history. */
+  /** Reports a plain-data fact to observers, such as a history entry. */
   note(fact: AnyMessage): void;
   /**
-   * Creates a role on the machine of the one that asks. It starts at the same instant, as an event
-   * of its own, after this handler's effects; messages sent from here on reach it. From then on it
-   * is a role like any other: it outlives crashes of its machine with its setup and its disk, and a
-   * wipe empties its disk. Who hosts what its machine hosts already, by the same kind, changes
-   * nothing: so a log may be replayed. An InvariantViolation if no such kind may be created, or if
-   * somebody else has the address.
+   * Creates a role on the caller's machine. The new role starts at the same instant, in its own
+   * event, after this handler's effects, and receives messages sent after this call. It then
+   * behaves like any other role: its setup and disk survive crashes, and a wipe erases its disk.
+   * Hosting the same role type at the same address on the same machine again is a no-op, so a log
+   * can be replayed safely. Throws InvariantViolation if the role type is not hostable or another
+   * role has the address.
    */
   host(hosting: Hosting): void;
   /**
-   * Ends a role on the machine of the one that asks, for good: its state, timers, disk and pending
-   * completions are gone, and messages that have not reached it are dropped. Its address is free to
-   * be hosted again. Who ends itself does so last, after all else that its handler asks for. An
-   * InvariantViolation if no role has this address on this machine.
+   * Permanently removes a role from the caller's machine. Its state, timers, disk and pending I/O
+   * are discarded, undelivered messages to it are dropped, and its address becomes free. A role
+   * that unhosts itself is removed after the handler's other effects. Throws InvariantViolation if
+   * this machine has no role at the address.
    */
   unhost(address: Address): void;
 }
 
-/** What a role finds on its disk when it starts. */
+/** The disk contents that a role recovers when it starts. */
 export interface Survived<DiskRecord> {
-  /** Whole records, oldest first; a checkpoint, if there is one, comes first. */
+  /** The intact records, oldest first. A checkpoint, if any, is the first record. */
   readonly records: readonly DiskRecord[];
-  /** A record that a power cut tore: its checksum is wrong. Sound code does not use it. */
+  /**
+   * A record that a power failure left partially written, with a bad checksum. Correct code ignores
+   * it.
+   */
   readonly torn: DiskRecord | undefined;
   /**
-   * False only at the very first start, if the machine has not crashed before it: since the run
-   * began, or since the role was hosted. An empty disk that was always empty can so be told from
-   * one that may have lost something.
+   * False only on the role's first start, and only if the machine has not crashed since the run
+   * began or the role was hosted. This distinguishes a disk that was always empty from one that may
+   * have lost data.
    */
   readonly restarted: boolean;
 }
 
 /**
- * Protocol code. `handle` may change `state` and write `effects`, and touch nothing else: the same
- * state and event always give the same state and effects. State is plain data (objects, arrays,
- * Map, Set). Messages and records are plain data, never changed once written.
+ * An actor that implements part of a protocol. `handle` may modify `state` and call `effects`, and
+ * must have no other side effects: the same state and event must always produce the same new state
+ * and effects. State is plain data (objects, arrays, Map, Set). Messages and records are plain data
+ * and are immutable once sent or persisted.
  */
 export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
   readonly name: string;
   /**
-   * First start and restart are one path; `disk.restarted` tells them apart. `setup` is what an operator's configuration file would
-   * say: it outlives crashes and wipes.
+   * Called on both the first start and restarts; `disk.restarted` distinguishes them. `setup` is
+   * the equivalent of a configuration file and survives crashes and wipes.
    */
   start(
     self: Address,
@@ -148,12 +164,15 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
     event: Event<Message, DiskRecord>,
     effects: Effects<Message, DiskRecord>,
   ): void;
-  /** Processor time that handling this message takes; absent means none. */
+  /** Returns the processor time needed to handle this message. Defaults to zero. */
   serviceTime?(message: Message, setup: Setup): Duration;
-  /** A message or record in the paper's words, for traces. Absent: its fields, in their order. */
+  /**
+   * Formats a message or record for traces, using the paper's terms. By default, its fields are
+   * listed in order.
+   */
   describe?(message: Message | DiskRecord): string;
 }
 
-/** A role of any kind: what lists of mixed roles hold. */
+/** A role of any type, for lists that mix role types. */
 // biome-ignore lint/suspicious/noExplicitAny: a list of roles forgets their types; `playing(role)` gives them back.
 export type AnyRole = Role<any, any, any, any>;

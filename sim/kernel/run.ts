@@ -6,20 +6,26 @@ import type { SimTime } from "./time.ts";
 import type { Recorder } from "./trace/recorder.ts";
 import { noCause } from "./trace/trace.ts";
 
-/** What all parts of one run share: the clock, what is pending, who is told. */
+/**
+ * The state shared by all kernel components in one run: the clock, the pending events and the
+ * observers.
+ */
 export class Run {
   now = 0 as SimTime;
-  /** Events so far: the number of the next one. */
+  /** The number of events so far, which is also the number of the next event. */
   events = 0;
-  /** Number of the event being handled: the cause of all that happens now. */
+  /**
+   * The number of the event being handled. It is recorded as the cause of everything that the event
+   * schedules.
+   */
   current: number = noCause;
-  /** Changes whenever a running role stops: its machine crashes, or it ends. */
+  /** Incremented whenever a running role stops because of a crash or an unhost. */
   generation = 0;
   readonly pending = new PendingEvents();
   readonly streams: Streams;
   readonly recorder: Recorder;
   readonly observers: Observers;
-  /** Undefined in an ordinary run. */
+  /** Replaces the default random streams. Undefined in a normal run. */
   readonly draws: DrawSource | undefined;
 
   constructor(streams: Streams, recorder: Recorder, observers: Observers, draws?: DrawSource) {
@@ -29,7 +35,9 @@ export class Run {
     this.observers = observers;
   }
 
-  /** Begins a new event and takes it down. Arguments as in `Recorder.record`. */
+  /**
+   * Starts a new event and records it in the trace. The arguments are those of `Recorder.record`.
+   */
   begin(kind: number, role: number, peer: number, label: number, cause: number): void {
     this.current = this.events++;
     this.draws?.onEvent(this.current, cause, this.now);

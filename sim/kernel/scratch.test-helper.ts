@@ -1,6 +1,6 @@
 import type { Scratch } from "./scratch.ts";
 
-/** Room in memory, and how much of it was taken. */
+/** Creates an in-memory `Scratch` that reports how much of it has been used. */
 export function scratchInMemory(held: number): Scratch & { readonly taken: number } {
   const pieces = new Map<number, Uint8Array>();
   let end = 0;

@@ -1,12 +1,12 @@
 /**
- * Room outside memory, for what a long run has put down and will look at again. Whoever may touch
- * files hands it in.
+ * Append-only external storage to which a long run spills data that it will read again. The kernel
+ * has no file access, so the caller provides it.
  */
 export interface Scratch {
-  /** How many of anything memory may hold before the older ones come here. */
+  /** The number of items that a collection may keep in memory before it spills older ones. */
   readonly held: number;
-  /** Puts the bytes behind all others; returns where they begin. */
+  /** Appends the bytes and returns their offset. */
   append(bytes: Uint8Array): number;
-  /** Fills `into` with what was put there. */
+  /** Fills `into` with the bytes stored at offset `from`. */
   read(from: number, into: Uint8Array): void;
 }

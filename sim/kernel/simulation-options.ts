@@ -12,22 +12,25 @@ export interface SimulationOptions {
   readonly network: NetworkSpec;
   readonly placements: readonly Placement[];
   /**
-   * Kinds of roles that running roles may create, found by their names. If there are any, addresses
-   * come and go, and a message to where no role is is dropped; else it is an InvariantViolation.
+   * The role types that running roles can create by name. If there are any, a message to an address
+   * with no role is dropped; otherwise such a message is an InvariantViolation.
    */
   readonly hostable?: readonly AnyRole[];
   readonly faults: readonly Fault[];
   /** Creates the source of all random values. Default: sequential streams from the seed. */
   readonly draws?: (() => DrawSource) | undefined;
-  /** Check mode for all events, for none, or for a window of event numbers. */
+  /** Selects fast mode, check mode for all events, or check mode for a range of event numbers. */
   readonly mode: "fast" | "check" | CheckWindow;
   readonly observers?: readonly Observer[];
-  /** Default false: nothing is kept, and memory stays flat. */
+  /** Whether to keep the trace. Defaults to false, which keeps memory use constant. */
   readonly keepTrace?: boolean;
-  /** Room for the trace of a long run; absent: all of it stays in memory. */
+  /** External storage for the trace of a long run. By default, the whole trace stays in memory. */
   readonly scratch?: Scratch;
-  /** A run that goes beyond is taken for endless: an InvariantViolation. Default: no bound. */
+  /**
+   * A run with more events than this is assumed not to terminate and throws InvariantViolation.
+   * Defaults to no limit.
+   */
   readonly maxEvents?: number;
-  /** How many of the last events of check mode keep what they changed. Default 0. */
+  /** The number of recent check-mode events whose state changes are kept. Defaults to 0. */
   readonly keepPatches?: number;
 }

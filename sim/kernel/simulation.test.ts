@@ -3,7 +3,13 @@ import { InvariantViolation } from "./assert.ts";
 import { exponential } from "./random/distribution.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
-import { address, fault, filtering, simulate, sketch } from "./sketch.test-helper.ts";
+import {
+  address,
+  createFilterFault,
+  createTestRole,
+  fault,
+  simulate,
+} from "./sketch.test-helper.ts";
 import { at, ms, seconds } from "./time.ts";
 
 interface Peer {
@@ -13,8 +19,8 @@ interface Peer {
   count: number;
 }
 
-/** Gossip with disks and picks: something of everything the kernel offers. */
-const gossip = sketch<Peer>({
+/** A gossip protocol that also uses disks and random picks, to exercise every kernel feature. */
+const gossip = createTestRole<Peer>({
   name: "gossip",
   start: (effects, { records }, self) => {
     effects.setTimer("tick", ms(5), ms(15));
@@ -57,7 +63,7 @@ const rough: Partial<SimulationOptions> = {
       (world) => world.resume("on-b"),
     ),
     fault(200, 600, (world) => world.driftClock("on-c", 100_000)),
-    filtering(50, 800, (_from, _to, verdict, random) => {
+    createFilterFault(50, 800, (_from, _to, verdict, random) => {
       verdict.drop = random.below(10) === 0;
       verdict.copies = random.below(10) === 0 ? 1 : 0;
     }),
@@ -72,7 +78,7 @@ function ran(options: Partial<SimulationOptions>) {
   return simulation;
 }
 
-test("the same seed gives the same run, fast, checked, in a window, traced or not", (t) => {
+test("the same seed produces the same run in fast mode, check mode and a check window, with or without a trace", (t) => {
   const fast = ran({});
   const print = fast.fingerprint();
   t.regex(print, /^[0-9a-f]{16}$/);
@@ -85,12 +91,12 @@ test("the same seed gives the same run, fast, checked, in a window, traced or no
   t.true(fast.events > 1_500);
 });
 
-test("another seed gives another run", (t) => {
+test("a different seed produces a different run", (t) => {
   t.not(ran({ seed: 2 }).fingerprint(), ran({}).fingerprint());
 });
 
-test("the hash of the states covers private fields, not only the trace", (t) => {
-  const quiet = (kept: number) => sketch({ start: () => ({ kept }) });
+test("the state hash covers private fields, not only the trace", (t) => {
+  const quiet = (kept: number) => createTestRole({ start: () => ({ kept }) });
   const print = (kept: number): string => {
     const simulation = simulate({ a: quiet(kept) });
     simulation.runUntil(at(ms(1)));
@@ -100,7 +106,7 @@ test("the hash of the states covers private fields, not only the trace", (t) => 
   t.is(print(1), print(1));
 });
 
-test("runUntil in small steps, step by step and at once are the same run", (t) => {
+test("small runUntil calls, single steps and one runUntil call produce the same run", (t) => {
   const whole = ran({});
   const stepped = simulate(
     { a: gossip, b: gossip, c: gossip },
@@ -114,15 +120,17 @@ test("runUntil in small steps, step by step and at once are the same run", (t) =
   t.is(stepped.fingerprint(), whole.fingerprint());
 });
 
-test("a violation says where it happened, and the simulation can still be looked at", (t) => {
-  const role = sketch({
+test("a violation reports where it happened, and the simulation can still be inspected", (t) => {
+  const role = createTestRole({
     start: () => ({ n: 0 }),
     handle: (state: { n: number }, event) => {
       state.n++;
       if (event.kind === "message") throw new InvariantViolation("the sky falls");
     },
   });
-  const sender = sketch({ start: (effects) => effects.send(address("b"), { kind: "push" }) });
+  const sender = createTestRole({
+    start: (effects) => effects.send(address("b"), { kind: "push" }),
+  });
   const simulation = simulate({ a: sender, b: role });
   const error = t.throws(() => simulation.runUntil(at(seconds(1))), {
     instanceOf: InvariantViolation,
@@ -134,9 +142,9 @@ test("a violation says where it happened, and the simulation can still be looked
   t.is(simulation.world.playing(role)[0]?.state.n, 1);
 });
 
-test("a run that goes beyond its bound of events is taken for endless", (t) => {
+test("a run that exceeds maxEvents is reported as nonterminating", (t) => {
   const b = address("b");
-  const echo = sketch({
+  const echo = createTestRole({
     start: (effects) => effects.send(b, { kind: "echo" }),
     handle: (_, _event, effects) => effects.send(b, { kind: "echo" }),
   });
@@ -144,8 +152,8 @@ test("a run that goes beyond its bound of events is taken for endless", (t) => {
   t.throws(() => simulation.runUntil(at(seconds(1))), { message: /more than 1000 events by 0 µs/ });
 });
 
-test("a run whose time stands still comes to an end by itself", (t) => {
-  const again = sketch({
+test("a run in which time stops advancing is terminated", (t) => {
+  const again = createTestRole({
     start: (effects) => effects.setTimer("again", ms(0), ms(0)),
     handle: (_, _event, effects) => effects.setTimer("again", ms(0), ms(0)),
   });
@@ -155,8 +163,8 @@ test("a run whose time stands still comes to an end by itself", (t) => {
   });
 });
 
-test("names that do not exist are refused before the run", (t) => {
-  const role = sketch({});
+test("unknown names are rejected before the run starts", (t) => {
+  const role = createTestRole({});
   const zoneFault = { ...fault(0, 1, () => {}), zones: ["zone-x"] };
   t.throws(() => simulate({ a: role }, { faults: [zoneFault] }), {
     instanceOf: RangeError,
@@ -175,8 +183,8 @@ test("names that do not exist are refused before the run", (t) => {
   });
 });
 
-test("a role is told from outside what it then handles as its next event", (t) => {
-  const hears = sketch<number[]>({
+test("a role handles an injected message as its next event", (t) => {
+  const hears = createTestRole<number[]>({
     start: () => [],
     handle: (state, event) => {
       if (event.kind === "message") state.push(event.message.n ?? 0, event.at);

@@ -1,4 +1,4 @@
-/** Builds a run from plain data: the one door to the kernel. */
+/** A simulation run. This interface and `createSimulation` are the entry point to the kernel. */
 
 import { Checker, type PatchedEvent } from "./check-mode/checked.ts";
 import { Delivery } from "./delivery.ts";
@@ -13,8 +13,8 @@ import { Hosts } from "./hosts.ts";
 import { Interpreter } from "./interpreter.ts";
 import type { World } from "./observer.ts";
 import { Observers } from "./observers.ts";
-import { due } from "./pending-events.ts";
-import { streamsOf } from "./random/random.ts";
+import { eventKinds } from "./pending-events.ts";
+import { createStreams } from "./random/random.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import { RoleRegistry } from "./role-registry.ts";
 import { Run } from "./run.ts";
@@ -25,47 +25,54 @@ import { combineFingerprints } from "./trace/fingerprint.ts";
 import { Recorder } from "./trace/recorder.ts";
 import { createRunFingerprints, type RunFingerprints } from "./trace/run-fingerprints.ts";
 import { noCause, type Trace } from "./trace/trace.ts";
-import { refuseUnknownNames } from "./unknown-names.ts";
+import { validateSimulationOptions } from "./validate-options.ts";
 import { CurrentStep, RunningWorld } from "./world.ts";
 
 export interface Simulation {
   /** Handles all events up to and including `time`. Throws InvariantViolation. */
   runUntil(time: SimTime): void;
-  /** Handles one event; false if there is none. Throws InvariantViolation. */
+  /** Handles one event. Returns false if none is pending. Throws InvariantViolation. */
   step(): boolean;
   readonly now: SimTime;
-  /** When the next event is due; for ever, if there is none. */
+  /** The time of the next event, or Infinity if none is pending. */
   readonly next: SimTime;
-  /** Events handled: messages, timers, completions, starts, edges of faults. */
+  /**
+   * The number of events handled: messages, timers, I/O completions, role starts, and fault starts
+   * and ends.
+   */
   readonly events: number;
   readonly world: World;
   readonly trace: Trace | undefined;
-  /** How often each mark was left. */
+  /** The number of times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
-  /** What the last checked events changed, oldest first. */
+  /** The state changes made by the most recent events in check mode, oldest first. */
   readonly patches: readonly PatchedEvent[];
-  /** 16 hex digits over all events so far and the data now on disk. Private state does not count. */
+  /**
+   * Returns a hash (16 hex digits) of all events so far and the current disk contents. In-memory
+   * role state is excluded.
+   */
   fingerprint(): string;
   readonly fingerprints: RunFingerprints;
   /**
-   * Hands a message to a role now, from outside: the role has it from itself, as its next event. It is lost if
-   * the role's machine is down. Throws a RangeError if no role has this address.
+   * Injects a message from outside the simulation. The role receives it as its next event, with
+   * itself as the sender. The message is lost if the role's machine is down. Throws a RangeError if
+   * no role has this address.
    */
   tell(to: Address, message: AnyMessage): void;
-  /** As one of the options, from now on; the names in it have to exist. */
+  /** Adds a fault to a running simulation. The machines and zones that it names must exist. */
   addFault(fault: Fault): void;
-  /** Ends every fault in force, calls off later ones, restarts and resumes all machines. */
+  /** Ends all active faults, cancels future ones, and restarts or resumes every machine. */
   endFaults(): void;
-  /** Frees the states and disks of all roles. Call it once nothing reads them any more. */
+  /** Frees the state and disk of every role. Call it only when they are no longer needed. */
   forgetStates(): void;
 }
 
-/** Throws a RangeError for names that do not exist or exist twice, before anything happens. */
+/** Creates a simulation. Throws a RangeError if the options contain unknown or duplicate names. */
 export function createSimulation(options: SimulationOptions): Simulation {
-  refuseUnknownNames(options);
+  validateSimulationOptions(options);
   const recorder = new Recorder(options.keepTrace ?? false, options.scratch);
   const observers = new Observers(options.observers ?? []);
-  const run = new Run(streamsOf(options.seed), recorder, observers, options.draws?.());
+  const run = new Run(createStreams(options.seed), recorder, observers, options.draws?.());
   const machines = options.machines.map((spec) => new Machine(spec, run.streams));
   const byName = new Map(machines.map((machine) => [machine.name, machine]));
   const registry = new RoleRegistry(run, byName, options.placements);
@@ -85,7 +92,7 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     world,
     step: new CurrentStep(),
     checker,
-    window: windowOf(options.mode),
+    window: toCheckWindow(options.mode),
   });
   const starter = new Starter(run, dispatcher);
   const machineFaults = new MachineFaults(run, network, registry.machines, (machine) => {
@@ -95,7 +102,7 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
   });
   const faults = new FaultDriver(run, network, machineFaults, options.faults);
   const machines = [...registry.machines.values()];
-  for (const index of machines.keys()) run.pending.add(0, due.start, index, noCause);
+  for (const index of machines.keys()) run.pending.add(0, eventKinds.start, index, noCause);
   const engine = new Engine({
     run,
     network,
@@ -107,10 +114,10 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     faults,
     maxEvents: options.maxEvents ?? Number.POSITIVE_INFINITY,
   });
-  return faceOf(engine, run, world, registry, { checker, network });
+  return createFacade(engine, run, world, registry, { checker, network });
 }
 
-function faceOf(
+function createFacade(
   engine: Engine,
   run: Run,
   world: World,
@@ -121,7 +128,8 @@ function faceOf(
   return {
     tell(to, message) {
       const instance = registry.find(to);
-      if (instance === undefined) throw new RangeError(`expected a role to tell, got "${to}"`);
+      if (instance === undefined)
+        throw new RangeError(`cannot deliver the message: no role has address "${to}"`);
       run.current = noCause;
       network.send(instance, to, message, 0);
     },
@@ -157,7 +165,7 @@ function faceOf(
   };
 }
 
-function windowOf(mode: SimulationOptions["mode"]): CheckWindow {
+function toCheckWindow(mode: SimulationOptions["mode"]): CheckWindow {
   if (mode === "fast") return { checkFrom: Number.POSITIVE_INFINITY, checkUntil: 0 };
   if (mode === "check") return { checkFrom: 0, checkUntil: Number.POSITIVE_INFINITY };
   return mode;

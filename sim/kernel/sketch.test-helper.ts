@@ -1,4 +1,4 @@
-/** For tests: roles sketched in a few lines, and a world of machines 1 ms apart to run them in. */
+/** Test helpers that define minimal roles and run them on machines 1 ms apart. */
 
 import type { Fault, FaultActions } from "./fault.ts";
 import { constant } from "./random/distribution.ts";
@@ -8,24 +8,30 @@ import type { SimulationOptions } from "./simulation-options.ts";
 import { at, type Duration, ms } from "./time.ts";
 import type { MachineSpec } from "./topology.ts";
 
-/** A message or record of tests. */
-export interface Word {
+/** The message and record type used in tests. */
+export interface TestMessage {
   readonly kind: string;
   readonly n?: number;
   readonly list?: readonly number[];
 }
 
-export type WordEffects = Effects<Word, Word>;
+export type WordEffects = Effects<TestMessage, TestMessage>;
 
 interface Sketch<State> {
   readonly name?: string;
-  readonly start?: (effects: WordEffects, disk: Survived<Word>, self: Address) => State;
-  readonly handle?: (state: State, event: Event<Word, Word>, effects: WordEffects) => void;
-  readonly serviceTime?: (message: Word) => Duration;
+  readonly start?: (effects: WordEffects, disk: Survived<TestMessage>, self: Address) => State;
+  readonly handle?: (
+    state: State,
+    event: Event<TestMessage, TestMessage>,
+    effects: WordEffects,
+  ) => void;
+  readonly serviceTime?: (message: TestMessage) => Duration;
 }
 
-/** A role that starts and handles as given, or does nothing. */
-export function sketch<State>(parts: Sketch<State>): Role<State, Word, Word, undefined> {
+/** Creates a role from the given handlers. Omitted handlers do nothing. */
+export function createTestRole<State>(
+  parts: Sketch<State>,
+): Role<State, TestMessage, TestMessage, undefined> {
   const { serviceTime } = parts;
   return {
     name: parts.name ?? "sketch",
@@ -35,9 +41,13 @@ export function sketch<State>(parts: Sketch<State>): Role<State, Word, Word, und
   };
 }
 
-/** A role whose state is the list of what happened to it: "12 ping 3", time in whole ms. */
-export const listener = (parts: Sketch<string[]> = {}): Role<string[], Word, Word, undefined> =>
-  sketch({
+/**
+ * Creates a role whose state is a log of its events, such as "12 ping 3", with times in whole ms.
+ */
+export const listener = (
+  parts: Sketch<string[]> = {},
+): Role<string[], TestMessage, TestMessage, undefined> =>
+  createTestRole({
     ...parts,
     start: (effects, disk, self) => [...(parts.start?.(effects, disk, self) ?? [])],
     handle: (heard, event, effects) => {
@@ -46,17 +56,17 @@ export const listener = (parts: Sketch<string[]> = {}): Role<string[], Word, Wor
     },
   });
 
-function eventText(event: Event<Word, Word>): string {
+function eventText(event: Event<TestMessage, TestMessage>): string {
   if (event.kind === "message") return wordText(event.message);
   if (event.kind === "persisted") return `persisted ${wordText(event.record)}`;
   return event.kind === "timer" ? `timer ${event.timer}` : `fetched ${event.ticket}`;
 }
 
-const wordText = ({ kind, n }: Word): string => (n === undefined ? kind : `${kind} ${n}`);
+const wordText = ({ kind, n }: TestMessage): string => (n === undefined ? kind : `${kind} ${n}`);
 
 export const address = (name: string): Address => name as Address;
 
-/** Each role on a machine of its own, "on-<address>", in a zone of its own, "zone-<address>". */
+/** Places each role on its own machine, "on-<address>", in its own zone, "zone-<address>". */
 export function simulate(
   roles: Readonly<Record<string, AnyRole>>,
   options: Partial<SimulationOptions> & { readonly machine?: Partial<MachineSpec> } = {},
@@ -79,11 +89,13 @@ export function simulate(
   });
 }
 
-/** What listeners of this role heard so far, if their machines are up. */
-export const heard = (simulation: Simulation, role: Role<string[], Word, Word, undefined>) =>
-  simulation.world.playing(role).map(({ state }) => state);
+/** Returns the event logs of the running instances of a listener role. */
+export const readEventLogs = (
+  simulation: Simulation,
+  role: Role<string[], TestMessage, TestMessage, undefined>,
+) => simulation.world.playing(role).map(({ state }) => state);
 
-/** A fault that does one thing at the beginning and another at the end, times in ms. */
+/** Creates a fault with a start action and an end action. Times are in ms. */
 export const fault = (
   from: number,
   until: number,
@@ -91,8 +103,8 @@ export const fault = (
   end?: (world: FaultActions) => void,
 ): Fault => ({ ...window(from, until), begin, ...(end === undefined ? {} : { end }) });
 
-/** A fault that only filters messages. */
-export const filtering = (
+/** Creates a fault that only filters messages. */
+export const createFilterFault = (
   from: number,
   until: number,
   ask: NonNullable<Fault["filter"]>,

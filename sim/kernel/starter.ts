@@ -2,9 +2,9 @@ import type { EventDispatcher } from "./event-dispatcher.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
-import { noIndex, traced } from "./trace/trace.ts";
+import { noIndex, traceCodes } from "./trace/trace.ts";
 
-/** Starts roles, each as an event of its own. */
+/** Starts roles. Each start is a separate event. */
 export class Starter {
   private readonly run: Run;
   private readonly dispatcher: EventDispatcher;
@@ -14,10 +14,10 @@ export class Starter {
     this.dispatcher = dispatcher;
   }
 
-  /** Starts all roles of a machine, but for lazy ones that nothing has reached so far. */
+  /** Starts all roles on a machine, except lazy roles that have never received a message. */
   machine(machine: Machine, cause: number): void {
     machine.running = true;
-    // Of those there are now: what one hosts as it starts has a start of its own to come.
+    // Iterate over a copy, because a role that is hosted during startup gets its own start event.
     for (const instance of [...machine.instances]) {
       if (instance.present && !(instance.lazy && instance.starts === 0))
         this.instance(instance, cause);
@@ -26,7 +26,7 @@ export class Starter {
 
   instance(instance: RoleInstance, cause: number): void {
     const label = this.run.recorder.labels.of(instance.role.name);
-    this.run.begin(traced.start, instance.index, noIndex, label, cause);
+    this.run.begin(traceCodes.start, instance.index, noIndex, label, cause);
     this.dispatcher.start(instance);
   }
 }

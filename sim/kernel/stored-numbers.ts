@@ -1,28 +1,31 @@
 import { NumberColumn } from "./number-column.ts";
 import type { Scratch } from "./scratch.ts";
 
-interface Paging {
+interface PagingOptions {
   readonly pagesAtHand?: number;
-  /** Rows that are written and read at once, if memory may hold so many. */
+  /** The maximum number of rows per page. `scratch.held` can lower it. */
   readonly longestPage?: number;
 }
 
-/** Rows of so many numbers each, outside memory but for a few pages of them. */
+/** A table of fixed-width numeric rows in scratch storage, with a few pages cached in memory. */
 export class StoredNumbers {
   length = 0;
   private readonly scratch: Scratch;
   private readonly columns: number;
   private readonly pageLength: number;
-  /** Where each page begins. */
+  /** The scratch offset of each page. */
   private readonly starts: number[] = [];
-  /** Several readers may be at different places: each page has one place in here. */
+  /**
+   * A direct-mapped page cache. It holds several pages because readers may be at different
+   * positions.
+   */
   private readonly atHand: ({ page: number; readonly rows: Float64Array } | undefined)[];
   private readonly filling: Float64Array;
 
   constructor(
     scratch: Scratch,
     columns: number,
-    { pagesAtHand = 32, longestPage = 4_096 }: Paging = {},
+    { pagesAtHand = 32, longestPage = 4_096 }: PagingOptions = {},
   ) {
     this.scratch = scratch;
     this.columns = columns;
@@ -38,17 +41,17 @@ export class StoredNumbers {
     this.starts.push(this.scratch.append(new Uint8Array(this.filling.buffer)));
   }
 
-  at(place: number, column: number): number {
-    return this.pageOf(place)[(place % this.pageLength) * this.columns + column]!;
+  at(rowIndex: number, column: number): number {
+    return this.pageOf(rowIndex)[(rowIndex % this.pageLength) * this.columns + column]!;
   }
 
-  /** Good until the next look at another place. */
-  row(place: number): Float64Array {
-    const from = (place % this.pageLength) * this.columns;
-    return this.pageOf(place).subarray(from, from + this.columns);
+  /** Returns a view of a row. The view is valid until another row is read. */
+  row(rowIndex: number): Float64Array {
+    const from = (rowIndex % this.pageLength) * this.columns;
+    return this.pageOf(rowIndex).subarray(from, from + this.columns);
   }
 
-  /** All rows, in memory. */
+  /** Loads all rows into memory. */
   inMemory(): { at(row: number, column: number): number } {
     const columns = Array.from({ length: this.columns }, () => new NumberColumn(this.length));
     for (let from = 0; from < this.length; from += this.pageLength) {
@@ -60,24 +63,25 @@ export class StoredNumbers {
         }
       });
     }
-    // Of hundreds of these lists, a page each would stay.
+    // Clear the cache. A run can have hundreds of these tables, and each would otherwise retain a
+    // page.
     this.atHand.fill(undefined);
     return { at: (row, column) => columns[column]!.at(row) };
   }
 
-  private pageOf(place: number): Float64Array {
-    const page = Math.floor(place / this.pageLength);
-    const known = this.atHand[page % this.atHand.length];
-    return known?.page === page ? known.rows : this.read(page);
+  private pageOf(rowIndex: number): Float64Array {
+    const page = Math.floor(rowIndex / this.pageLength);
+    const cached = this.atHand[page % this.atHand.length];
+    return cached?.page === page ? cached.rows : this.read(page);
   }
 
   private read(page: number): Float64Array {
     const start = this.starts[page];
     if (start === undefined) return this.filling;
     const slot = page % this.atHand.length;
-    const taken = this.atHand[slot];
-    if (taken !== undefined) taken.page = page;
-    const { rows } = taken ?? { rows: new Float64Array(this.filling.length) };
+    const evicted = this.atHand[slot];
+    if (evicted !== undefined) evicted.page = page;
+    const { rows } = evicted ?? { rows: new Float64Array(this.filling.length) };
     this.atHand[slot] ??= { page, rows };
     this.scratch.read(start, new Uint8Array(rows.buffer));
     return rows;

@@ -1,50 +1,59 @@
-/** A system is roles and a placement; nothing is inherited. */
+/**
+ * The interface of a simulated system, which is a set of roles and their placement. There is no
+ * base class.
+ */
 
 import type { Address, AnyRole } from "./role.ts";
 import type { MachineSpec, Placement } from "./topology.ts";
 
 export interface Zone {
   readonly name: string;
-  /** Storage machines of the system in this zone. */
+  /** The number of storage machines in this zone. */
   readonly machines: number;
-  /** Clients in this zone. */
+  /** The number of clients in this zone. */
   readonly clients?: number;
 }
 
-/** What was written before a run begins. */
+/** An item that is preloaded before a run begins. */
 export interface Stored {
   readonly key: string;
-  /** Absent: the table's primary key has no sort key. */
+  /** Omitted if the table has no sort key. */
   readonly sort?: string | number;
-  /** Absent: the system has one table. */
+  /** Omitted if the system has only one table. */
   readonly table?: string;
   readonly value: number;
   readonly bytes: number;
-  /** Beside the value. Absent: none. */
+  /** Attributes in addition to `value`. Defaults to none. */
   readonly attributes?: Readonly<Record<string, string | number>>;
 }
 
-/** What a system is told when it is laid out. */
+/** The input to `System.deploy`. */
 export interface Plan {
   readonly zones: readonly Zone[];
-  /** How many clients there are in all: request ids are unique modulo this. */
+  /**
+   * The total number of clients. Each client's request IDs have a distinct remainder modulo this
+   * number.
+   */
   readonly clients: number;
-  /** What it should hold already. Absent: nothing. */
+  /** The items to preload. Defaults to none. */
   readonly stored?: readonly Stored[];
 }
 
 export interface Deployment {
   readonly machines: readonly MachineSpec[];
   readonly placements: readonly Placement[];
-  /** Kinds of roles that its roles may create while they run. Absent: none. */
+  /** The role types that can be created during the run. Defaults to none. */
   readonly hostable?: readonly AnyRole[];
-  /** What it holds of what the plan says is stored; absent: nothing, it begins empty. */
+  /** The items of the plan that were actually preloaded. If omitted, the system starts empty. */
   readonly stored?: readonly Stored[];
-  /** Where the clients of a zone send their requests. */
+  /** The address to which clients send requests, by zone. */
   readonly entry: Readonly<Record<string, Address>>;
 }
 
-/** One setting as used in a run, for reports; what `parts/setting.ts` makes of a table. */
+/**
+ * A setting and its effective value in a run, for reports. `parts/setting.ts` builds these from a
+ * settings table.
+ */
 export interface SettingInForce {
   readonly name: string;
   readonly value: string;
@@ -52,35 +61,39 @@ export interface SettingInForce {
   readonly isDefault: boolean;
   readonly meaning: string;
   readonly source: string;
-  /** Why it changes nothing here. Absent: it does what it says. */
+  /** The reason that the setting has no effect in this run. Omitted if it takes effect. */
   readonly unused?: string;
 }
 
 export interface System {
   readonly name: string;
-  /** Which role runs where. Called once, before the first event. */
+  /** Assigns roles to machines. Called once, before the first event. */
   deploy(plan: Plan): Deployment;
-  /** Every setting with the value in force, in the order of its table; bug switches that are on too. */
+  /** Every setting with its effective value, in table order, plus any enabled injected bugs. */
   readonly settings: readonly SettingInForce[];
-  /** Sentences on what the real system would not have accepted. Absent: nothing. */
+  /** Warnings about configuration that the real system would reject. Defaults to none. */
   readonly warnings?: readonly string[];
   /**
-   * The same system with settings changed, given as texts from a command line. Throws a RangeError
-   * whose message is a sentence, for a name or value that does not exist.
+   * Returns a copy of the system with settings changed. The values are command-line strings. Throws
+   * a RangeError with a user-facing message for an unknown name or invalid value.
    */
   with(changes: Readonly<Record<string, string>>): System;
   /**
-   * What a role is at this moment, for the report's strips; undefined for roles without a strip.
+   * Returns a role's current status for the report's timeline, or undefined if the role is not
+   * shown there.
    *
-   * @deprecated `status` of the system's checks says more.
+   * @deprecated Use `status` in the system's checks, which gives more detail.
    */
   posture?(role: AnyRole, state: unknown, clock: number): PostureNow | undefined;
 }
 
 export interface PostureNow {
-  /** "leader", "waiting", "candidate", "asking", "follower", "recovering" ... */
+  /**
+   * The role's status, such as "leader", "waiting", "candidate", "asking", "follower" or
+   * "recovering".
+   */
   readonly as: string;
   readonly ballot: number;
-  /** The ballot in words: "3.b". */
+  /** The formatted ballot, such as "3.b". */
   readonly label: string;
 }

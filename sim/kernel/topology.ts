@@ -1,22 +1,27 @@
 import type { Distribution } from "./random/distribution.ts";
 import type { Address, AnyMessage, AnyRole, Role } from "./role.ts";
 
-/** A machine: its roles share one disk, one processor, one clock. */
+/** A machine. Its roles share one disk, one processor and one clock. */
 export interface MachineSpec {
   readonly name: string;
   readonly zone: string;
-  /** Processor cores; events of its roles queue for them when they state a service time. Default 1. */
+  /**
+   * The number of processor cores. Messages that have a service time queue for a core. Defaults to
+   * 1.
+   */
   readonly cores?: number;
   /**
-   * It has copies of the data, so that random faults of disks come to it. Where a system says it of no
-   * machine, they come to those named "storage-...".
+   * Marks a machine that stores replicas, which makes it a target of random disk faults. If no
+   * machine is marked, those faults target machines named "storage-...".
    */
   readonly keepsData?: true;
-  /** Time of one append with flush. */
+  /** The latency of one append and flush. */
   readonly flush?: Distribution;
-  /** Time of one page read. */
+  /** The latency of one page read. */
   readonly read?: Distribution;
-  /** Bytes per second that the disk writes; 0 or absent: size does not matter. */
+  /**
+   * The disk's write bandwidth in bytes per second. If 0 or omitted, size does not affect latency.
+   */
   readonly diskBandwidth?: number;
 }
 
@@ -24,32 +29,35 @@ export interface MachineSpec {
 export interface NetworkSpec {
   readonly withinZone: Distribution;
   readonly acrossZones: Distribution;
-  /** Exceptions, by "zone>zone" in the order of travel. */
+  /** Overrides for specific zone pairs, keyed by "source>destination". */
   readonly pairs?: Readonly<Record<string, Distribution>>;
-  /** Bytes per second of one link; 0 or absent: size does not matter. */
+  /**
+   * The bandwidth of one link in bytes per second. If 0 or omitted, size does not affect latency.
+   */
   readonly bandwidth?: number;
 }
 
-/** Which role runs where. */
+/** Assigns a role to a machine and an address. */
 export interface Placement<Setup = unknown> {
   readonly address: Address;
   readonly machine: string;
   readonly role: AnyRole;
   readonly setup: Setup;
-  /** What its disk holds before the first start. */
+  /** The records on the role's disk before its first start. */
   readonly disk?: readonly unknown[];
   /**
-   * Starts when the first message is delivered to it, not with its machine. Until something is sent
-   * to it, it costs next to nothing. Once started it is a role like any other.
+   * Starts the role when its first message is delivered, instead of with its machine. A lazy role
+   * costs almost nothing until a message is sent to it, and behaves like any other role once
+   * started.
    */
   readonly lazy?: true;
 }
 
 /**
- * A placement whose setup and disk fit its role.
+ * Creates a placement whose setup and disk types are checked against its role.
  *
- * The setup is frozen and given a prototype of its own, so that check mode's drafts let it through
- * as it is: it never changes, and what is compiled from it can be kept beside it.
+ * The setup is frozen and given a special prototype so that check mode does not wrap it in an immer
+ * draft. It therefore keeps its identity, and values derived from it can be cached.
  */
 export const place = <S, M extends AnyMessage, R, Setup extends object>(placement: {
   readonly address: Address;
@@ -60,15 +68,22 @@ export const place = <S, M extends AnyMessage, R, Setup extends object>(placemen
   readonly lazy?: true;
 }): Placement => ({ ...placement, setup: asSetup(placement.setup) });
 
-/** What a role was hosted with, as `place` has it. A setup handed on stays the same object. */
+/**
+ * Freezes and tags a hosted role's setup, as `place` does. An object that is already a setup is
+ * returned unchanged.
+ */
 export const asSetup = <Setup extends object>(setup: Setup): Setup =>
-  isSetup(setup) ? setup : opaque(setup);
+  isSetup(setup) ? setup : freezeSetup(setup);
 
-const opaque = <Setup extends object>(setup: Setup): Setup =>
-  // In one literal: what Object.assign puts into an empty object is slow to read ever after.
+const freezeSetup = <Setup extends object>(setup: Setup): Setup =>
+  // Use a single object literal, because properties added to an empty object by Object.assign are
+  // slow to read.
   Object.freeze({ __proto__: setupPrototype, ...setup });
 
-/** What marks a setup: it is not part of a role's state, and the same in every run of a placement. */
+/**
+ * The prototype that tags a setup. A setup is not part of a role's state and is the same in every
+ * run of a placement.
+ */
 const setupPrototype = Object.freeze(Object.create(null) as object);
 
 export const isSetup = (value: object): boolean => Object.getPrototypeOf(value) === setupPrototype;

@@ -1,12 +1,12 @@
 import test from "ava";
-import { guest, scripted } from "./hosting.test-helper.ts";
-import { address, fault, listener, simulate, sketch } from "./sketch.test-helper.ts";
+import { createScriptedRole, guest } from "./hosting.test-helper.ts";
+import { address, createTestRole, fault, listener, simulate } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
 
 const quiet = listener();
 
-test("a role is found at its address, with its types if it plays what is asked for", (t) => {
-  const simulation = simulate({ a: quiet, b: sketch({}) });
+test("a role is found by address, and is typed if it matches the requested role type", (t) => {
+  const simulation = simulate({ a: quiet, b: createTestRole({}) });
   t.is(simulation.world.at(address("a")), undefined, "not before it has started");
   simulation.runUntil(at(ms(1)));
   const { world } = simulation;
@@ -27,7 +27,7 @@ test("a role whose machine is down is neither listed nor found", (t) => {
   );
 });
 
-test("while a machine starts, those of its roles are listed that have started", (t) => {
+test("during machine startup, only roles that have already started are listed", (t) => {
   const machine = { name: "m", zone: "z" };
   const placements = ["a", "b", "c"].map((name) => {
     return { address: address(name), machine: "m", role: quiet, setup: undefined };
@@ -42,14 +42,15 @@ test("while a machine starts, those of its roles are listed that have started", 
   t.deepEqual(seen, [1, 2, 3]);
 });
 
-test("a list is the same whether it grew or was made at once: ordered by first use", (t) => {
+test("a role list is ordered by first use, whether built incrementally or all at once", (t) => {
   const lazy = ["z", "y", "x", "w"].map((name) => {
     const machine = name === "y" ? "near" : "far";
     return { address: address(name), machine, role: guest, setup: {}, lazy: true as const };
   });
-  const to = (name: string) => (effects: Parameters<Parameters<typeof scripted>[0][0]>[0]) =>
-    effects.send(address(name), { kind: "hello" });
-  const director = scripted({ 1: to("x"), 1.5: to("y"), 3: to("w") });
+  const to =
+    (name: string) => (effects: Parameters<Parameters<typeof createScriptedRole>[0][0]>[0]) =>
+      effects.send(address(name), { kind: "hello" });
+  const director = createScriptedRole({ 1: to("x"), 1.5: to("y"), 3: to("w") });
   const home = { address: address("a"), machine: "near", role: director, setup: {} };
   const placements = [...lazy, home];
   const machines = ["near", "far"].map((name) => ({ name, zone: name }));

@@ -7,19 +7,22 @@ import type { RoleRegistry } from "./role-registry.ts";
 import type { Run } from "./run.ts";
 import type { SimTime } from "./time.ts";
 
-/** The running roles of one kind, in the order of their indices, and their views, in the same. */
-interface Players {
+/** The running instances of one role type, sorted by index, and their views in the same order. */
+interface RunningInstances {
   readonly instances: RoleInstance[];
   readonly views: RoleView<unknown, unknown>[];
 }
 
-/** The running roles and the traffic of a run, as observers see them. */
+/** Gives observers access to the running roles and the message counts of a run. */
 export class RunningWorld implements World {
   private readonly run: Run;
   private readonly network: Network;
   private readonly registry: RoleRegistry;
-  /** Looked for again when a role has stopped; one that starts is put into its place. */
-  private readonly found = new Map<AnyRole, Players>();
+  /**
+   * A cache by role type. It is rebuilt after a role stops; a role that starts is inserted in
+   * order.
+   */
+  private readonly found = new Map<AnyRole, RunningInstances>();
   private generation = -1;
 
   constructor(run: Run, network: Network, registry: RoleRegistry) {
@@ -36,15 +39,15 @@ export class RunningWorld implements World {
     role: Role<S, M, R, Setup>,
   ): readonly RoleView<S, R>[] {
     this.forgetStopped();
-    let players = this.found.get(role);
-    if (players === undefined) {
+    let running = this.found.get(role);
+    if (running === undefined) {
       const instances = this.registry.instances.filter((instance) => instance !== undefined);
-      players = playersOf(
+      running = withViews(
         instances.filter((instance) => instance.role === role && instance.started),
       );
-      this.found.set(role, players);
+      this.found.set(role, running);
     }
-    return players.views as readonly RoleView<unknown, unknown>[] as readonly RoleView<S, R>[];
+    return running.views as readonly RoleView<unknown, unknown>[] as readonly RoleView<S, R>[];
   }
 
   at(address: Address): RoleView<unknown, unknown> | undefined;
@@ -58,17 +61,18 @@ export class RunningWorld implements World {
     return role === undefined || instance.role === role ? instance.view : undefined;
   }
 
-  /** The role has got its state: observers may see it. */
+  /** Marks the role as started, which makes it visible to observers. */
   hasStarted(instance: RoleInstance): void {
     instance.started = true;
     this.forgetStopped();
-    const players = this.found.get(instance.role);
-    if (players === undefined) return;
-    // Mostly the last; in a long list of others this is still cheaper than to look for them all.
-    let place = players.instances.length;
-    while (place > 0 && players.instances[place - 1]!.index > instance.index) place--;
-    players.instances.splice(place, 0, instance);
-    players.views.splice(place, 0, instance.view);
+    const running = this.found.get(instance.role);
+    if (running === undefined) return;
+    // The new instance usually goes last. Even in a long list, this scan is cheaper than rebuilding
+    // the cache.
+    let position = running.instances.length;
+    while (position > 0 && running.instances[position - 1]!.index > instance.index) position--;
+    running.instances.splice(position, 0, instance);
+    running.views.splice(position, 0, instance.view);
   }
 
   traffic(): Traffic {
@@ -83,12 +87,15 @@ export class RunningWorld implements World {
   }
 }
 
-const playersOf = (instances: RoleInstance[]): Players => ({
+const withViews = (instances: RoleInstance[]): RunningInstances => ({
   instances,
   views: instances.map(({ view }) => view),
 });
 
-/** The event that was handled last. One object for the whole run: observers must not keep it. */
+/**
+ * The most recently handled event. One object is reused for the whole run, so observers must not
+ * retain it.
+ */
 export class CurrentStep implements Step, Move<unknown, AnyMessage, unknown> {
   event: Event<AnyMessage, unknown> | undefined;
   number = 0;

@@ -1,28 +1,28 @@
 /**
- * Ballots of Multi-Paxos: totally ordered, and no two members ever propose the same one. A ballot
- * is one whole number, `round * 64 + member`, so that comparing ballots is comparing numbers.
+ * Multi-Paxos ballots. They are totally ordered, and no two members propose the same one. A ballot
+ * is the integer `round * 64 + member`, so ballots compare as numbers.
  */
 
-/** 0 is no ballot at all: nothing was ever promised. */
+/** The value 0 means that no ballot has been promised. */
 export type Ballot = number & { readonly brand: "Ballot" };
 
-const members = 64;
+const maxMembers = 64;
 
 export const noBallot = 0 as Ballot;
 
-/** `member` is the proposer's index in its group, from 0 to 63; `round` counts from 1. */
-export const ballotOf = (round: number, member: number): Ballot =>
-  (round * members + member) as Ballot;
+/** `member` is the proposer's index in its group, from 0 to 63. `round` starts at 1. */
+export const createBallot = (round: number, member: number): Ballot =>
+  (round * maxMembers + member) as Ballot;
 
-export const roundOf = (ballot: Ballot): number => Math.floor(ballot / members);
-export const proposerOf = (ballot: Ballot): number => ballot % members;
+export const getBallotRound = (ballot: Ballot): number => Math.floor(ballot / maxMembers);
+export const getBallotProposer = (ballot: Ballot): number => ballot % maxMembers;
 
-/** The lowest ballot of `member` that is higher than `ballot`. */
-export const ballotAfter = (ballot: Ballot, member: number): Ballot =>
-  ballotOf(roundOf(ballot) + 1, member);
+/** Returns `member`'s ballot in the round after that of `ballot`. */
+export const createNextBallot = (ballot: Ballot, member: number): Ballot =>
+  createBallot(getBallotRound(ballot) + 1, member);
 
-/** "3.b": third round, proposed by the second member. */
-export const ballotText = (ballot: Ballot): string =>
+/** Formats a ballot. For example, "3.b" is round 3, proposed by the second member. */
+export const formatBallot = (ballot: Ballot): string =>
   ballot === noBallot
     ? "none"
-    : `${roundOf(ballot)}.${String.fromCharCode(97 + proposerOf(ballot))}`;
+    : `${getBallotRound(ballot)}.${String.fromCharCode(97 + getBallotProposer(ballot))}`;

@@ -1,5 +1,12 @@
 import { fc, testProp } from "@fast-check/ava";
-import { emptyBucketMap, entriesOf, fromEntries, insert, lookUp, remove } from "./bucket-map.ts";
+import {
+  emptyBucketMap,
+  fromEntries,
+  insert,
+  listSortedEntries,
+  lookUp,
+  remove,
+} from "./bucket-map.ts";
 
 const steps = fc.array(fc.tuple(fc.boolean(), fc.string({ maxLength: 3 }), fc.nat()), {
   maxLength: 200,
@@ -17,6 +24,6 @@ testProp("a bucket map agrees with a plain Map, and lists its keys in order", [s
   }
   const sorted = [...plain].sort(([left], [right]) => (left < right ? -1 : 1));
   t.is(map.size, plain.size);
-  t.deepEqual(entriesOf(map), sorted);
-  t.deepEqual(entriesOf(fromEntries(entriesOf(map))), sorted);
+  t.deepEqual(listSortedEntries(map), sorted);
+  t.deepEqual(listSortedEntries(fromEntries(listSortedEntries(map))), sorted);
 });

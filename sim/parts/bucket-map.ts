@@ -1,8 +1,8 @@
 /**
- * A map from text in buckets: the items of a B-tree, as far as single keys go.
+ * A string-keyed map split into hash buckets. It models single-key access to a B-tree.
  *
- * Buckets bound what one change copies where containers are copied when touched (immer's drafts
- * in check mode copy a whole Map for one entry).
+ * In check mode, immer copies a whole Map to change one entry. The buckets limit the size of that
+ * copy.
  */
 
 import { fnv1a } from "../kernel/fnv.ts";
@@ -12,18 +12,18 @@ export interface BucketMap<Value> {
   size: number;
 }
 
-const count = 128;
+const bucketCount = 128;
 
 export const emptyBucketMap = <Value>(): BucketMap<Value> => ({
-  buckets: Array.from({ length: count }, () => new Map<string, Value>()),
+  buckets: Array.from({ length: bucketCount }, () => new Map<string, Value>()),
   size: 0,
 });
 
 export const lookUp = <Value>(map: BucketMap<Value>, key: string): Value | undefined =>
-  map.buckets[bucketOf(key)]?.get(key);
+  map.buckets[getBucketIndex(key)]?.get(key);
 
 export function insert<Value>(map: BucketMap<Value>, key: string, value: Value): void {
-  const bucket = map.buckets[bucketOf(key)];
+  const bucket = map.buckets[getBucketIndex(key)];
   if (bucket === undefined) return;
   const before = bucket.size;
   bucket.set(key, value);
@@ -31,11 +31,11 @@ export function insert<Value>(map: BucketMap<Value>, key: string, value: Value):
 }
 
 export function remove<Value>(map: BucketMap<Value>, key: string): void {
-  if (map.buckets[bucketOf(key)]?.delete(key) === true) map.size -= 1;
+  if (map.buckets[getBucketIndex(key)]?.delete(key) === true) map.size -= 1;
 }
 
-/** All entries, ordered by key (code units), as a list of its own. */
-export function entriesOf<Value>(map: BucketMap<Value>): (readonly [string, Value])[] {
+/** Returns a new array of all entries, sorted by key in code unit order. */
+export function listSortedEntries<Value>(map: BucketMap<Value>): (readonly [string, Value])[] {
   const all: (readonly [string, Value])[] = [];
   for (const bucket of map.buckets) for (const entry of bucket) all.push(entry);
   return all.sort(([left], [right]) => (left < right ? -1 : 1));
@@ -49,8 +49,8 @@ export function fromEntries<Value>(
   return map;
 }
 
-/** A small hash over the key's code units (FNV-1a): where it lands matters to nobody else. */
-function bucketOf(key: string): number {
+/** Hashes the key with FNV-1a. The choice of bucket is not visible outside this module. */
+function getBucketIndex(key: string): number {
   const hash = fnv1a(key);
-  return ((hash ^ (hash >>> 15)) >>> 0) % count;
+  return ((hash ^ (hash >>> 15)) >>> 0) % bucketCount;
 }

@@ -1,28 +1,33 @@
 /**
- * Capacity units (DynamoDB developer guide, read and write operations): reads are counted in 4 KB,
- * halves for eventual consistency, writes in 1 KB of the larger image. Sizes are those of whole items,
- * names and values, without what storage adds. Where sources differ or are silent, the choice is
- * ours and says so.
+ * Capacity unit calculations (DynamoDB developer guide, read and write operations). A read costs 1
+ * RCU per 4 KB, or half that if eventually consistent. A write costs 1 WCU per KB of the larger of
+ * the old and new item. Sizes include attribute names and values but not storage overhead. Where
+ * the sources conflict or are silent, the comments state our assumption.
  */
 
 import type { Consistency } from "../client/operation.ts";
 
 const kilobyte = 1024;
 
-/** Units of a read of an item of `bytes`; a missing item counts as the smallest one. */
+/** Returns the RCU to read an item of `bytes`. A missing item costs the minimum. */
 export function readUnits(bytes: number, consistency: Consistency): number {
   const units = Math.max(1, Math.ceil(bytes / (4 * kilobyte)));
   return consistency === "strong" ? units : units / 2;
 }
 
-/** Units of a write that found `before` bytes and leaves `after`; a missing item counts as 0. */
+/**
+ * Returns the WCU to change an item from `before` bytes to `after` bytes. A missing item has size
+ * 0.
+ */
 export const writeUnits = (before: number, after: number): number =>
   Math.max(1, Math.ceil(Math.max(before, after) / kilobyte));
 
-/** Units of a delete of an item of `before` bytes; a missing one (0) costs the smallest write. */
+/**
+ * Returns the WCU to delete an item of `before` bytes. Deleting a missing item costs the minimum.
+ */
 export const deleteUnits = (before: number): number => writeUnits(before, 0);
 
-/** A batch costs what its items cost one by one. */
+/** A batch costs the sum of its individual items. */
 export const batchReadUnits = (sizes: readonly number[], consistency: Consistency): number =>
   sizes.reduce((units, bytes) => units + readUnits(bytes, consistency), 0);
 
@@ -30,54 +35,69 @@ export const batchWriteUnits = (writes: readonly { before: number; after: number
   writes.reduce((units, { before, after }) => units + writeUnits(before, after), 0);
 
 /**
- * Units of a page of a Query or Scan: all bytes evaluated are rounded together, whatever a filter or
- * projection leaves. `evaluated` has one number for each partition searched, 0 where nothing was. The
- * guide says that their number counts, even where they are empty, but not how much; ours: a page costs
- * no less than the smallest read of each.
+ * Returns the RCU for one page of a Query or Scan. All evaluated bytes are rounded up together,
+ * regardless of filters and projections. `evaluated` has the byte count of each partition searched,
+ * including empty ones. The guide says that the number of partitions affects the cost but not by
+ * how much; we assume at least one minimum read per partition.
  */
 export function queryUnits(evaluated: readonly number[], consistency: Consistency): number {
-  const together = evaluated.reduce((sum, bytes) => sum + bytes, 0);
-  return Math.max(readUnits(together, consistency), evaluated.length * readUnits(0, consistency));
+  const totalBytes = evaluated.reduce((sum, bytes) => sum + bytes, 0);
+  return Math.max(readUnits(totalBytes, consistency), evaluated.length * readUnits(0, consistency));
 }
 
-/** Units of a Query on a local index that fetches items for attributes it does not hold. */
+/** Returns the RCU for a Query on an LSI that fetches non-projected attributes from the table. */
 export const fetchingQueryUnits = (
   entries: readonly number[],
   fetched: readonly number[],
   consistency: Consistency,
 ): number => queryUnits(entries, consistency) + batchReadUnits(fetched, consistency);
 
-/** Units of one action of a TransactGetItems: a strong read, twice. */
+/**
+ * Returns the RCU for one action of TransactGetItems, which is twice a strongly consistent read.
+ */
 export const transactReadUnits = (bytes: number): number => 2 * readUnits(bytes, "strong");
 
-/** Units of one write of a TransactWriteItems, on the table alone: indexes are not doubled. */
+/**
+ * Returns the table's WCU for one write of TransactWriteItems. The cost of index writes is not
+ * doubled.
+ */
 export const transactWriteUnits = (before: number, after: number): number =>
   2 * writeUnits(before, after);
 
-/** Units of a condition check in a TransactWriteItems: those of a write of what it looks at. */
+/**
+ * Returns the WCU for a ConditionCheck in TransactWriteItems, which costs as much as writing the
+ * item.
+ */
 export const conditionCheckUnits = (bytes: number): number => transactWriteUnits(bytes, bytes);
 
-/** Read units of one action of a transaction that is sent again with its token and only answered. */
+/**
+ * Returns the RCU for one action of a transaction that is retried with the same idempotency token
+ * and not executed again.
+ */
 export const replayedActionUnits = (before: number, after: number): number =>
   transactReadUnits(Math.max(before, after));
 
 /**
- * Units of a single write whose condition failed: it is charged all the same. The guide's example
- * charges the larger image; AWS's cost calculator measured the existing one, or the new one of a put
- * on nothing. Ours: a put costs the larger of the two, an update or delete the existing item.
+ * Returns the WCU charged for a single write whose condition failed. The guide's example charges
+ * for the larger item. AWS's cost calculator measured the existing item, or the new item if none
+ * existed. We charge a put for the larger of the two, and an update or delete for the existing
+ * item.
  */
-export const refusedWriteUnits = (
+export const failedConditionWriteUnits = (
   kind: "put" | "update" | "delete",
   before: number,
   proposed: number,
 ): number => writeUnits(before, kind === "put" ? proposed : 0);
 
-/** An item's entry in an index: what is projected, in bytes; undefined: the item is not in it. */
+/**
+ * The size in bytes of an item's projected index entry, or undefined if the item is not in the
+ * index.
+ */
 export type EntrySize = number | undefined;
 
 /**
- * Units that a write costs on one index: the index's own if it is global, the table's if local.
- * `change`: what became of an entry that was there and still is.
+ * Returns the WCU that a write consumes on one index. A GSI is charged itself; for an LSI, the
+ * table is charged. `change` applies if the entry exists both before and after the write.
  */
 export function indexWriteUnits(
   before: EntrySize,
@@ -96,5 +116,5 @@ export function indexWriteUnits(
   }
 }
 
-/** Units of an expiry (time to live) in the Region where it happens, indexes included. */
+/** The WCU for a TTL deletion, including indexes, in the Region where the item expires. */
 export const expiryUnits = 0;

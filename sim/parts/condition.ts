@@ -1,4 +1,6 @@
-/** What a write may require of the item it finds. Facts: DynamoDB guide, condition expressions. */
+/**
+ * The conditions of a conditional write. Source: DynamoDB developer guide, condition expressions.
+ */
 
 export type Value = string | number;
 
@@ -9,7 +11,10 @@ export type Condition =
   | { readonly kind: "equals"; readonly value: Value }
   | { readonly kind: "below" | "at-least"; readonly value: number };
 
-/** Whether `current` (undefined: no item) satisfies the condition. */
+/**
+ * Returns true if `current` satisfies the condition. `current` is undefined if the item does not
+ * exist.
+ */
 export function satisfies(condition: Condition, current: Value | undefined): boolean {
   switch (condition.kind) {
     case "exists":

@@ -21,6 +21,6 @@ testProp(
   { seed: 7 },
 );
 
-test("of nothing every quantile is 0", (t) => {
+test("every quantile of an empty histogram is 0", (t) => {
   t.is(new CountedValues().quantile(0.5), 0);
 });

@@ -1,12 +1,12 @@
 /**
- * Whole numbers of which only quantiles will be asked: each value once, with how often it came. The
- * answers are exact, and memory grows with how many different values there are, not with how many
- * came: a day of latencies in µs is a few thousand.
+ * An exact histogram of integers, for computing quantiles. Memory grows with the number of distinct
+ * values, not the number of samples: a day of latencies in µs has only a few thousand distinct
+ * values.
  */
 export class CountedValues {
   size = 0;
   private readonly counts = new Map<number, number>();
-  /** Ascending, each with how many values come up to it; undefined: out of date. */
+  /** The distinct values in ascending order, with cumulative counts. Undefined when stale. */
   private ranks: readonly (readonly [value: number, upTo: number])[] | undefined;
 
   add(value: number): void {
@@ -15,18 +15,21 @@ export class CountedValues {
     this.ranks = undefined;
   }
 
-  /** The smallest value that at least this share of them does not exceed; 0 where there is none. */
+  /**
+   * Returns the smallest value that is greater than or equal to the fraction `share` of the
+   * samples, or 0 if there are none.
+   */
   quantile(share: number): number {
     return this.atPlace(Math.max(1, Math.ceil(share * this.size)) - 1);
   }
 
-  /** What stands at this place, from 0, of all values in ascending order. */
-  atPlace(place: number): number {
+  /** Returns the sample at this zero-based index in ascending order. */
+  atPlace(index: number): number {
     this.ranks ??= this.ranked();
     let [low, high] = [0, this.ranks.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.ranks[middle]![1] > place) high = middle;
+      if (this.ranks[middle]![1] > index) high = middle;
       else low = middle + 1;
     }
     return this.ranks[low]?.[0] ?? 0;

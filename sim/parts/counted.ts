@@ -1,3 +1,3 @@
-/** "1 key", "3 keys", "1 entry", "2 entries": for the reasons of verdicts. */
-export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${count} ${count === 1 ? one : many}`;
+/** Formats a count with a singular or plural noun, such as "1 key", "3 keys" or "2 entries". */
+export const counted = (count: number, singular: string, plural = `${singular}s`): string =>
+  `${count} ${count === 1 ? singular : plural}`;

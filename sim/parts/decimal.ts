@@ -1,36 +1,39 @@
 /** Parsing and canonical formatting of decimal numbers of any precision. */
 
-/** A number without its spelling: `0.digits` times ten to the `exponent`; no digits: zero. */
+/** A normalized decimal number with the value `0.digits` * 10^`exponent`. Zero has no digits. */
 export interface Decimal {
   readonly negative: boolean;
-  /** Neither end is a zero. */
+  /** The significant digits, without leading or trailing zeros. */
   readonly digits: string;
   readonly exponent: number;
 }
 
-const spelling = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/;
+const numberPattern = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/;
 
-/** The number that the text spells, of whatever size; undefined: it spells none. */
-export function decimalOf(text: string): Decimal | undefined {
-  const [, sign, whole = "", fraction = "", exponent = "0"] = spelling.exec(text) ?? [];
+/** Parses a decimal number of any size. Returns undefined if the text is not a number. */
+export function parseDecimal(text: string): Decimal | undefined {
+  const [, sign, whole = "", fraction = "", exponent = "0"] = numberPattern.exec(text) ?? [];
   if (sign === undefined || whole + fraction === "") return undefined;
   const leading = (whole + fraction).replace(/^0+/, "");
-  const digits = withoutLastZeros(leading);
+  const digits = trimTrailingZeros(leading);
   if (digits === "") return { negative: false, digits, exponent: 0 };
   const point = whole.length - (whole.length + fraction.length - leading.length);
   return { negative: sign === "-", digits, exponent: Number(exponent) + point };
 }
 
-/** In one pass: a pattern would begin again at every zero. */
-function withoutLastZeros(digits: string): string {
+/** Uses a loop because a regular expression would restart at every zero and take quadratic time. */
+function trimTrailingZeros(digits: string): string {
   let end = digits.length;
   while (digits[end - 1] === "0") end -= 1;
   return digits.slice(0, end);
 }
 
-/** The one spelling of a number: plain decimals, no zeros to trim, no "-0". The text spells one. */
+/**
+ * Returns the canonical form of a valid number: plain decimal notation, with no redundant zeros and
+ * no "-0".
+ */
 export function canonicalNumber(text: string): string {
-  const { negative, digits, exponent } = decimalOf(text) ?? {
+  const { negative, digits, exponent } = parseDecimal(text) ?? {
     negative: false,
     digits: "",
     exponent: 0,

@@ -1,10 +1,10 @@
 import { assertNever } from "../kernel/assert.ts";
 import type { Distribution } from "../kernel/random/distribution.ts";
-import { quantileOf } from "../kernel/random/distribution-statistics.ts";
+import { computeDistributionQuantile } from "../kernel/random/distribution-statistics.ts";
 import { us } from "../kernel/time.ts";
 import { formatDuration } from "./duration-text.ts";
 
-/** In words, for people: "lognormal, median 400us, p99 800us". */
+/** Returns a human-readable description, such as "lognormal, median 400us, p99 800us". */
 export function describeDistribution(distribution: Distribution): string {
   switch (distribution.kind) {
     case "constant":
@@ -20,14 +20,14 @@ export function describeDistribution(distribution: Distribution): string {
       return `lognormal, median ${formatDuration(median)}, p99 ${formatDuration(p99)}`;
     }
     case "pareto":
-      return `Pareto, from ${formatDuration(distribution.scale)}, shape ${distribution.shape}`;
+      return `Pareto, min ${formatDuration(distribution.scale)}, shape ${distribution.shape}`;
     case "shifted":
-      return `${formatDuration(distribution.by)} more than (${describeDistribution(distribution.of)})`;
+      return `${formatDuration(distribution.by)} plus (${describeDistribution(distribution.of)})`;
     case "mixture":
       return describeParts(distribution.parts);
     case "empirical": {
       const [min, median, max] = [0, 0.5, 1].map((p) =>
-        formatDuration(us(quantileOf(distribution, p))),
+        formatDuration(us(computeDistributionQuantile(distribution, p))),
       );
       return `measured, ${min} to ${max}, median ${median}`;
     }

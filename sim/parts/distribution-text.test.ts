@@ -71,20 +71,20 @@ const examples: readonly {
 ];
 
 for (const { text, value, words } of examples) {
-  test(`"${text}" is read, written back and described`, (t) => {
+  test(`"${text}" is parsed, formatted and described`, (t) => {
     t.deepEqual(parseDistribution(text), value);
     t.is(formatDistribution(value), text);
     t.is(describeDistribution(value), words);
   });
 }
 
-test("fractions of a unit and loose spaces are read too", (t) => {
+test("fractional values and extra spaces are accepted", (t) => {
   t.deepEqual(parseDistribution(" 0.1ms/0.8ms "), network);
   t.deepEqual(parseDistribution("0.1 ms / 0.8 ms"), network);
   t.deepEqual(parseDistribution("75ms+0.1ms/0.8ms"), shifted({ by: ms(75), of: network }));
 });
 
-test("texts that are no distribution are not taken for one", (t) => {
+test("invalid distribution text is rejected", (t) => {
   const wrong = [
     "",
     "fast",
@@ -139,7 +139,7 @@ testProp("whatever is written is read back as the same value", [any], (t, value)
   t.deepEqual(parseDistribution(formatDistribution(value)), value);
 });
 
-test("as a setting it says what it expected", (t) => {
+test("a distribution setting reports the expected format for invalid input", (t) => {
   const setting = distribution({ default: network, meaning: "Delay.", source: "assumption" });
   t.is(setting.format(setting.default), "100us/800us");
   t.deepEqual(setting.parse("uniform 1ms..2ms"), { value: uniform({ min: ms(1), max: ms(2) }) });

@@ -1,6 +1,6 @@
 /**
- * Distributions as a command line and a settings panel write them. What is formatted parses back to
- * the same value.
+ * The text syntax for distributions on the command line and in the settings panel. Formatted text
+ * parses back to the same value.
  */
 
 import { assertNever } from "../kernel/assert.ts";
@@ -20,9 +20,10 @@ import { formatDuration, parseDuration } from "./duration-text.ts";
 import type { Setting } from "./setting.ts";
 
 /**
- * "100us" (always), "100us/800us" (lognormal: median/p99), "uniform 1ms..2ms", "exponential 5ms",
- * "pareto 1ms shape 3", "measured 1ms 2ms 9ms" (quantiles, evenly spaced), "75ms + 1ms/2ms",
- * "0.9 of 1ms | 0.1 of exponential 5ms" (mixture); parts of parts stand in parentheses.
+ * Formats a distribution as "100us" (constant), "100us/800us" (lognormal median/p99), "uniform
+ * 1ms..2ms", "exponential 5ms", "pareto 1ms shape 3", "measured 1ms 2ms 9ms" (evenly spaced
+ * quantiles), "75ms + 1ms/2ms" (shifted) or "0.9 of 1ms | 0.1 of exponential 5ms" (mixture). Nested
+ * compound distributions are parenthesized.
  */
 export function formatDistribution(distribution: Distribution): string {
   switch (distribution.kind) {
@@ -54,37 +55,42 @@ function formatPart(distribution: Distribution): string {
   return distribution.kind === "mixture" || distribution.kind === "shifted" ? `(${text})` : text;
 }
 
-/** The distribution that `formatDistribution` writes so; undefined for any other text. */
+/** Parses the syntax of `formatDistribution`. Returns undefined for any other text. */
 export function parseDistribution(text: string): Distribution | undefined {
   try {
     return parse(text.trim());
   } catch (error) {
-    // From here or from a constructor: "0.8ms/0.1ms" has its figures the wrong way round.
+    // The parser or a constructor rejected the text. For example, "0.8ms/0.1ms" has a p99 below its
+    // median.
     if (error instanceof RangeError) return undefined;
     throw error;
   }
 }
 
-/** The first pattern that fits decides. Mixtures come before all, parentheses after them. */
+/** The first matching pattern wins. Mixtures are tried first, then parentheses. */
 const forms: readonly (readonly [RegExp, (...parts: string[]) => Distribution])[] = [
-  [/^(\d\S* of .*)$/, (all = "") => mixture(alternatives(all).map(parseShare))],
+  [/^(\d\S* of .*)$/, (all = "") => mixture(splitAlternatives(all).map(parseWeightedPart))],
   [/^\((.*)\)$/, (inner = "") => parse(inner)],
-  [/^([^+]+?)\s*\+\s*(.+)$/, (by = "", of = "") => shifted({ by: length(by), of: parse(of) })],
+  [
+    /^([^+]+?)\s*\+\s*(.+)$/,
+    (by = "", of = "") => shifted({ by: requireDuration(by), of: parse(of) }),
+  ],
   [
     /^uniform (.+)\.\.(.+)$/,
-    (min = "", max = "") => uniform({ min: length(min), max: length(max) }),
+    (min = "", max = "") => uniform({ min: requireDuration(min), max: requireDuration(max) }),
   ],
-  [/^exponential (.+)$/, (mean = "") => exponential({ mean: length(mean) })],
+  [/^exponential (.+)$/, (mean = "") => exponential({ mean: requireDuration(mean) })],
   [
     /^pareto (.+) shape (\d[\d.]*)$/,
-    (scale = "", shape = "") => pareto({ scale: length(scale), shape: Number(shape) }),
+    (scale = "", shape = "") => pareto({ scale: requireDuration(scale), shape: Number(shape) }),
   ],
-  [/^measured (.+)$/, (list = "") => empirical(list.split(/\s+/).map(length))],
+  [/^measured (.+)$/, (list = "") => empirical(list.split(/\s+/).map(requireDuration))],
   [
     /^([^/]+)\/([^/]+)$/,
-    (median = "", p99 = "") => lognormal({ median: length(median), p99: length(p99) }),
+    (median = "", p99 = "") =>
+      lognormal({ median: requireDuration(median), p99: requireDuration(p99) }),
   ],
-  [/^(.*)$/, (value = "") => constant(length(value))],
+  [/^(.*)$/, (value = "") => constant(requireDuration(value))],
 ];
 
 function parse(text: string): Distribution {
@@ -95,13 +101,13 @@ function parse(text: string): Distribution {
   throw new RangeError(`expected a distribution, got ${text}`);
 }
 
-function parseShare(text: string): { readonly weight: number; readonly of: Distribution } {
+function parseWeightedPart(text: string): { readonly weight: number; readonly of: Distribution } {
   const [, weight = "", of = ""] = /^(\d\S*) of (.*)$/.exec(text.trim()) ?? [];
   return { weight: Number(weight), of: parse(of.trim()) };
 }
 
-/** The texts between the "|" that no parenthesis encloses. */
-function alternatives(text: string): readonly string[] {
+/** Splits the text at each "|" that is outside parentheses. */
+function splitAlternatives(text: string): readonly string[] {
   const found: string[] = [];
   let depth = 0;
   let start = 0;
@@ -116,13 +122,13 @@ function alternatives(text: string): readonly string[] {
   return [...found, text.slice(start)];
 }
 
-function length(text: string): Duration {
+function requireDuration(text: string): Duration {
   const parsed = parseDuration(text);
-  if (parsed === undefined) throw new RangeError(`expected a length of time, got ${text}`);
+  if (parsed === undefined) throw new RangeError(`expected a duration, got ${text}`);
   return parsed;
 }
 
-/** A setting whose value is a distribution of lengths of time. */
+/** Defines a setting whose value is a distribution of durations. */
 export const distribution = (
   about: Omit<Setting<Distribution>, "unit" | "format" | "parse">,
 ): Setting<Distribution> => ({

@@ -11,7 +11,10 @@ const units: readonly (readonly [name: string, micros: number])[] = [
 /** Days are parsed but not printed: stored settings say "24h". */
 const parsedUnits: typeof units = [["d", 86_400_000_000], ...units];
 
-/** "1d", "2s", "150ms", "0.5 s", "20us" or "20µs"; undefined for anything else. Whole µs, not negative. */
+/**
+ * Parses a non-negative duration such as "1d", "2s", "150ms", "0.5 s", "20us" or "20µs", rounded to
+ * whole µs. Returns undefined for other text.
+ */
 export function parseDuration(text: string): Duration | undefined {
   const parts = /^(\d+(?:\.\d+)?)\s*(d|h|min|s|ms|us|µs)$/.exec(text.trim());
   if (parts === null) return undefined;
@@ -22,8 +25,8 @@ export function parseDuration(text: string): Duration | undefined {
 }
 
 /**
- * In the largest unit that gives at least 1 and no more than three decimals: "2s", "1.5min", "200s",
- * "150ms"; exact, so it parses back.
+ * Formats a duration exactly, so that it parses back. It uses the largest unit in which the value
+ * is at least 1 and has at most three decimals: "2s", "1.5min", "200s", "150ms".
  */
 export function formatDuration(length: Duration): string {
   for (const [name, micros] of units) {

@@ -4,12 +4,12 @@ interface Entry<T> {
   readonly item: T;
 }
 
-/** Gives back what has the earliest time; of the same time, what was put in first. A binary heap. */
+/** A binary min-heap ordered by time. Items with equal times are returned in insertion order. */
 export class EarliestFirst<T> {
   private readonly heap: Entry<T>[] = [];
   private count = 0;
 
-  /** Of the next one to come out; undefined: it is empty. */
+  /** The time of the next item, or undefined if the heap is empty. */
   get time(): number | undefined {
     return this.heap[0]?.time;
   }

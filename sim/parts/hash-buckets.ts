@@ -1,22 +1,24 @@
 /**
- * Values by text, in hash buckets: none while empty, so that thousands of idle replicas cost nothing,
- * one while small, and many as soon as one would be too much to copy for a single change.
+ * String-keyed values in hash buckets. An empty collection has no buckets, so thousands of idle
+ * replicas cost nothing. A small one has one bucket, and it gets many once a single bucket would be
+ * too large to copy on each change.
  */
 
 import { fnvMix, fnvOffsetBasis } from "../kernel/fnv.ts";
 
-/** None, one or `many`. */
+/** There are 0, 1 or `maxBuckets` buckets. */
 export type Buckets<Value> = Map<string, Value>[];
 
-const many = 128;
-/** Entries a single bucket may hold. */
-const few = 64;
+const maxBuckets = 128;
+/** The maximum number of entries while there is only one bucket. */
+const singleBucketCapacity = 64;
 
-/** Which of `count` buckets holds `key`; 0 when there are none. */
-export function bucketOf(key: string, count: number): number {
+/** Returns the index of the bucket for `key` among `count` buckets, or 0 if there are none. */
+export function getBucketIndex(key: string, count: number): number {
   if (count <= 1) return 0;
   const { length } = key;
-  // FNV-1a over the ends: long keys differ in the hash at their head or in the number at their tail.
+  // Apply FNV-1a to both ends only, because long keys differ in their leading hash or their
+  // trailing number.
   const head = length <= 16 ? length : 8;
   let hash = fnvOffsetBasis ^ length;
   for (let index = 0; index < head; index += 1) {
@@ -28,16 +30,19 @@ export function bucketOf(key: string, count: number): number {
   return (hash ^ (hash >>> 15)) & (count - 1);
 }
 
-/** Whether `count` buckets must grow in number before one more is added to `size` entries. */
-export const areFull = (count: number, size: number): boolean =>
-  count === 0 || (count === 1 && size >= few);
+/**
+ * Returns true if `count` buckets that hold `size` entries must be split before another entry is
+ * added.
+ */
+export const needsMoreBuckets = (count: number, size: number): boolean =>
+  count === 0 || (count === 1 && size >= singleBucketCapacity);
 
-/** The same entries in more buckets. */
-export function grown<Value>(buckets: Buckets<Value>): Buckets<Value> {
-  const count = buckets.length === 0 ? 1 : many;
-  const more = Array.from({ length: count }, () => new Map<string, Value>());
+/** Returns the same entries redistributed into more buckets. */
+export function growBuckets<Value>(buckets: Buckets<Value>): Buckets<Value> {
+  const count = buckets.length === 0 ? 1 : maxBuckets;
+  const newBuckets = Array.from({ length: count }, () => new Map<string, Value>());
   for (const bucket of buckets) {
-    for (const [key, value] of bucket) more[bucketOf(key, count)]?.set(key, value);
+    for (const [key, value] of bucket) newBuckets[getBucketIndex(key, count)]?.set(key, value);
   }
-  return more;
+  return newBuckets;
 }

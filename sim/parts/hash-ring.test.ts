@@ -1,16 +1,16 @@
 import test from "ava";
-import { ownersFrom, ringOf } from "./hash-ring.ts";
+import { createHashRing, listOwnersFrom } from "./hash-ring.ts";
 
 const names = "ABCDEFGX";
 const ring = (text: string) =>
-  ringOf(
+  createHashRing(
     text.split(" ").map((token) => ({
       owner: names.indexOf(token[0]!),
       position: Number(token.slice(1)),
     })),
   );
 const walk = (of: ReturnType<typeof ring>, position: number, count?: number) =>
-  ownersFrom(of, position, count)
+  listOwnersFrom(of, position, count)
     .map((owner) => names[owner])
     .join("");
 
@@ -25,17 +25,17 @@ for (const [id, position, expected] of [
   ["DY-07", 75, "EDABC"],
   ["DY-08", 95, "ABCDE"],
 ] as const) {
-  test(`${id}: the walk from ${position} passes ${expected}`, (t) => {
+  test(`${id}: the clockwise walk from ${position} visits ${expected}`, (t) => {
     t.is(walk(nine, position), expected);
     t.is(walk(nine, position, 3), expected.slice(0, 3));
   });
 }
 
-test("DY-09: with a token each, a key between A and B is kept by B, C and D", (t) => {
+test("DY-09: with one token per node, a key between A and B is stored on B, C and D", (t) => {
   t.is(walk(ring("A10 B20 C30 D40 E50 F60 G70"), 15, 3), "BCD");
 });
 
-test("DY-10: who joins between A and B takes three ranges, and B, C and D give one up each", (t) => {
+test("DY-10: a node that joins between A and B takes over one range each from B, C and D", (t) => {
   const before = ring("A10 B20 C30 D40 E50 F60 G70");
   const after = ring("A10 X15 B20 C30 D40 E50 F60 G70");
   const given = [65, 5, 12].map((position) => {

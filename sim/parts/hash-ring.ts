@@ -1,49 +1,51 @@
 /**
- * Consistent hashing: tokens on a circle of positions, each somebody's. A position belongs to the first
- * token at or after it; further copies go to the next owners clockwise (Karger et al., STOC 1997).
+ * Consistent hashing (Karger et al., STOC 1997). Each token is a position on a ring and has an
+ * owner. A position belongs to the first token at or after it, and further replicas go to the next
+ * distinct owners clockwise.
  */
 
 import { keyHash } from "./key-hash.ts";
-import { remembered } from "./recent-map.ts";
+import { memoizeRecent } from "./recent-map.ts";
 
 export interface Token {
   readonly position: number;
-  /** A number from 0. */
+  /** The zero-based index of the owner. */
   readonly owner: number;
 }
 
 export interface HashRing {
-  /** In ascending order; two tokens may share a position. */
+  /** Token positions in ascending order. Two tokens can share a position. */
   readonly positions: Float64Array;
-  /** By the place of its token in `positions`. */
+  /** The owner of each token, parallel to `positions`. */
   readonly owners: Int32Array;
-  /** How many different owners there are. */
+  /** The number of distinct owners. */
   readonly size: number;
 }
 
-/** Positions are whole numbers from 0 up to this, which is none. */
-export const circle = 0x1_0000_0000;
+/** Positions are integers in [0, ringSize). */
+export const ringSize = 0x1_0000_0000;
 
-/** Where a key lies on the circle. */
-export const positionOf = (key: string): number => Number.parseInt(keyHash(key).slice(0, 8), 16);
+/** Returns the position of a key on the ring. */
+export const computeRingPosition = (key: string): number =>
+  Number.parseInt(keyHash(key).slice(0, 8), 16);
 
-/** The same, kept for the latest keys. */
-export const placeOf = remembered(1 << 16, positionOf);
+/** A version of `computeRingPosition` that caches recent keys. */
+export const getCachedRingPosition = memoizeRecent(1 << 16, computeRingPosition);
 
-export function ringOf(tokens: readonly Token[]): HashRing {
-  const places = Float64Array.from(tokens, ({ position }) => position);
+export function createHashRing(tokens: readonly Token[]): HashRing {
+  const tokenPositions = Float64Array.from(tokens, ({ position }) => position);
   const order = Uint32Array.from(tokens, (_, index) => index).sort(
-    (one, other) => places[one]! - places[other]! || one - other,
+    (one, other) => tokenPositions[one]! - tokenPositions[other]! || one - other,
   );
   return {
-    positions: Float64Array.from(order, (index) => places[index]!),
+    positions: Float64Array.from(order, (index) => tokenPositions[index]!),
     owners: Int32Array.from(order, (index) => tokens[index]!.owner),
     size: new Set(tokens.map(({ owner }) => owner)).size,
   };
 }
 
-/** The place of the token that a position belongs to; behind the last one it is the first. */
-export function tokenAt({ positions }: HashRing, position: number): number {
+/** Returns the index of the token that owns a position, wrapping around after the last token. */
+export function findTokenIndex({ positions }: HashRing, position: number): number {
   let low = 0;
   let high = positions.length;
   while (low < high) {
@@ -54,12 +56,19 @@ export function tokenAt({ positions }: HashRing, position: number): number {
   return low === positions.length ? 0 : low;
 }
 
-/** The first `count` different owners clockwise from a position; fewer, if there are no more. */
-export function ownersFrom(ring: HashRing, position: number, count = ring.size): number[] {
+/**
+ * Returns the first `count` distinct owners clockwise from a position, or all owners if there are
+ * fewer.
+ */
+export function listOwnersFrom(ring: HashRing, position: number, count = ring.size): number[] {
   const { owners, size } = ring;
   const found = new Set<number>();
   const wanted = Math.min(count, size);
-  for (let at = tokenAt(ring, position); found.size < wanted; at = (at + 1) % owners.length) {
+  for (
+    let at = findTokenIndex(ring, position);
+    found.size < wanted;
+    at = (at + 1) % owners.length
+  ) {
     found.add(owners[at]!);
   }
   return [...found];

@@ -1,41 +1,47 @@
 /**
- * What an item weighs, and why it may be refused (developer guide, CapacityUnitCalculations and
- * ServiceQuotas; numbers and sets as measured on the service by the emulator dynoxide, 2026-08).
+ * Item size calculation and validation. Sources: the developer guide (CapacityUnitCalculations and
+ * ServiceQuotas) and, for numbers and sets, measurements of the service by the dynoxide emulator
+ * project (2026-08).
  */
 
-import { decimalOf } from "./decimal.ts";
+import { parseDecimal } from "./decimal.ts";
 import { utf8Length } from "./utf8.ts";
 
-/** 400 KB, names and values. */
+/** 400 KB, including attribute names and values. */
 export const itemSizeLimit = 409_600;
-/** A value may lie in 31 lists and maps: it is itself the 32nd level. */
+/** A value can be nested in up to 31 lists and maps. The value itself is the 32nd level. */
 export const nestingLimit = 32;
 export const keyLimits = { partition: 2_048, sort: 1_024 } as const;
 
-/** Whether a text is too long for a key; of a table or of an index. */
-export function isTooLongFor(role: keyof typeof keyLimits, text: string): boolean {
+/** Returns true if a string is too long to be a key of a table or index. */
+export function isKeyTooLong(role: keyof typeof keyLimits, text: string): boolean {
   const limit = keyLimits[role];
-  // No sign takes more than three bytes for each unit of its length.
+  // One UTF-16 code unit takes at most three bytes in UTF-8.
   return text.length * 3 > limit && utf8Length(text) > limit;
 }
 
 /**
- * What an update that sets one attribute is held against the limit of 400 KB with: `size` is the whole
- * item's, as it is left, `keySize` that of its key attributes, names included.
+ * Returns the size that is compared with the 400 KB limit for an update that sets one attribute.
+ * `size` is the size of the updated item, and `keySize` is the size of its key attributes,
+ * including their names.
  */
 export const updateSize = (size: number, keySize: number): number =>
   Math.max(size, size - keySize + 3 + 19);
 
-/** Bytes that storage is billed for: 100 more per item or index entry, 148 in a global table. */
+/**
+ * Returns the billed storage size. Each item or index entry adds 100 bytes of overhead, or 148 in a
+ * global table.
+ */
 export const storedBytes = (size: number, inGlobalTable = false): number =>
   size + 100 + (inGlobalTable ? 48 : 0);
 
 /**
- * One byte, one for a sign, and one for each two digits begun, on either side of the point for
- * itself. Zeros at the ends are trimmed: 100 has one digit, 0.001 has one, 100.5 has three and one.
+ * A number takes one byte, plus one if it is negative, plus one per two digits, rounded up
+ * separately on each side of the decimal point. Leading and trailing zeros are trimmed: 100 and
+ * 0.001 have one digit, and 100.5 has three and one.
  */
 export function numberSize(text: string): number {
-  const { negative, digits, exponent } = decimalOf(text) ?? {
+  const { negative, digits, exponent } = parseDecimal(text) ?? {
     negative: false,
     digits: "",
     exponent: 0,

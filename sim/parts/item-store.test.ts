@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Request, RequestId } from "../client/operation.ts";
-import { carryOut, emptyStore, pageOf } from "./item-store.ts";
-import { meteredAnswer } from "./metered-answer.ts";
+import { carryOut, emptyStore, readStorePage } from "./item-store.ts";
+import { executeMeteredRequest } from "./metered-request.ts";
 
 const request = 1 as RequestId;
 const put = { kind: "put", request, key: "k", value: 7, bytes: 900, condition: undefined } as const;
@@ -20,10 +20,10 @@ const scan = { ...page, kind: "scan", key: "" } as const;
 
 const answers = (...requests: readonly Request[]) => {
   const store = emptyStore();
-  return requests.map((each) => meteredAnswer(store, each));
+  return requests.map((each) => executeMeteredRequest(store, each));
 };
 
-test("what was put is read, and what was deleted is gone", (t) => {
+test("a put item can be read, and a deleted item cannot", (t) => {
   t.deepEqual(answers(get, put, get, remove, get), [
     { kind: "done", request, value: undefined, version: 0, units: 1 },
     { kind: "done", request, value: 7, version: 1, units: 1 },
@@ -33,32 +33,32 @@ test("what was put is read, and what was deleted is gone", (t) => {
   ]);
 });
 
-test("a condition that the item does not meet changes nothing", (t) => {
+test("a write whose condition fails changes nothing", (t) => {
   const onlyNew = { ...put, value: 8, condition: { kind: "absent" } } as const;
   const [, refused, read] = answers(put, onlyNew, get);
   t.like(refused, { kind: "rejected", reason: "condition-failed" });
   t.like(read, { kind: "done", value: 7, version: 1 });
 });
 
-test("an update adds, and refuses to add to a text", (t) => {
+test("an update adds to a number and is rejected for a string", (t) => {
   const [first, second, , third] = answers(add, add, { ...put, value: "text" }, add);
   t.like(first, { kind: "done", value: 3 });
   t.like(second, { kind: "done", value: 6 });
   t.like(third, { kind: "rejected", reason: "unsupported" });
 });
 
-test("queries give the wanted sort keys in their order, page by page, either way", (t) => {
+test("queries return matching sort keys in order, page by page, in both directions", (t) => {
   const store = emptyStore();
   for (const sort of [10, 9, 1, 30, 2]) carryOut(store, { ...put, key: "c", sort, value: sort });
   carryOut(store, { ...put, key: "d", sort: 5, value: 5 });
   const query = { ...page, kind: "query", key: "c", backwards: false } as const;
   const wanted = { kind: "at-least", value: 2 } as const;
-  const values = (asked: Parameters<typeof pageOf>[1]) =>
-    pageOf(store, asked, 3).items.map(({ value }) => value);
-  const first = pageOf(store, { ...query, wanted }, 3);
+  const values = (asked: Parameters<typeof readStorePage>[1]) =>
+    readStorePage(store, asked, 3).items.map(({ value }) => value);
+  const first = readStorePage(store, { ...query, wanted }, 3);
   t.deepEqual(values({ ...query, wanted }), [2, 9, 10]);
   t.deepEqual(values({ ...query, wanted, startAfter: first.last }), [30]);
   t.deepEqual(values({ ...query, wanted, backwards: true }), [30, 10, 9]);
-  t.is(pageOf(store, scan, 9).items.length, 6);
-  t.is(pageOf(store, scan, 9).last, undefined);
+  t.is(readStorePage(store, scan, 9).items.length, 6);
+  t.is(readStorePage(store, scan, 9).last, undefined);
 });

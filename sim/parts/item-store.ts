@@ -1,45 +1,50 @@
 /**
- * The items of one machine, as any store of one copy keeps them: no replication, no capacity. State is
- * plain data, so that it can be a role's own.
+ * A single-node item store with no replication or capacity limits. It is plain data, so it can be
+ * part of a role's state.
  */
 
-import { type ItemKey, itemKeyOf, itemName } from "../client/item-key.ts";
+import { type ItemKey, itemName, toItemKey } from "../client/item-key.ts";
 import type { Get, Page, PageRequest, Write } from "../client/operation.ts";
 import { satisfies, type Value } from "./condition.ts";
-import { boundsOf, itemKey } from "./primary-key.ts";
-import { sortRange } from "./sort-range.ts";
+import { computeQueryBounds, itemKey } from "./primary-key.ts";
+import { toSortRange } from "./sort-range.ts";
 
 export interface ItemStore {
-  /** By the item's name: see `itemName`. */
+  /** The items by name; see `itemName`. */
   readonly items: Map<string, StoredItem>;
-  /** Writes carried out: versions of items come from it. */
+  /** The number of writes executed so far. Item versions are taken from this counter. */
   writes: number;
 }
 
 export interface StoredItem {
   readonly value: Value;
   readonly bytes: number;
-  /** Which write of this store made it, from 1. */
+  /** The sequence number of the write that produced this item, starting at 1. */
   readonly version: number;
-  /** Of an item that has more than a partition key: the whole key. */
+  /** The full key. Set only if the item has a sort key or a table name. */
   readonly of?: ItemKey;
 }
 
-/** What a request for one item came to. */
-export type Found =
+/** The result of a single-item request. */
+export type ItemRequestResult =
   | {
       readonly kind: "done";
-      /** The item as it was found, and as it is now; undefined: there is none. */
+      /**
+       * The item before the request (`before`) and after it (`item`). Undefined if the item does
+       * not exist.
+       */
       readonly before: StoredItem | undefined;
       readonly item: StoredItem | undefined;
-      /** Of a read: the item's. Of a write: its own, which a delete has too. */
+      /**
+       * For a read, the item's version. For a write, including a delete, the version of that write.
+       */
       readonly version: number;
     }
   | { readonly kind: "rejected"; readonly reason: "condition-failed" | "unsupported" };
 
 export const emptyStore = (): ItemStore => ({ items: new Map(), writes: 0 });
 
-export function carryOut(store: ItemStore, request: Get | Write): Found {
+export function carryOut(store: ItemStore, request: Get | Write): ItemRequestResult {
   const before = store.items.get(itemName(request));
   if (request.kind === "get") {
     return { kind: "done", before, item: before, version: before?.version ?? 0 };
@@ -52,13 +57,13 @@ export function carryOut(store: ItemStore, request: Get | Write): Found {
   }
   const version = store.writes + 1;
   store.writes = version;
-  const item = itemAfter(request, before, version);
+  const item = computeUpdatedItem(request, before, version);
   if (item === undefined) store.items.delete(itemName(request));
   else store.items.set(itemName(request), item);
   return { kind: "done", before, item, version };
 }
 
-function itemAfter(
+function computeUpdatedItem(
   request: Write,
   before: StoredItem | undefined,
   version: number,
@@ -67,27 +72,32 @@ function itemAfter(
   const value = request.kind === "put" ? request.value : Number(before?.value ?? 0) + request.add;
   const { bytes, sort, table } = request;
   const item = { value, bytes, version };
-  // An item with a partition key alone is called by it.
-  return sort === undefined && table === undefined ? item : { ...item, of: itemKeyOf(request) };
+  // An item with only a partition key is stored under that key, so it needs no separate copy of it.
+  return sort === undefined && table === undefined ? item : { ...item, of: toItemKey(request) };
 }
 
-/** One page of a query or a scan; `most` bounds its items. A scan goes by the hash of the keys. */
-export function pageOf({ items }: ItemStore, request: PageRequest, most: number): Page {
-  const { table, startAfter, limit = most } = request;
+/**
+ * Returns one page of a query or scan, with at most `maxItems` items. A scan is ordered by key
+ * hash.
+ */
+export function readStorePage({ items }: ItemStore, request: PageRequest, maxItems: number): Page {
+  const { table, startAfter, limit = maxItems } = request;
   const bounds =
-    request.kind === "query" ? boundsOf(request.key, sortRange(request.wanted)) : undefined;
+    request.kind === "query"
+      ? computeQueryBounds(request.key, toSortRange(request.wanted))
+      : undefined;
   const backwards = request.kind === "query" && request.backwards;
-  const isBehind = (place: string): boolean =>
+  const isAfterStartKey = (place: string): boolean =>
     startAfter === undefined || (backwards ? place < startAfter : place > startAfter);
   const rows: Row[] = [];
   for (const [name, item] of items) {
     const of = item.of ?? { key: name };
     const place = itemKey(of.key, of.sort);
-    const isWanted = bounds === undefined || (place >= bounds.from && place < bounds.to);
-    if (of.table === table && isWanted && isBehind(place)) rows.push({ place, of, item });
+    const isInRange = bounds === undefined || (place >= bounds.from && place < bounds.to);
+    if (of.table === table && isInRange && isAfterStartKey(place)) rows.push({ place, of, item });
   }
   rows.sort((one, other) => (one.place < other.place === backwards ? 1 : -1));
-  const page = rows.slice(0, Math.min(limit, most));
+  const page = rows.slice(0, Math.min(limit, maxItems));
   return {
     items: page.map(({ of: { key, sort }, item: { value, bytes } }) => ({
       key,
@@ -100,7 +110,7 @@ export function pageOf({ items }: ItemStore, request: PageRequest, most: number)
 }
 
 interface Row {
-  /** The key's text in the order of the store. */
+  /** The encoded key, which determines the storage order. */
   readonly place: string;
   readonly of: ItemKey;
   readonly item: StoredItem;

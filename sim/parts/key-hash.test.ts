@@ -1,10 +1,13 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
 import { keyHash, murmur128 } from "./key-hash.ts";
-import { utf8Length, utf8Of } from "./utf8.ts";
+import { encodeUtf8, utf8Length } from "./utf8.ts";
 
-/** Four words in hex as the 16 bytes that the reference writes: each word lowest byte first. */
-const bytesOf = (hash: string): number[] =>
+/**
+ * Converts four hex words to the 16 bytes that the reference implementation writes, in
+ * little-endian order.
+ */
+const toBytes = (hash: string): number[] =>
   hash.match(/.{8}/g)!.flatMap((word) =>
     word
       .match(/../g)!
@@ -12,17 +15,17 @@ const bytesOf = (hash: string): number[] =>
       .map((byte) => Number.parseInt(byte, 16)),
   );
 
-test("the hash is murmur3 x86 128, by the verification value of its author's test suite", (t) => {
+test("the hash matches SMHasher's verification value for MurmurHash3_x86_128", (t) => {
   // SMHasher, VerificationTest: the bytes 0 to n - 1 with seed 256 - n, then the hash of all hashes.
   const all = Array.from({ length: 256 }, (_, length) =>
-    bytesOf(
+    toBytes(
       murmur128(
         Array.from({ length }, (_, byte) => byte),
         256 - length,
       ),
     ),
   ).flat();
-  t.deepEqual(bytesOf(murmur128(all, 0)).slice(0, 4), [0x2a, 0xe6, 0xec, 0xb3]);
+  t.deepEqual(toBytes(murmur128(all, 0)).slice(0, 4), [0x2a, 0xe6, 0xec, 0xb3]);
 });
 
 const published: readonly (readonly [text: string, seed: number, hash: string])[] = [
@@ -40,17 +43,17 @@ const published: readonly (readonly [text: string, seed: number, hash: string])[
 
 for (const [text, seed, hash] of published) {
   test(`with seed ${seed}, "${text}" has the published hash`, (t) => {
-    t.is(murmur128(utf8Of(text), seed), hash);
+    t.is(murmur128(encodeUtf8(text), seed), hash);
     if (seed === 0) t.is(keyHash(text), hash);
   });
 }
 
-test("keys that count spread evenly over the hash space", (t) => {
+test("sequential keys are spread evenly over the hash space", (t) => {
   const counts = Array.from({ length: 16 }, () => 0);
   for (let index = 0; index < 16_000; index += 1) {
     counts[Number.parseInt(keyHash(`user${index}`).charAt(0), 16)]! += 1;
   }
-  // 1,000 each with a standard deviation of 31; five of them.
+  // Each bucket expects 1,000 keys with a standard deviation of 31. Allow five standard deviations.
   for (const count of counts) t.true(Math.abs(count - 1_000) < 155, `${count} of 1000`);
 });
 
@@ -58,13 +61,13 @@ testProp(
   "UTF-8 is what the platform's encoder makes of it",
   [fc.string({ unit: "binary" })],
   (t, text) => {
-    t.deepEqual(utf8Of(text), [...new TextEncoder().encode(text)]);
-    t.is(utf8Length(text), utf8Of(text).length);
+    t.deepEqual(encodeUtf8(text), [...new TextEncoder().encode(text)]);
+    t.is(utf8Length(text), encodeUtf8(text).length);
   },
 );
 
-test("half of a surrogate pair takes three bytes, and two different halves stay different", (t) => {
-  t.deepEqual(utf8Of("a\ud800"), [0x61, 0xed, 0xa0, 0x80]);
+test("a lone surrogate takes three bytes, and different surrogates stay distinct", (t) => {
+  t.deepEqual(encodeUtf8("a\ud800"), [0x61, 0xed, 0xa0, 0x80]);
   t.is(utf8Length("\udc00\ud800"), 6);
   t.not(keyHash("\ud800"), keyHash("\udc00"));
 });

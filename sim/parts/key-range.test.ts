@@ -4,15 +4,15 @@ import { keyHash } from "./key-hash.ts";
 import {
   areAdjacent,
   areDisjoint,
+  computeHashSpaceFraction,
   contains,
   evenRanges,
+  findCoverageError,
   isEmpty,
   type KeyRange,
   pointAt,
-  shareOf,
   splitAt,
   wholeRange,
-  whyNotCovering,
 } from "./key-range.ts";
 
 const count = fc.integer({ min: 1, max: 300 });
@@ -20,8 +20,8 @@ const count = fc.integer({ min: 1, max: 300 });
 testProp("even ranges cover the hash space in equal shares", [count], (t, parts) => {
   const ranges = evenRanges(parts);
   t.is(ranges.length, parts);
-  t.is(whyNotCovering(ranges), undefined);
-  for (const range of ranges) t.true(Math.abs(shareOf(range) - 1 / parts) < 1e-12);
+  t.is(findCoverageError(ranges), undefined);
+  for (const range of ranges) t.true(Math.abs(computeHashSpaceFraction(range) - 1 / parts) < 1e-12);
 });
 
 testProp("every key is in exactly one of them", [count, fc.string()], (t, parts, text) => {
@@ -31,7 +31,7 @@ testProp("every key is in exactly one of them", [count, fc.string()], (t, parts,
 const shares = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
 testProp("the point at a share has that share before it", [shares], (t, share) => {
-  t.true(Math.abs(shareOf({ from: "", to: pointAt(share) }) - share) < 1e-15);
+  t.true(Math.abs(computeHashSpaceFraction({ from: "", to: pointAt(share) }) - share) < 1e-15);
 });
 
 const points = fc.uniqueArray(fc.string({ minLength: 1 }), { minLength: 1, maxLength: 12 });
@@ -42,21 +42,21 @@ testProp("splits of splits still cover the whole, in any order", [points], (t, c
     ranges = ranges.flatMap((range) => (contains(range, cut) ? splitAt(range, cut) : [range]));
   }
   t.is(ranges.length, cuts.length + 1);
-  t.is(whyNotCovering(ranges.toReversed()), undefined);
+  t.is(findCoverageError(ranges.toReversed()), undefined);
   for (const [index, left] of ranges.entries()) {
     for (const right of ranges.slice(index + 1)) t.true(areDisjoint(left, right));
     if (index > 0) t.true(areAdjacent(ranges[index - 1]!, left));
   }
 });
 
-test("half of the hash space begins at 8", (t) => {
+test("the second half of the hash space starts at 8", (t) => {
   t.is(pointAt(0.5), "8000000000000");
-  t.is(shareOf({ from: "8", to: undefined }), 0.5);
-  t.is(shareOf({ from: "4", to: "8" }), 0.25);
-  t.is(shareOf(wholeRange), 1);
+  t.is(computeHashSpaceFraction({ from: "8", to: undefined }), 0.5);
+  t.is(computeHashSpaceFraction({ from: "4", to: "8" }), 0.25);
+  t.is(computeHashSpaceFraction(wholeRange), 1);
 });
 
-test("a range has its first key and not its end", (t) => {
+test("a range includes its lower bound and excludes its upper bound", (t) => {
   const range = { from: "b", to: "d" };
   t.deepEqual(
     ["a", "b", "c", "d"].map((key) => contains(range, key)),
@@ -90,14 +90,16 @@ const broken: readonly (readonly [ranges: readonly KeyRange[], why: RegExp])[] =
 ];
 
 for (const [ranges, why] of broken) {
-  test(`ranges that do not cover the whole say why: ${why.source}`, (t) => {
-    t.regex(whyNotCovering(ranges) ?? "they cover it", why);
+  test(`incomplete coverage is reported with a reason: ${why.source}`, (t) => {
+    t.regex(findCoverageError(ranges) ?? "they cover it", why);
   });
 }
 
-test("a split that leaves an empty part, a share of all and a bound without a hash are bugs", (t) => {
+test("a split with an empty part, a fraction of 1 and a bound without a hash all throw", (t) => {
   t.throws(() => splitAt({ from: "b", to: "d" }, "b"), { message: /a part would be empty/ });
   t.throws(() => splitAt({ from: "b", to: "d" }, "d"), { message: /a part would be empty/ });
   t.throws(() => pointAt(1), { message: /expected a share/ });
-  t.throws(() => shareOf({ from: "user7", to: undefined }), { message: /no hash in hex digits/ });
+  t.throws(() => computeHashSpaceFraction({ from: "user7", to: undefined }), {
+    message: /no hash in hex digits/,
+  });
 });

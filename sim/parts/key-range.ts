@@ -1,15 +1,16 @@
 /**
- * Contiguous ranges of item keys: what a partition owns (USENIX ATC '22, §3). Half open, so that the
- * ranges of a table touch without overlapping. An item key begins with the 32 hex digits of its
- * partition key's hash, so a prefix of digits is a point of the hash space.
+ * A contiguous range of item keys, such as the range that a partition owns (USENIX ATC '22, §3).
+ * Ranges are half-open, so the ranges of a table are adjacent without overlapping. An item key
+ * starts with the 32 hex digits of its partition key's hash, so a hex prefix is a point in the hash
+ * space.
  */
 
 import { assert, InvariantViolation } from "../kernel/assert.ts";
 
 export interface KeyRange {
-  /** The least key in the range; "" begins the whole. */
+  /** The inclusive lower bound. "" is the start of the key space. */
   readonly from: string;
-  /** The least key behind the range; undefined: the range has no end. */
+  /** The exclusive upper bound, or undefined if the range is unbounded. */
   readonly to: string | undefined;
 }
 
@@ -20,11 +21,14 @@ export const contains = ({ from, to }: KeyRange, key: string): boolean =>
 
 export const isEmpty = ({ from, to }: KeyRange): boolean => to !== undefined && to <= from;
 
-/** The part before `key` and the part from it on; `key` lies inside, and is not the first. */
+/**
+ * Splits a range at `key`, which goes to the right part. `key` must be in the range and must not be
+ * its lower bound.
+ */
 export function splitAt(range: KeyRange, key: string): readonly [left: KeyRange, right: KeyRange] {
   assert(
     contains(range, key) && key !== range.from,
-    `${describeRange(range)} cannot be split at "${key}": a part would be empty`,
+    `cannot split ${describeRange(range)} at "${key}": one part would be empty`,
   );
   return [
     { from: range.from, to: key },
@@ -32,15 +36,18 @@ export function splitAt(range: KeyRange, key: string): readonly [left: KeyRange,
   ];
 }
 
-/** Whether the second range begins where the first one ends. */
+/** Returns true if `right` starts where `left` ends. */
 export const areAdjacent = (left: KeyRange, right: KeyRange): boolean => left.to === right.from;
 
-/** Whether no key is in both. */
+/** Returns true if no key is in both ranges. */
 export const areDisjoint = (one: KeyRange, other: KeyRange): boolean =>
   isEmpty(one) || isEmpty(other) || endsBefore(one, other.from) || endsBefore(other, one.from);
 
-/** Why the ranges, in whatever order, are not exactly `whole` without a gap; undefined: they are. */
-export function whyNotCovering(
+/**
+ * Returns the reason that the ranges, in any order, do not cover `whole` exactly, or undefined if
+ * they do.
+ */
+export function findCoverageError(
   ranges: readonly KeyRange[],
   whole: KeyRange = wholeRange,
 ): string | undefined {
@@ -49,55 +56,63 @@ export function whyNotCovering(
     const { from } = range;
     if (isEmpty(range)) return `${describeRange(range)} is empty`;
     if (reached === undefined || from < reached) {
-      return `${describeRange(range)} begins before "${reached ?? "the end"}", where another ends`;
+      return `${describeRange(range)} overlaps the previous range, which ends at "${reached ?? "the end"}"`;
     }
-    if (from > reached) return `nothing covers the keys from "${reached}" to "${from}"`;
+    if (from > reached) return `no range covers the keys from "${reached}" to "${from}"`;
     reached = range.to;
   }
   if (reached === whole.to) return undefined;
-  return `the ranges end at ${endOf(reached)}, not at ${endOf(whole.to)}`;
+  return `the ranges end at ${formatUpperBound(reached)}, expected ${formatUpperBound(whole.to)}`;
 }
 
-/** The share of the hash space that the range covers, 0 to 1, to 52 bits. */
-export const shareOf = ({ from, to }: KeyRange): number =>
-  (to === undefined ? 1 : shareBefore(to)) - shareBefore(from);
+/** Returns the fraction of the hash space that the range covers, with 52 bits of precision. */
+export const computeHashSpaceFraction = ({ from, to }: KeyRange): number =>
+  (to === undefined ? 1 : computeFractionBefore(to)) - computeFractionBefore(from);
 
-/** The point of the hash space that has `share` (0 included to 1 excluded) of it before it. */
+/** Returns the point at fraction `share` of the hash space, for 0 <= `share` < 1. */
 export function pointAt(share: number): string {
-  assert(share >= 0 && share < 1, `expected a share from 0 and below 1, got ${share}`);
-  return Math.floor(share * points)
+  assert(
+    share >= 0 && share < 1,
+    `expected a fraction of at least 0 and less than 1, got ${share}`,
+  );
+  return Math.floor(share * pointCount)
     .toString(16)
     .padStart(digits, "0");
 }
 
-/** The hash space in `count` parts of the same size, as a table begins. */
+/** Divides the hash space into `count` equal ranges, as for a new table. */
 export function evenRanges(count: number): readonly KeyRange[] {
-  assert(Number.isInteger(count) && count > 0, `expected a whole number of ranges, got ${count}`);
+  assert(
+    Number.isInteger(count) && count > 0,
+    `expected the number of ranges to be a positive integer, got ${count}`,
+  );
   return Array.from({ length: count }, (_, index) => ({
     from: index === 0 ? "" : pointAt(index / count),
     to: index === count - 1 ? undefined : pointAt((index + 1) / count),
   }));
 }
 
-export const describeRange = ({ from, to }: KeyRange): string => `["${from}", ${endOf(to)})`;
+export const describeRange = ({ from, to }: KeyRange): string =>
+  `["${from}", ${formatUpperBound(to)})`;
 
-/** Hex digits that are read: as many as a number holds exactly. */
+/** The number of leading hex digits to use, which is the most that a double holds exactly. */
 const digits = 13;
-const points = 0x10_0000_0000_0000;
+const pointCount = 0x10_0000_0000_0000;
 
-function shareBefore(point: string): number {
+function computeFractionBefore(point: string): number {
   const leading = point.slice(0, digits);
   if (!/^[0-9a-f]*$/.test(leading)) {
-    throw new InvariantViolation(`"${point}" begins with no hash in hex digits`);
+    throw new InvariantViolation(`expected key "${point}" to start with a hexadecimal hash`);
   }
-  return leading === "" ? 0 : Number.parseInt(leading.padEnd(digits, "0"), 16) / points;
+  return leading === "" ? 0 : Number.parseInt(leading.padEnd(digits, "0"), 16) / pointCount;
 }
 
 const endsBefore = ({ to }: KeyRange, key: string): boolean => to !== undefined && to <= key;
-const endOf = (to: string | undefined): string => (to === undefined ? "the end" : `"${to}"`);
+const formatUpperBound = (to: string | undefined): string =>
+  to === undefined ? "the end" : `"${to}"`;
 const byStart = (left: KeyRange, right: KeyRange): number =>
   left.from < right.from ? -1 : left.from > right.from ? 1 : 0;
 
-/** Keys in the order in which they are kept: that of their code units. */
+/** Compares keys in storage order, which is code unit order. */
 export const inKeyOrder = (left: string, right: string): number =>
   left < right ? -1 : left > right ? 1 : 0;

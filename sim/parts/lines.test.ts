@@ -1,10 +1,10 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { linesIn } from "./lines.ts";
+import { splitIntoLines } from "./lines.ts";
 
-const linesOf = (...pieces: string[]): string[] => [...linesIn(pieces)].flat();
+const linesOf = (...pieces: string[]): string[] => [...splitIntoLines(pieces)].flat();
 
-test("each of the three ends ends a line, the last line may have none", (t) => {
+test("LF, CRLF and CR each end a line, and the last line needs no terminator", (t) => {
   t.deepEqual(linesOf("a\nb\r\nc\rd"), ["a", "b", "c", "d"]);
   t.deepEqual(linesOf("a\n\n\r\r\n"), ["a", "", "", ""]);
   t.deepEqual(linesOf(), []);

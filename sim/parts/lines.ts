@@ -1,23 +1,24 @@
 /**
- * The lines of a text that comes in pieces, as many at a time as a piece completes, without their
- * ends: LF, CRLF or CR. What follows the last end is a line if there is anything.
+ * Splits text that arrives in chunks into lines, and yields the lines that each chunk completes.
+ * Line endings (LF, CRLF or CR) are removed. Any text after the last line ending is yielded as a
+ * final line.
  */
-export function* linesIn(pieces: Iterable<string>): Generator<readonly string[]> {
-  // A line that goes on for many pieces must not be joined again at each of them.
-  let begun: string[] = [];
+export function* splitIntoLines(chunks: Iterable<string>): Generator<readonly string[]> {
+  // Collect the parts of a long line and join them once, instead of concatenating on every chunk.
+  let partialLine: string[] = [];
   let endsInReturn = false;
-  for (const piece of pieces) {
-    // An LF that belongs to the CR before it ended no line of its own.
-    const text = endsInReturn && piece.startsWith("\n") ? piece.slice(1) : piece;
-    if (piece !== "") endsInReturn = piece.endsWith("\r");
+  for (const chunk of chunks) {
+    // Skip the LF of a CRLF that is split across two chunks.
+    const text = endsInReturn && chunk.startsWith("\n") ? chunk.slice(1) : chunk;
+    if (chunk !== "") endsInReturn = chunk.endsWith("\r");
     const lines = text.includes("\r") ? text.split(/\r\n?|\n/) : text.split("\n");
     const last = lines.pop() ?? "";
     if (lines.length > 0) {
-      lines[0] = begun.join("") + lines[0];
-      begun = [];
+      lines[0] = partialLine.join("") + lines[0];
+      partialLine = [];
       yield lines;
     }
-    if (last !== "") begun.push(last);
+    if (last !== "") partialLine.push(last);
   }
-  if (begun.length > 0) yield [begun.join("")];
+  if (partialLine.length > 0) yield [partialLine.join("")];
 }

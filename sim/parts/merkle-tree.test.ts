@@ -3,22 +3,25 @@ import test from "ava";
 import {
   compareHashes,
   emptyTree,
+  getLeafIndex,
   hashAt,
-  leafOf,
   type MerkleTree,
   rehash,
-  rootPlace,
+  rootIndex,
 } from "./merkle-tree.ts";
 
 function treeOf(entries: readonly (readonly [position: number, hash: number])[]): MerkleTree {
   const tree = emptyTree(6);
-  for (const [position, hash] of entries) rehash(tree, leafOf(tree, position), 0, hash);
+  for (const [position, hash] of entries) rehash(tree, getLeafIndex(tree, position), 0, hash);
   return tree;
 }
 
-/** Both sides in turn, as over a network: the leaves that differ, and how many hashes were sent. */
+/**
+ * Exchanges hashes between two trees, as over a network. Returns the differing leaves and the
+ * number of hashes sent.
+ */
 function difference(one: MerkleTree, other: MerkleTree) {
-  let sent = [{ place: rootPlace, hash: hashAt(one, rootPlace) }];
+  let sent = [{ place: rootIndex, hash: hashAt(one, rootIndex) }];
   let hashes = 0;
   const leaves: number[] = [];
   for (let turn = 0; sent.length > 0; turn += 1) {
@@ -40,9 +43,9 @@ testProp(
   [entries],
   (t, list) => {
     const tree = treeOf(list);
-    t.deepEqual(treeOf([...list].reverse()).hashes.get(rootPlace), tree.hashes.get(rootPlace));
+    t.deepEqual(treeOf([...list].reverse()).hashes.get(rootIndex), tree.hashes.get(rootIndex));
     t.deepEqual(difference(tree, treeOf([...list].reverse())).hashes, 1);
-    for (const [position, hash] of list) rehash(tree, leafOf(tree, position), hash, 0);
+    for (const [position, hash] of list) rehash(tree, getLeafIndex(tree, position), hash, 0);
     t.is(tree.hashes.size, 0);
   },
 );
@@ -60,7 +63,7 @@ testProp("exactly the leaves that differ are found", [entries, entries], (t, sha
   );
 });
 
-test("one difference among a thousand entries costs two hashes a level", (t) => {
+test("finding one difference among 1,000 entries takes two hashes per level", (t) => {
   const all = Array.from({ length: 1_000 }, (_, index) => [index, index + 1] as const);
   t.deepEqual(difference(treeOf(all), treeOf(all.with(77, [77, 5]))), {
     leaves: [64 + 13],

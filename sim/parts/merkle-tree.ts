@@ -1,56 +1,63 @@
 /**
- * Merkle trees: hashes of hashes, by which two holders of the same data find where they differ and
- * need not send what is equal (Merkle 1987). Each leaf stands for a bucket of entries.
+ * Merkle trees (Merkle 1987), which let two replicas find their differences without transferring
+ * equal data. Each leaf covers a bucket of entries.
  */
 
-/** Plain data; a place without a hash has 0, as has a bucket without entries. */
+/** A sparse tree in plain data. A missing node has hash 0, as does an empty bucket. */
 export interface MerkleTree {
-  /** Levels under the root: there are 2^depth leaves. */
+  /** The number of levels below the root. There are 2^depth leaves. */
   readonly depth: number;
-  /** By place: 1 is the root, the children of `place` are `2 * place` and the one behind it. */
+  /** Hashes by node index. The root is 1, and the children of node n are 2n and 2n + 1. */
   readonly hashes: Map<number, number>;
 }
 
-export interface PlacedHash {
+export interface NodeHash {
   readonly place: number;
   readonly hash: number;
 }
 
 export const emptyTree = (depth: number): MerkleTree => ({ depth, hashes: new Map() });
 
-/** How many there are, and the place of the first one. */
-const leavesOf = (depth: number): number => 1 << depth;
+/** Returns the number of leaves, which is also the index of the first leaf. */
+const countLeaves = (depth: number): number => 1 << depth;
 
-export const rootPlace = 1;
+export const rootIndex = 1;
 
-export const hashAt = ({ hashes }: MerkleTree, place: number): number => hashes.get(place) ?? 0;
+export const hashAt = ({ hashes }: MerkleTree, nodeIndex: number): number =>
+  hashes.get(nodeIndex) ?? 0;
 
-/** Where the leaf of an entry with this position is; neighbours on a hash ring go to different ones. */
-export const leafOf = ({ depth }: MerkleTree, position: number): number =>
-  leavesOf(depth) + (position % leavesOf(depth));
+/**
+ * Returns the leaf index for an entry at this ring position. Adjacent positions map to different
+ * leaves.
+ */
+export const getLeafIndex = ({ depth }: MerkleTree, position: number): number =>
+  countLeaves(depth) + (position % countLeaves(depth));
 
-/** One entry of the leaf has another hash now; 0 stands for no entry. */
+/**
+ * Updates the tree after the hash of one entry in `leaf` changes from `before` to `now`. A hash of
+ * 0 means no entry.
+ */
 export function rehash(tree: MerkleTree, leaf: number, before: number, now: number): void {
   const { hashes } = tree;
-  let place = leaf;
-  // Whatever the order in which entries came, the same ones give the same hash.
+  let nodeIndex = leaf;
+  // XOR makes the leaf hash independent of the order in which entries were added.
   let hash = hashAt(tree, leaf) ^ before ^ now;
-  put(hashes, place, hash);
-  while (place > rootPlace) {
-    const sibling = hashAt(tree, place ^ 1);
-    hash = (place & 1) === 0 ? mixed(hash, sibling) : mixed(sibling, hash);
-    place >>>= 1;
-    put(hashes, place, hash);
+  setHash(hashes, nodeIndex, hash);
+  while (nodeIndex > rootIndex) {
+    const sibling = hashAt(tree, nodeIndex ^ 1);
+    hash = (nodeIndex & 1) === 0 ? combineHashes(hash, sibling) : combineHashes(sibling, hash);
+    nodeIndex >>>= 1;
+    setHash(hashes, nodeIndex, hash);
   }
 }
 
-function put(hashes: Map<number, number>, place: number, hash: number): void {
-  if (hash === 0) hashes.delete(place);
-  else hashes.set(place, hash);
+function setHash(hashes: Map<number, number>, nodeIndex: number, hash: number): void {
+  if (hash === 0) hashes.delete(nodeIndex);
+  else hashes.set(nodeIndex, hash);
 }
 
-/** 0 only for two places without entries, but for one chance in 2^32. */
-function mixed(left: number, right: number): number {
+/** Combines two child hashes. The result is 0 only if both are 0, except with probability 2^-32. */
+function combineHashes(left: number, right: number): number {
   if (left === 0 && right === 0) return 0;
   let hash = Math.imul(left ^ 0x9e3779b9, 0x85ebca6b) ^ (left >>> 15);
   hash = Math.imul(hash ^ right, 0xc2b2ae35) ^ (hash >>> 13);
@@ -58,22 +65,22 @@ function mixed(left: number, right: number): number {
 }
 
 /**
- * One step down: of the places where the other tree differs, the children's hashes to send back, and
- * the leaves, whose entries have to be compared one by one.
+ * Compares the peer's hashes with this tree. For the nodes that differ, returns the child hashes to
+ * send back and the leaves whose entries must be compared individually.
  */
 export function compareHashes(
   tree: MerkleTree,
-  theirs: readonly PlacedHash[],
-): { readonly children: readonly PlacedHash[]; readonly leaves: readonly number[] } {
-  const places = theirs
-    .filter(({ place, hash }) => hash !== hashAt(tree, place))
-    .map(({ place }) => place);
-  const isLeaf = (place: number): boolean => place >= leavesOf(tree.depth);
+  theirs: readonly NodeHash[],
+): { readonly children: readonly NodeHash[]; readonly leaves: readonly number[] } {
+  const differingNodes = theirs
+    .filter(({ place: nodeIndex, hash }) => hash !== hashAt(tree, nodeIndex))
+    .map(({ place: nodeIndex }) => nodeIndex);
+  const isLeaf = (nodeIndex: number): boolean => nodeIndex >= countLeaves(tree.depth);
   return {
-    leaves: places.filter(isLeaf),
-    children: places
-      .filter((place) => !isLeaf(place))
-      .flatMap((place) => [2 * place, 2 * place + 1])
-      .map((place) => ({ place, hash: hashAt(tree, place) })),
+    leaves: differingNodes.filter(isLeaf),
+    children: differingNodes
+      .filter((nodeIndex) => !isLeaf(nodeIndex))
+      .flatMap((nodeIndex) => [2 * nodeIndex, 2 * nodeIndex + 1])
+      .map((nodeIndex) => ({ place: nodeIndex, hash: hashAt(tree, nodeIndex) })),
   };
 }

@@ -1,37 +1,37 @@
 import test from "ava";
-import { didYouMean, nearest, oneOf } from "./nearest.ts";
+import { didYouMean, findNearestName, oneOf } from "./nearest.ts";
 
 const names = ["healthy-day", "leader-crash", "leader-zone-outage"];
 
-test("a typing error finds the name that was meant", (t) => {
-  t.is(nearest("leader-zone-outge", names), "leader-zone-outage");
-  t.is(nearest("Leader-Crash", names), "leader-crash");
-  t.is(nearest("helthyday", names), "healthy-day");
+test("a misspelled name matches the intended name", (t) => {
+  t.is(findNearestName("leader-zone-outge", names), "leader-zone-outage");
+  t.is(findNearestName("Leader-Crash", names), "leader-crash");
+  t.is(findNearestName("helthyday", names), "healthy-day");
 });
 
-test("a name without what stands before its dot is found", (t) => {
-  t.is(nearest("timeot", ["heartbeat", "client.timeout"]), "client.timeout");
+test("a name matches without its prefix before the dot", (t) => {
+  t.is(findNearestName("timeot", ["heartbeat", "client.timeout"]), "client.timeout");
 });
 
-test("a piece of a name finds the shortest name that has it", (t) => {
-  t.is(nearest("crash", names), "leader-crash");
-  t.is(nearest("hot", ["hot-index-partition", "hot-partition"]), "hot-partition");
-  t.is(nearest("leadr-zone", ["leader-crash", "leader-zone-outage"]), "leader-zone-outage");
-  t.is(nearest("ea", names), undefined);
+test("a fragment matches the shortest name that contains it", (t) => {
+  t.is(findNearestName("crash", names), "leader-crash");
+  t.is(findNearestName("hot", ["hot-index-partition", "hot-partition"]), "hot-partition");
+  t.is(findNearestName("leadr-zone", ["leader-crash", "leader-zone-outage"]), "leader-zone-outage");
+  t.is(findNearestName("ea", names), undefined);
 });
 
-test("a name that resembles nothing finds nothing", (t) => {
-  t.is(nearest("split", names), undefined);
-  t.is(nearest("", names), undefined);
-  t.is(nearest("x", []), undefined);
+test("a name that is not close to any valid name has no match", (t) => {
+  t.is(findNearestName("split", names), undefined);
+  t.is(findNearestName("", names), undefined);
+  t.is(findNearestName("x", []), undefined);
 });
 
-test("a sentence ends with the nearest name, or with all there are", (t) => {
+test("an error suggests the nearest name or lists all valid names", (t) => {
   t.is(didYouMean("healthyday", names), ": did you mean healthy-day?");
   t.is(didYouMean("split", names), ": expected healthy-day, leader-crash or leader-zone-outage");
 });
 
-test("a long list of names is not spelled out", (t) => {
+test("a long list of names is abbreviated", (t) => {
   const many = Array.from({ length: 40 }, (_, index) => `setting-${index}`);
   t.is(oneOf(many), "one of 40 names, such as setting-0");
   t.is(oneOf(["one"]), "one");

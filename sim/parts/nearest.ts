@@ -1,72 +1,79 @@
 import { distance } from "fastest-levenshtein";
 
 /**
- * The valid name that `given` was probably meant to be; undefined when none is close. What stands
- * before a dot may have been left out: "timeout" is near "client.timeout". A piece of a name stands
- * for the shortest that has it: "hot" for "hot-partition", and "leadr-zone" for "leader-zone-outage".
+ * Returns the valid name closest to `input`, or undefined if none is close. The prefix before a dot
+ * may be omitted: "timeout" matches "client.timeout". A fragment matches the shortest name that
+ * contains it: "hot" matches "hot-partition", and "leadr-zone" matches "leader-zone-outage".
  */
-export function nearest(given: string, valid: readonly string[]): string | undefined {
-  const folded = given.toLowerCase();
+export function findNearestName(input: string, valid: readonly string[]): string | undefined {
+  const lowercaseInput = input.toLowerCase();
   let best: string | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const name of valid) {
     const whole = name.toLowerCase();
     const last = whole.slice(whole.lastIndexOf(".") + 1);
-    const away = Math.min(distance(folded, whole), distance(folded, last));
-    if (away < bestDistance && isRelated(folded, whole, away)) [best, bestDistance] = [name, away];
+    const editDistance = Math.min(distance(lowercaseInput, whole), distance(lowercaseInput, last));
+    if (editDistance < bestDistance && isRelated(lowercaseInput, whole, editDistance))
+      [best, bestDistance] = [name, editDistance];
   }
-  const tolerated = Math.max(2, Math.floor(given.length / 3));
-  return bestDistance <= tolerated ? best : shortestWith(folded, valid);
+  const maxDistance = Math.max(2, Math.floor(input.length / 3));
+  return bestDistance <= maxDistance ? best : findShortestContaining(lowercaseInput, valid);
 }
 
 /**
  * Two edits turn almost any short word into another. If half of the letters must change, the names are
  * related only if letters were swapped or left out, as in "rnu" for "run" and "ls" for "list".
  */
-const isRelated = (given: string, name: string, edits: number): boolean =>
-  2 * edits < given.length || [...given].every((letter) => name.includes(letter));
+const isRelated = (input: string, name: string, edits: number): boolean =>
+  2 * edits < input.length || [...input].every((letter) => name.includes(letter));
 
-/** Short pieces must be right, longer ones may have a letter wrong in every four. */
-function shortestWith(piece: string, valid: readonly string[]): string | undefined {
-  if (piece.length < 3) return undefined;
-  const wrong = Math.floor(piece.length / 4);
-  const having = valid.filter((name) => {
+/**
+ * Returns the shortest name that contains the fragment. A prefix of a name may have one wrong
+ * letter in every four.
+ */
+function findShortestContaining(fragment: string, valid: readonly string[]): string | undefined {
+  if (fragment.length < 3) return undefined;
+  const maxTypos = Math.floor(fragment.length / 4);
+  const matches = valid.filter((name) => {
     const whole = name.toLowerCase();
     return (
-      whole.includes(piece) || beginnings(whole).some((part) => distance(piece, part) <= wrong)
+      whole.includes(fragment) ||
+      listPrefixes(whole).some((part) => distance(fragment, part) <= maxTypos)
     );
   });
-  return having.sort((one, other) => one.length - other.length)[0];
+  return matches.sort((one, other) => one.length - other.length)[0];
 }
 
-/** "leader", "leader-zone" and "leader-zone-outage" */
-const beginnings = (name: string): readonly string[] =>
+/** For "leader-zone-outage", returns "leader", "leader-zone" and "leader-zone-outage". */
+const listPrefixes = (name: string): readonly string[] =>
   name.split("-").map((_, last, words) => words.slice(0, last + 1).join("-"));
 
 /**
- * Ends a sentence about a name that does not exist: `: did you mean run?`, or, when no name is
- * close, `: expected list, run or replay`.
+ * Returns the end of an error about an unknown name: `: did you mean run?`, or `: expected list,
+ * run or replay` if no name is close.
  */
-export function didYouMean(given: string, valid: readonly string[]): string {
-  const name = nearest(given, valid);
+export function didYouMean(input: string, valid: readonly string[]): string {
+  const name = findNearestName(input, valid);
   return name === undefined ? `: expected ${oneOf(valid)}` : `: did you mean ${name}?`;
 }
 
 /** A clause for an error message: `the nearest is "crash"`, or the valid names if none is close. */
-export function suggestNearest(given: string, valid: readonly string[]): string {
-  const name = nearest(given, valid);
+export function suggestNearest(input: string, valid: readonly string[]): string {
+  const name = findNearestName(input, valid);
   return name === undefined ? `expected ${oneOf(valid)}` : `the nearest is "${name}"`;
 }
 
 /** Follows a list of all valid names: `; the nearest is java`, or nothing if none is close. */
-export function nearestSuffix(given: string, valid: readonly string[]): string {
-  const name = nearest(given, valid);
+export function nearestSuffix(input: string, valid: readonly string[]): string {
+  const name = findNearestName(input, valid);
   return name === undefined ? "" : `; the nearest is ${name}`;
 }
 
-/** "a, b or c"; past eight names only the count is worth saying. */
+/**
+ * Formats names as "a, b or c". For more than eight names, gives only the count and one example.
+ */
 export function oneOf(names: readonly string[]): string {
-  if (names.length === 0) return "nothing: there are none";
+  if (names.length === 0) return "nothing, because none are defined";
   if (names.length > 8) return `one of ${names.length} names, such as ${names[0]}`;
   if (names.length === 1) return names[0]!;
   return `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;

@@ -4,10 +4,10 @@ import { enableMapSet, freeze, produce } from "immer";
 import {
   emptyOrderedMap,
   entriesBetween,
-  entriesOf,
   fromEntries,
   insert,
   keepOrder,
+  listSortedEntries,
   lookUp,
   type OrderedMap,
   remove,
@@ -19,7 +19,7 @@ enableMapSet();
 
 type Step = readonly [isInsert: boolean, key: string];
 
-/** Few keys that meet again, or enough of them for several pages and all buckets. */
+/** Uses either a few keys that repeat, or enough keys to fill several pages and all buckets. */
 const steps: fc.Arbitrary<readonly Step[]> = fc.oneof(
   fc.array(fc.tuple(fc.boolean(), fc.string({ maxLength: 2 })), { maxLength: 200 }),
   fc
@@ -63,7 +63,7 @@ for (const ordered of [true, false]) {
       take(map, all, 1);
       const plain = plainOf(all, 1);
       t.is(map.size, plain.length);
-      t.deepEqual(entriesOf(map), plain);
+      t.deepEqual(listSortedEntries(map), plain);
       for (const [key, value] of plain) t.is(lookUp(map, key), value);
       for (const end of [to, undefined]) {
         const inside = plain.filter(([key]) => key >= from && (end === undefined || key < end));
@@ -89,21 +89,21 @@ for (const ordered of [true, false]) {
       const right = splitOff(map, at);
       const plain = plainOf(all, 1);
       t.deepEqual(
-        entriesOf(map),
+        listSortedEntries(map),
         plain.filter(([key]) => key < at),
       );
       t.deepEqual(
-        entriesOf(right),
+        listSortedEntries(right),
         plain.filter(([key]) => key >= at),
       );
-      // Both parts go on living.
+      // Both parts remain usable.
       for (const part of [map, right]) {
-        const wanted = new Map([...entriesOf(part)]);
+        const wanted = new Map([...listSortedEntries(part)]);
         take(part, later, 2);
         for (const [isInsert, key] of later) isInsert ? wanted.set(key, 2) : wanted.delete(key);
         t.is(part.size, wanted.size);
         t.deepEqual(
-          entriesOf(part),
+          listSortedEntries(part),
           [...wanted].sort(([left], [right]) => (left < right ? -1 : 1)),
         );
       }
@@ -125,11 +125,14 @@ testProp(
       });
     }
     t.deepEqual(drafted, direct);
-    t.deepEqual(entriesOf(fromEntries(entriesOf(direct))), entriesOf(direct));
+    t.deepEqual(
+      listSortedEntries(fromEntries(listSortedEntries(direct))),
+      listSortedEntries(direct),
+    );
   },
 );
 
-test("thousands of keys come and go, at the ends and in the middle", (t) => {
+test("thousands of keys can be inserted and removed at both ends and in the middle", (t) => {
   const name = (index: number) => `k${String(index).padStart(6, "0")}`;
   for (const stride of [1, 2_999, 7]) {
     const map = emptyOrderedMap<number>();
@@ -137,7 +140,7 @@ test("thousands of keys come and go, at the ends and in the middle", (t) => {
     const order = Array.from({ length: 3_000 }, (_, index) => (index * stride) % 3_000);
     for (const index of new Set(order)) insert(map, name(index), index);
     t.deepEqual(
-      entriesOf(map).map(([, index]) => index),
+      listSortedEntries(map).map(([, index]) => index),
       Array.from({ length: 3_000 }, (_, index) => index),
     );
     for (const index of order) if (index % 10 !== 0) remove(map, name(index));
@@ -150,7 +153,7 @@ test("thousands of keys come and go, at the ends and in the middle", (t) => {
   }
 });
 
-test("a visit ends when the visitor has seen enough", (t) => {
+test("a visit stops when the visitor returns false", (t) => {
   const map = fromEntries([..."fedcba"].map((key) => [key, key.toUpperCase()] as const));
   const seen: string[] = [];
   visitBetween(map, "b", "f", (key, value) => seen.push(key + value) < 2);
@@ -159,23 +162,23 @@ test("a visit ends when the visitor has seen enough", (t) => {
   t.is(seen.at(-1), "e");
 });
 
-test("reading a range of a frozen map is possible, ordered or not", (t) => {
+test("a range of a frozen map can be read with or without a sorted index", (t) => {
   const map = fromEntries([["b", 1] as const, ["a", 2] as const]);
   freeze(map, true);
-  t.deepEqual(entriesOf(map), [
+  t.deepEqual(listSortedEntries(map), [
     ["a", 2],
     ["b", 1],
   ]);
 });
 
-test("a value that is undefined counts as an entry, and removing what is not there as nothing", (t) => {
+test("an undefined value counts as an entry, and removing a missing key is a no-op", (t) => {
   const map = emptyOrderedMap<undefined>();
   insert(map, "a", undefined);
   remove(map, "b");
   t.is(map.size, 1);
-  t.deepEqual(entriesOf(map), [["a", undefined]]);
+  t.deepEqual(listSortedEntries(map), [["a", undefined]]);
 });
 
-test("an empty map holds no bucket and no page", (t) => {
+test("an empty map has no buckets or pages", (t) => {
   t.deepEqual(emptyOrderedMap(), { buckets: [], order: undefined, size: 0 });
 });

@@ -1,29 +1,37 @@
 /**
- * A map from text in the order of its keys: what a B-tree gives a replica. Values lie in hash buckets;
- * the order of keys is kept beside them, in sorted pages, from the moment that `keepOrder` asks for
- * it: a table that is only read by key need not pay for it with every new item.
+ * A string-keyed map with ordered iteration, which models a replica's B-tree. Values are stored in
+ * hash buckets. A sorted index of the keys is maintained only after `keepOrder` is called, so a
+ * table that is read only by key does not pay for it on every insert.
  *
- * Where containers are copied when touched (immer's drafts in check mode), a change copies one
- * bucket and one page. Both are few while the map is small: an empty one is an empty array.
+ * In check mode, where immer copies each container that changes, one change copies one bucket and
+ * one page. A small map has few of either, and an empty map has none.
  */
 
-import { areFull, type Buckets, bucketOf, grown } from "./hash-buckets.ts";
-import { enter, type KeyPages, leave, leaveFrom, pagesOf, walk, walkBack } from "./key-pages.ts";
+import { type Buckets, getBucketIndex, growBuckets, needsMoreBuckets } from "./hash-buckets.ts";
+import {
+  createKeyPages,
+  insertKey,
+  type KeyPages,
+  removeKey,
+  removeKeysFrom,
+  visitKeys,
+  visitKeysInReverse,
+} from "./key-pages.ts";
 
 export interface OrderedMap<Value> {
   buckets: Buckets<Value>;
-  /** All keys in order; undefined until somebody asks for it. */
+  /** The sorted keys. Undefined until `keepOrder` is called. */
   order: KeyPages | undefined;
   size: number;
 }
 
 export type Entry<Value> = readonly [key: string, value: Value];
 
-/** What is asked of a range besides its ends. */
-export interface Reading {
-  /** At most so many entries; all without it. */
+/** Options for reading a range. */
+export interface RangeReadOptions {
+  /** The maximum number of entries. Defaults to all. */
   readonly limit?: number;
-  /** From the greatest key down. */
+  /** Reads in descending key order. */
   readonly backwards?: boolean;
 }
 
@@ -33,40 +41,42 @@ export const emptyOrderedMap = <Value>(): OrderedMap<Value> => ({
   size: 0,
 });
 
-/** The value under `key`; undefined: no such key. */
+/** Returns the value for `key`, or undefined if there is none. */
 export const lookUp = <Value>(map: OrderedMap<Value>, key: string): Value | undefined =>
-  map.buckets[bucketOf(key, map.buckets.length)]?.get(key);
+  map.buckets[getBucketIndex(key, map.buckets.length)]?.get(key);
 
-/** Puts `value` under `key`, in the place of the one that is there. */
+/** Sets the value for `key`, replacing any existing value. */
 export function insert<Value>(map: OrderedMap<Value>, key: string, value: Value): void {
-  if (areFull(map.buckets.length, map.size)) map.buckets = grown(map.buckets);
-  const bucket = map.buckets[bucketOf(key, map.buckets.length)];
+  if (needsMoreBuckets(map.buckets.length, map.size)) map.buckets = growBuckets(map.buckets);
+  const bucket = map.buckets[getBucketIndex(key, map.buckets.length)];
   if (bucket === undefined) return;
   const before = bucket.size;
   bucket.set(key, value);
   if (bucket.size === before) return;
   map.size += 1;
-  if (map.order !== undefined) enter(map.order, key);
+  if (map.order !== undefined) insertKey(map.order, key);
 }
 
-/** Takes `key` and its value out, if it is there. */
+/** Removes `key` if it exists. */
 export function remove<Value>(map: OrderedMap<Value>, key: string): void {
-  if (map.buckets[bucketOf(key, map.buckets.length)]?.delete(key) !== true) return;
+  if (map.buckets[getBucketIndex(key, map.buckets.length)]?.delete(key) !== true) return;
   map.size -= 1;
-  if (map.order !== undefined) leave(map.order, key);
+  if (map.order !== undefined) removeKey(map.order, key);
 }
 
 /**
- * Keeps the order of keys from now on, so that reading a range costs what it finds. Without it each
- * such read sorts all keys, and changes nothing: an observer may look at a map that is frozen.
+ * Starts maintaining the sorted index, so that the cost of a range read is proportional to its
+ * result. Without the index, each range read sorts all keys but does not modify the map, so an
+ * observer can read a frozen map.
  */
 export function keepOrder<Value>(map: OrderedMap<Value>): void {
-  map.order ??= orderOf(map);
+  map.order ??= getKeyOrder(map);
 }
 
 /**
- * Visits the entries from `from` on and before `to` (undefined: to the last), in order of keys
- * (code units) or against it, until `visit` returns false. The map must not change meanwhile.
+ * Visits the entries in [`from`, `to`) in code unit order, or in reverse, until `visit` returns
+ * false. If `to` is undefined, the range has no upper bound. The map must not change during the
+ * visit.
  */
 export function visitBetween<Value>(
   map: OrderedMap<Value>,
@@ -75,16 +85,19 @@ export function visitBetween<Value>(
   visit: (key: string, value: Value) => boolean,
   backwards = false,
 ): void {
-  const go = backwards ? walkBack : walk;
-  go(orderOf(map), from, to, (key) => visit(key, lookUp(map, key) as Value));
+  const traverse = backwards ? visitKeysInReverse : visitKeys;
+  traverse(getKeyOrder(map), from, to, (key) => visit(key, lookUp(map, key) as Value));
 }
 
-/** The entries from `from` on and before `to` (undefined: to the last), as a list of its own. */
+/**
+ * Returns a new array of the entries in [`from`, `to`). If `to` is undefined, the range has no
+ * upper bound.
+ */
 export function entriesBetween<Value>(
   map: OrderedMap<Value>,
   from: string,
   to: string | undefined,
-  { limit = Number.POSITIVE_INFINITY, backwards = false }: Reading = {},
+  { limit = Number.POSITIVE_INFINITY, backwards = false }: RangeReadOptions = {},
 ): Entry<Value>[] {
   const found: Entry<Value>[] = [];
   if (limit <= 0) return found;
@@ -93,11 +106,11 @@ export function entriesBetween<Value>(
   return found;
 }
 
-/** All entries, ordered by key (code units), as a list of its own. */
-export const entriesOf = <Value>(map: OrderedMap<Value>): Entry<Value>[] =>
+/** Returns a new array of all entries, sorted by key in code unit order. */
+export const listSortedEntries = <Value>(map: OrderedMap<Value>): Entry<Value>[] =>
   entriesBetween(map, "", undefined);
 
-/** A map of the entries, the last of several with one key; it keeps no order yet. */
+/** Builds a map without a sorted index. For duplicate keys, the last entry wins. */
 export function fromEntries<Value>(entries: readonly Entry<Value>[]): OrderedMap<Value> {
   const map = emptyOrderedMap<Value>();
   for (const [key, value] of entries) insert(map, key, value);
@@ -105,25 +118,26 @@ export function fromEntries<Value>(entries: readonly Entry<Value>[]): OrderedMap
 }
 
 /**
- * Takes the entries from `key` on out of the map, and returns them as a map of their own. Both keep
- * the order, as a split wants it.
+ * Moves the entries with keys greater than or equal to `key` into a new map and returns it. Both
+ * maps have a sorted index afterward.
  */
 export function splitOff<Value>(map: OrderedMap<Value>, key: string): OrderedMap<Value> {
   keepOrder(map);
   const right = emptyOrderedMap<Value>();
-  const gone = map.order === undefined ? [] : leaveFrom(map.order, key);
-  for (const name of gone) {
-    const bucket = map.buckets[bucketOf(name, map.buckets.length)];
+  const movedKeys = map.order === undefined ? [] : removeKeysFrom(map.order, key);
+  for (const name of movedKeys) {
+    const bucket = map.buckets[getBucketIndex(name, map.buckets.length)];
     insert(right, name, bucket?.get(name) as Value);
     bucket?.delete(name);
   }
-  right.order = pagesOf(gone);
-  map.size -= gone.length;
+  right.order = createKeyPages(movedKeys);
+  map.size -= movedKeys.length;
   return right;
 }
 
-const orderOf = <Value>(map: OrderedMap<Value>): KeyPages => map.order ?? pagesOf(sortedKeys(map));
+const getKeyOrder = <Value>(map: OrderedMap<Value>): KeyPages =>
+  map.order ?? createKeyPages(sortedKeys(map));
 
 const sortedKeys = <Value>({ buckets }: OrderedMap<Value>): string[] =>
-  // Without a function to compare, texts are ordered by their code units, and far faster.
+  // Without a comparator, `sort` orders strings by code unit and is much faster.
   buckets.flatMap((bucket) => [...bucket.keys()]).sort(); // as text

@@ -1,9 +1,10 @@
 /**
- * Text and numbers as text whose order by code units is the order DynamoDB gives them (developer
- * guide, Query): strings by unsigned bytes of UTF-8, numbers by value. Both can be read back.
+ * Reversible encodings of strings and numbers whose code unit order matches DynamoDB's sort order
+ * (developer guide, Query): strings by unsigned UTF-8 bytes and numbers by value.
  *
- * UTF-16 puts surrogates, which stand for the greatest code points, before U+E000 to U+FFFF; a
- * U+FFFF before each pair mends that. U+0000 ends a text and so never occurs in one.
+ * UTF-16 sorts surrogates, which represent the highest code points, before U+E000 to U+FFFF.
+ * Prefixing each surrogate pair with U+FFFF corrects that. U+0000 is used as a terminator, so it is
+ * escaped.
  */
 
 import { assert } from "../kernel/assert.ts";
@@ -15,7 +16,7 @@ const escaped = /[\0\x01\uffff]|[\ud800-\udbff][\udc00-\udfff]/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: keys may hold them, and are escaped
 const unescaped = /\x01[\x01\x02]|\uffff(?:\x01|[\ud800-\udbff][\udc00-\udfff])/g;
 
-const escapeOf = (part: string): string => {
+const escapePart = (part: string): string => {
   switch (part) {
     case "\0":
       return "\x01\x01";
@@ -28,7 +29,7 @@ const escapeOf = (part: string): string => {
   }
 };
 
-const partOf = (code: string): string => {
+const unescapePart = (code: string): string => {
   switch (code) {
     case "\x01\x01":
       return "\0";
@@ -41,27 +42,33 @@ const partOf = (code: string): string => {
   }
 };
 
-/** Keeps order, prefixes and differences; holds no U+0000. Halves of a pair sort by their number. */
-export const orderedText = (text: string): string =>
-  needsEscape.test(text) ? text.replace(escaped, escapeOf) : text;
+/**
+ * Encodes a string so that order, prefixes and distinctness are preserved and the result contains
+ * no U+0000. Lone surrogates sort by their code unit.
+ */
+export const encodeOrderedText = (text: string): string =>
+  needsEscape.test(text) ? text.replace(escaped, escapePart) : text;
 
-export const textOf = (ordered: string): string =>
-  needsEscape.test(ordered) ? ordered.replace(unescaped, partOf) : ordered;
+export const decodeOrderedText = (ordered: string): string =>
+  needsEscape.test(ordered) ? ordered.replace(unescaped, unescapePart) : ordered;
 
 /**
- * A finite number as 16 hex digits in its order; -0 is 0. They are those of the number's binary form
- * (IEEE 754): with the sign turned it sorts as it counts, and negative ones are turned wholly.
+ * Encodes a finite number as 16 hex digits that sort in numeric order; -0 becomes 0. The digits are
+ * the IEEE 754 representation, with the sign bit flipped for positive numbers and all bits flipped
+ * for negative ones.
  */
-export function orderedNumber(value: number): string {
+export function encodeOrderedNumber(value: number): string {
   assert(Number.isFinite(value), `expected a finite number as a key, got ${value}`);
   const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value === 0 ? 0 : value);
   const high = view.getInt32(0);
   const low = view.getInt32(4);
-  return high < 0 ? word(~high) + word(~low) : word(high ^ signBit) + word(low);
+  return high < 0
+    ? formatHexWord(~high) + formatHexWord(~low)
+    : formatHexWord(high ^ signBit) + formatHexWord(low);
 }
 
-export function numberOf(ordered: string): number {
+export function decodeOrderedNumber(ordered: string): number {
   const high = Number.parseInt(ordered.slice(0, 8), 16) | 0;
   const low = Number.parseInt(ordered.slice(8), 16) | 0;
   const view = new DataView(new ArrayBuffer(8));
@@ -71,4 +78,4 @@ export function numberOf(ordered: string): number {
 }
 
 const signBit = 0x8000_0000;
-const word = (bits: number): string => (bits >>> 0).toString(16).padStart(8, "0");
+const formatHexWord = (bits: number): string => (bits >>> 0).toString(16).padStart(8, "0");

@@ -1,10 +1,10 @@
 /**
- * What consumption costs. Prices are whole nanodollars (billionths of a dollar) per unit, so that
- * sums are exact: a write unit on demand is 625, and all of a bill below nine million dollars is
- * a whole number that a double holds.
+ * DynamoDB prices. They are in whole nanodollars (billionths of a dollar) per unit, so that sums
+ * are exact. An on-demand write request unit costs 625, and any bill below nine million dollars is
+ * an integer that a double holds exactly.
  */
 
-/** What a price is asked for, in the unit that it names. */
+/** A billable item. Each name includes its billing unit. */
 export type Chargeable =
   | "on-demand-write-unit"
   | "on-demand-read-unit"
@@ -21,11 +21,14 @@ export type Chargeable =
   | "change-data-capture-unit";
 
 export interface Price {
-  /** Whole billionths of a dollar for one unit. */
+  /** The price of one unit, in whole nanodollars. */
   readonly nanodollars: number;
-  /** Units of each month that cost nothing. */
+  /** The number of free units per month. */
   readonly free: number;
-  /** When the price was seen, as far as it is known: year, month, day. */
+  /**
+   * The date on which the price was observed, as precisely as is known: YYYY, YYYY-MM or
+   * YYYY-MM-DD.
+   */
   readonly asOf: string;
   readonly source: string;
 }
@@ -39,107 +42,121 @@ const price = (nanodollars: number, asOf: string, source: string, free = 0): Pri
   source,
 });
 
-const calculator = "constants of the cost calculator in aws/agent-toolkit-for-aws";
-const provisioned = "aws.amazon.com/dynamodb/pricing/provisioned";
-const page2023 = "pricing page of us-east-2 in 2023, to be checked again";
-const oregon = "AWS price list of us-west-2, the same list price";
+const calculatorSource = "constants of the cost calculator in aws/agent-toolkit-for-aws";
+const provisionedSource = "aws.amazon.com/dynamodb/pricing/provisioned";
+const page2023Source = "us-east-2 pricing page from 2023; needs rechecking";
+const oregonSource = "AWS price list for us-west-2, which has the same list price";
 
-/** Region us-east-1, table class Standard. Reads are strong: an eventual one is half a unit. */
+/**
+ * Prices for us-east-1 and the Standard table class. A read unit is one strongly consistent read;
+ * an eventually consistent read is half a unit.
+ */
 export const northVirginia: PriceList = {
-  "on-demand-write-unit": price(625, "2026-08-20", calculator),
-  "on-demand-read-unit": price(125, "2026-08-20", calculator),
-  "replicated-write-unit": price(625, "2024-11", "derived: 1,875 cut by the announced two thirds"),
-  "provisioned-write-unit-hour": price(650_000, "2026-10-03", provisioned),
-  "provisioned-read-unit-hour": price(130_000, "2026-10-03", provisioned),
-  "storage-gigabyte-month": price(250_000_000, "2026-08-20", calculator, 25),
-  "point-in-time-recovery-gigabyte-month": price(200_000_000, "2026-09-06", oregon),
-  "restored-gigabyte": price(150_000_000, "2026-09-06", oregon),
-  "backup-gigabyte-month": price(100_000_000, "2023", page2023),
-  "exported-gigabyte": price(100_000_000, "2023", page2023),
-  "imported-gigabyte": price(150_000_000, "2023", page2023),
-  "streams-read": price(200, "2023", page2023, 2_500_000),
-  "change-data-capture-unit": price(100, "2023", page2023),
+  "on-demand-write-unit": price(625, "2026-08-20", calculatorSource),
+  "on-demand-read-unit": price(125, "2026-08-20", calculatorSource),
+  "replicated-write-unit": price(
+    625,
+    "2024-11",
+    "derived: the previous price of 1,875 reduced by the announced two thirds",
+  ),
+  "provisioned-write-unit-hour": price(650_000, "2026-10-03", provisionedSource),
+  "provisioned-read-unit-hour": price(130_000, "2026-10-03", provisionedSource),
+  "storage-gigabyte-month": price(250_000_000, "2026-08-20", calculatorSource, 25),
+  "point-in-time-recovery-gigabyte-month": price(200_000_000, "2026-09-06", oregonSource),
+  "restored-gigabyte": price(150_000_000, "2026-09-06", oregonSource),
+  "backup-gigabyte-month": price(100_000_000, "2023", page2023Source),
+  "exported-gigabyte": price(100_000_000, "2023", page2023Source),
+  "imported-gigabyte": price(150_000_000, "2023", page2023Source),
+  "streams-read": price(200, "2023", page2023Source, 2_500_000),
+  "change-data-capture-unit": price(100, "2023", page2023Source),
 };
 
-/** A price that is lower for who commits to it, and the share that is taken off. */
+/** A discount in exchange for a usage commitment. */
 export interface Commitment {
   readonly name: string;
-  /** Of what is on demand, and of what is provisioned. 0: it is not for that. */
+  /**
+   * The discount on on-demand and provisioned throughput, as a fraction. 0 means that it does not
+   * apply.
+   */
   readonly off: { readonly onDemand: number; readonly provisioned: number };
-  /** Units a second are bought in blocks of so many; absent: it is a sum of money, for any use. */
+  /**
+   * Capacity is purchased in blocks of this many units. If omitted, the commitment is an amount of
+   * money that applies to any usage.
+   */
   readonly block?: number;
   readonly asOf: string;
   readonly source: string;
 }
 
-const reserved = "developer guide, reserved capacity: up to so much, with a part paid at once";
+const reservedSource =
+  "developer guide, reserved capacity: maximum discount, with a partial upfront payment";
 
-/** What AWS offers for DynamoDB's throughput, table class Standard. */
+/** The commitment discounts that AWS offers for DynamoDB throughput in the Standard table class. */
 export const commitments: readonly Commitment[] = [
   {
     name: "a savings plan, 1 year",
     off: { onDemand: 0.18, provisioned: 0.12 },
     asOf: "2026-10",
     source:
-      "aws.amazon.com/dynamodb/pricing, Database Savings Plans: up to so much; read in a copy by api-evangelist",
+      "aws.amazon.com/dynamodb/pricing, Database Savings Plans: maximum discount; read from a copy by api-evangelist",
   },
   {
     name: "reserved capacity, 1 year",
     off: { onDemand: 0, provisioned: 0.54 },
     block: 100,
     asOf: "2026-11",
-    source: reserved,
+    source: reservedSource,
   },
   {
     name: "reserved capacity, 3 years",
     off: { onDemand: 0, provisioned: 0.77 },
     block: 100,
     asOf: "2026-11",
-    source: reserved,
+    source: reservedSource,
   },
 ];
 
-/** What one account used in one month; what is left out was not used. */
+/** One account's usage in one month. Omitted items were not used. */
 export type Consumption = { readonly [Name in Chargeable]?: number };
 
 export interface BillLine {
   readonly item: Chargeable;
-  /** Units used, the free ones included. */
+  /** The units used, including free units. */
   readonly used: number;
   readonly nanodollars: number;
 }
 
 export interface Bill {
-  /** In the order of the price list; only what was used. */
+  /** The items that were used, in price list order. */
   readonly lines: readonly BillLine[];
   readonly nanodollars: number;
   readonly dollars: number;
 }
 
-/** The bill of one month, each line rounded to the nanodollar. */
-export function billOf(used: Consumption, prices: PriceList = northVirginia): Bill {
+/** Computes the bill for one month. Each line is rounded to a nanodollar. */
+export function computeBill(used: Consumption, prices: PriceList = northVirginia): Bill {
   const items = Object.keys(prices) as Chargeable[];
-  const lines = items.flatMap((item) => lineOf(item, used[item] ?? 0, prices[item]));
+  const lines = items.flatMap((item) => computeBillLine(item, used[item] ?? 0, prices[item]));
   const nanodollars = lines.reduce((total, line) => total + line.nanodollars, 0);
   return { lines, nanodollars, dollars: toDollars(nanodollars) };
 }
 
-function lineOf(item: Chargeable, used: number, { nanodollars, free }: Price): BillLine[] {
+function computeBillLine(item: Chargeable, used: number, { nanodollars, free }: Price): BillLine[] {
   if (used === 0) return [];
   return [{ item, used, nanodollars: Math.round(Math.max(0, used - free) * nanodollars) }];
 }
 
 export const toDollars = (nanodollars: number): number => nanodollars / 1_000_000_000;
 
-/** Sources differ on whether a billed GB is binary, as in the quotas, or 10^9 bytes. */
+/** Sources disagree on whether a billed GB is 2^30 bytes, as in the quotas, or 10^9 bytes. */
 export const binaryGigabyte = 1_073_741_824;
 
-/** Gigabytes that `bytes` are billed as; see `storedBytes` for what an item is billed for. */
-export const gigabytesOf = (bytes: number, gigabyte: number = binaryGigabyte): number =>
+/** Converts bytes to billed gigabytes. See `storedBytes` for the billed size of an item. */
+export const toBilledGigabytes = (bytes: number, gigabyte: number = binaryGigabyte): number =>
   bytes / gigabyte;
 
-/** The share of provisioned units that must be used for them to cost no more than on demand. */
-export const breakEvenUtilisation = (
+/** Returns the utilization at which provisioned capacity costs the same as on-demand capacity. */
+export const computeBreakEvenUtilization = (
   kind: "read" | "write",
   prices: PriceList = northVirginia,
 ): number =>

@@ -3,21 +3,30 @@ import test from "ava";
 import { keyHash } from "./key-hash.ts";
 import { contains, splitAt, wholeRange } from "./key-range.ts";
 import {
-  boundsOf,
-  collectionOf,
+  computeQueryBounds,
   entryKey,
+  getItemCollectionKey,
   itemKey,
   parseEntryKey,
   parseItemKey,
   type SortKey,
   type SortRange,
 } from "./primary-key.ts";
-import { utf8Of } from "./utf8.ts";
+import { encodeUtf8 } from "./utf8.ts";
 
-/** Many escapes, many neighbours. */
-const hard = fc.constantFrom("\0", "\x01", "\x02", "a", "\ud7ff", "\ue000", "\uffff", "\u{10000}");
+/** Characters that need escaping, and characters adjacent to them. */
+const edgeCaseCharacter = fc.constantFrom(
+  "\0",
+  "\x01",
+  "\x02",
+  "a",
+  "\ud7ff",
+  "\ue000",
+  "\uffff",
+  "\u{10000}",
+);
 const text = fc.oneof(
-  fc.string({ unit: hard, maxLength: 4 }),
+  fc.string({ unit: edgeCaseCharacter, maxLength: 4 }),
   fc.string({ unit: "binary", maxLength: 6 }),
   fc.string({ maxLength: 6 }),
 );
@@ -29,9 +38,9 @@ const finite = fc.oneof(
 
 const compareUnits = (left: string, right: string) => (left < right ? -1 : left > right ? 1 : 0);
 
-/** By unsigned bytes of UTF-8, as the developer guide says of Query. */
+/** Compares by unsigned UTF-8 bytes, as the developer guide specifies for Query. */
 function compareBytes(left: string, right: string): number {
-  const [one, other] = [utf8Of(left), utf8Of(right)];
+  const [one, other] = [encodeUtf8(left), encodeUtf8(right)];
   const at = one.findIndex((byte, index) => byte !== other[index]);
   return at === -1 ? Math.sign(one.length - other.length) : one[at]! > (other[at] ?? -1) ? 1 : -1;
 }
@@ -80,7 +89,9 @@ const satisfies = (range: SortRange, sort: SortKey): boolean => {
     case "between":
       return order(range.low) >= 0 && order(range.high) <= 0;
     case "begins-with":
-      return utf8Of(range.prefix).every((byte, index) => utf8Of(sort as string)[index] === byte);
+      return encodeUtf8(range.prefix).every(
+        (byte, index) => encodeUtf8(sort as string)[index] === byte,
+      );
   }
 };
 
@@ -100,7 +111,7 @@ testProp(
       { kind: "begins-with", prefix: low },
     ];
     for (const range of ranges) {
-      const bounds = boundsOf("p", range);
+      const bounds = computeQueryBounds("p", range);
       t.is(contains(bounds, itemKey("p", sort)), satisfies(range, sort), range.kind);
       t.false(contains(bounds, itemKey("q", sort)));
       t.true(bounds.from <= bounds.to);
@@ -113,20 +124,20 @@ testProp(
   [finite, finite, finite],
   (t, low, high, sort) => {
     for (const range of [...comparedWith(low), { kind: "between", low, high } as const]) {
-      const bounds = boundsOf("p", range);
+      const bounds = computeQueryBounds("p", range);
       t.is(contains(bounds, itemKey("p", sort)), satisfies(range, sort), range.kind);
     }
   },
 );
 
-test("all of a partition key includes an item without a sort key", (t) => {
-  t.true(contains(boundsOf("p", { kind: "all" }), itemKey("p")));
-  t.false(contains(boundsOf("p", { kind: "all" }), itemKey("p\0")));
+test("the full range of a partition key includes an item without a sort key", (t) => {
+  t.true(contains(computeQueryBounds("p", { kind: "all" }), itemKey("p")));
+  t.false(contains(computeQueryBounds("p", { kind: "all" }), itemKey("p\0")));
 });
 
-test("a comparison with a string holds no numbers, and the other way round", (t) => {
-  t.false(contains(boundsOf("p", { kind: "at-least", key: 0 }), itemKey("p", "z")));
-  t.false(contains(boundsOf("p", { kind: "before", key: "z" }), itemKey("p", 5)));
+test("a string comparison matches no numbers, and a number comparison matches no strings", (t) => {
+  t.false(contains(computeQueryBounds("p", { kind: "at-least", key: 0 }), itemKey("p", "z")));
+  t.false(contains(computeQueryBounds("p", { kind: "before", key: "z" }), itemKey("p", 5)));
 });
 
 test("one item collection can be split by sort key", (t) => {
@@ -135,7 +146,7 @@ test("one item collection can be split by sort key", (t) => {
   t.true(contains(right, itemKey("p", 100)));
 });
 
-test("what is no number is refused, and a text that is no item key too", (t) => {
+test("invalid numbers and invalid item keys are rejected", (t) => {
   t.throws(() => itemKey("p", Number.NaN), { message: /expected a finite number/ });
   t.throws(() => parseItemKey(`${"0".repeat(32)}p`), { message: /its key's hash/ });
 });
@@ -162,18 +173,18 @@ testProp(
     ];
     const entry = entryKey({ partition: "p", sort, of: itemKey(of) });
     for (const range of ranges) {
-      t.is(contains(boundsOf("p", range), entry), satisfies(range, sort), range.kind);
+      t.is(contains(computeQueryBounds("p", range), entry), satisfies(range, sort), range.kind);
     }
   },
 );
 
-test("all of a partition key includes entries without a sort key", (t) => {
+test("the full range of a partition key includes index entries without a sort key", (t) => {
   const entry = entryKey({ partition: "p", sort: undefined, of: itemKey("x", 1) });
-  t.true(contains(boundsOf("p", { kind: "all" }), entry));
+  t.true(contains(computeQueryBounds("p", { kind: "all" }), entry));
   t.deepEqual(parseEntryKey(entry), { partition: "p", sort: undefined, of: itemKey("x", 1) });
 });
 
-test("a collection begins with its partition key", (t) => {
-  t.is(collectionOf(itemKey("p", 7)), itemKey("p"));
-  t.is(collectionOf(itemKey("p")), itemKey("p"));
+test("an item collection starts at its partition key", (t) => {
+  t.is(getItemCollectionKey(itemKey("p", 7)), itemKey("p"));
+  t.is(getItemCollectionKey(itemKey("p")), itemKey("p"));
 });

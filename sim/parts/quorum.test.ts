@@ -2,7 +2,7 @@ import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
 import { majority, positionReachedBy } from "./quorum.ts";
 
-test("two of three and three of five are majorities; any two of them overlap", (t) => {
+test("two of three and three of five are majorities, and any two majorities overlap", (t) => {
   t.is(majority(1), 1);
   t.is(majority(3), 2);
   t.is(majority(4), 3);

@@ -1,14 +1,16 @@
-/** Counting copies. Two of three replicas make a write quorum (Elhemali et al., ATC '22, §6.1). */
+/**
+ * Quorum arithmetic. Two of three replicas form a write quorum (Elhemali et al., ATC '22, §6.1).
+ */
 
-/** The smallest number of `members` that any other such number must overlap with. */
+/** Returns the smallest quorum size for which any two quorums of `members` overlap. */
 export const majority = (members: number): number => Math.floor(members / 2) + 1;
 
 /**
- * The highest position that at least `quorum` of the members have reached: the `quorum`-th largest
- * of `positions`. `positions` holds one entry a member; 0 says it has reached nothing.
+ * Returns the highest position that at least `quorum` members have reached, which is the
+ * `quorum`-th largest value. `positions` has one entry per member, with 0 for no progress.
  */
 export function positionReachedBy(quorum: number, positions: readonly number[]): number {
-  // Three or five members: counting for each is cheaper than sorting, and allocates nothing.
+  // With three or five members, counting is cheaper than sorting and allocates nothing.
   let best = 0;
   for (const candidate of positions) {
     if (candidate <= best) continue;

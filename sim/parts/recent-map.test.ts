@@ -1,7 +1,7 @@
 import test from "ava";
 import { RecentMap } from "./recent-map.ts";
 
-test("the newest are remembered, and no more than twice as many", (t) => {
+test("the newest entries are kept, up to twice the capacity", (t) => {
   const map = new RecentMap<number, number>(10);
   for (let key = 0; key < 100; key += 1) {
     map.set(key, key);

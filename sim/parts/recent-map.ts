@@ -1,14 +1,14 @@
 /**
- * A map that forgets what was put in long ago: at least the newest `most` entries are there, at most
- * twice as many. For observers of runs of any length, who ask of what is under way.
+ * A bounded map that keeps at least the newest `capacity` entries and at most twice that many.
+ * Observers use it to track in-progress work in runs of any length.
  */
 export class RecentMap<Key, Value> {
   private readonly most: number;
   private young = new Map<Key, Value>();
   private old = new Map<Key, Value>();
 
-  constructor(most: number) {
-    this.most = most;
+  constructor(capacity: number) {
+    this.most = capacity;
   }
 
   get(key: Key): Value | undefined {
@@ -23,17 +23,17 @@ export class RecentMap<Key, Value> {
   }
 }
 
-/** The same function for who asks it for the same names again and again: it looks up its latest results. */
-export function remembered<Value>(
-  most: number,
-  make: (name: string) => Value,
+/** Wraps a function with a cache of its most recent results. */
+export function memoizeRecent<Value>(
+  capacity: number,
+  compute: (name: string) => Value,
 ): (name: string) => Value {
-  const latest = new RecentMap<string, Value>(most);
+  const cache = new RecentMap<string, Value>(capacity);
   return (name) => {
-    const known = latest.get(name);
-    if (known !== undefined) return known;
-    const made = make(name);
-    latest.set(name, made);
-    return made;
+    const cached = cache.get(name);
+    if (cached !== undefined) return cached;
+    const value = compute(name);
+    cache.set(name, value);
+    return value;
   };
 }

@@ -1,11 +1,11 @@
-/** The network within a Region, the same for all systems. */
+/** The network model within an AWS Region, shared by all simulated systems. */
 
 import { lognormal } from "../kernel/random/distribution.ts";
 import { ms } from "../kernel/time.ts";
 
 /**
- * One-way delays: half of the round trips measured between machines of one zone (median 0.25 ms,
- * p99 0.6 ms) and of two zones (0.8 ms, 1.6 ms) in public clouds; 1.25 GB/s a link (10 Gbit/s).
+ * One-way delays are half of the round-trip times measured in public clouds within a zone (median
+ * 0.25 ms, p99 0.6 ms) and between zones (0.8 ms, 1.6 ms). Each link carries 1.25 GB/s (10 Gbit/s).
  */
 export const region = {
   withinZone: lognormal({ median: ms(0.125), p99: ms(0.3) }),

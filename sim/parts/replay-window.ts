@@ -1,11 +1,14 @@
 /**
- * Tells a fresh message from a copy of one already seen, per sender, in constant space: the highest
- * number seen and a bit for each of the 32 below it. Older ones count as copies. This is the
- * anti-replay window of IPsec (RFC 4303, §3.4.3), which stands here for what a TCP connection does.
+ * Detects duplicate messages in constant space per sender, using the highest sequence number seen
+ * and a 32-bit bitmap of recent numbers. Older messages are treated as duplicates. This is the
+ * IPsec anti-replay window (RFC 4303, §3.4.3), used here in place of TCP's duplicate suppression.
  */
 
 export interface ReplayWindow {
-  /** By sender: the number of its newest message, and bits for those before it (bit 0: the newest). */
+  /**
+   * For each sender, the highest sequence number and a bitmap of the numbers seen. Bit 0 is the
+   * highest number.
+   */
   seen: Map<string, { highest: number; bits: number }>;
 }
 
@@ -13,20 +16,23 @@ export const emptyWindow = (): ReplayWindow => ({ seen: new Map() });
 
 const width = 32;
 
-/** Notes message `count` of `sender`; false when it was seen before, or is too old to tell. */
-export function admitOnce(window: ReplayWindow, sender: string, count: number): boolean {
+/**
+ * Records a message from `sender`. Returns false if it was already seen or is older than the
+ * window.
+ */
+export function admitOnce(window: ReplayWindow, sender: string, sequence: number): boolean {
   const entry = window.seen.get(sender);
   if (entry === undefined) {
-    window.seen.set(sender, { highest: count, bits: 1 });
+    window.seen.set(sender, { highest: sequence, bits: 1 });
     return true;
   }
-  const behind = entry.highest - count;
-  if (behind < 0) {
-    entry.bits = -behind >= width ? 1 : (entry.bits << -behind) | 1;
-    entry.highest = count;
+  const age = entry.highest - sequence;
+  if (age < 0) {
+    entry.bits = -age >= width ? 1 : (entry.bits << -age) | 1;
+    entry.highest = sequence;
     return true;
   }
-  if (behind >= width || (entry.bits & (1 << behind)) !== 0) return false;
-  entry.bits |= 1 << behind;
+  if (age >= width || (entry.bits & (1 << age)) !== 0) return false;
+  entry.bits |= 1 << age;
   return true;
 }

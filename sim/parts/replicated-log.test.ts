@@ -13,13 +13,13 @@ import {
 
 const lsn = (position: number) => position as Lsn;
 
-test("a record that would leave a hole is refused", (t) => {
+test("a record that would leave a gap is rejected", (t) => {
   const log = emptyLog(lsn(5));
   append(log, { lsn: lsn(5) });
   t.throws(() => append(log, { lsn: lsn(7) }), { message: /record 7 would leave a hole after 5/ });
 });
 
-test("a record takes the place of another at its position, and nothing else changes", (t) => {
+test("overwriting a record leaves the rest of the log unchanged", (t) => {
   const log = emptyLog<{ lsn: Lsn; tag: string }>(lsn(1));
   for (const tag of ["a", "b", "c"]) append(log, { lsn: lsn(log.last + 1), tag });
   overwrite(log, { lsn: lsn(2), tag: "B" });

@@ -1,13 +1,14 @@
 /**
- * A write-ahead log in memory: contiguous records from `first` on, in segments.
+ * An in-memory write-ahead log: contiguous, immutable records starting at `first`, stored in
+ * segments.
  *
- * Segments keep the cost of one append independent of the log's length, also where every container
- * that is touched must be copied (immer's drafts, in check mode). Records are never changed.
+ * Segments keep the cost of an append independent of the log's length, even in check mode, where
+ * immer copies each container that changes.
  */
 
 import { assert, InvariantViolation } from "../kernel/assert.ts";
 
-/** Log sequence number: the position of a record, from 1. */
+/** A log sequence number: the position of a record, starting at 1. */
 export type Lsn = number & { readonly brand: "Lsn" };
 
 export interface Positioned {
@@ -15,19 +16,19 @@ export interface Positioned {
 }
 
 export interface ReplicatedLog<Record extends Positioned> {
-  /** Position of the oldest record kept; older ones were trimmed. */
+  /** The LSN of the oldest retained record. Older records have been trimmed. */
   first: Lsn;
-  /** Position of the newest record; `first - 1` when the log is empty. */
+  /** The LSN of the newest record, or `first - 1` if the log is empty. */
   last: Lsn;
   /** `segments[k]` holds positions `base + k * 64` to `base + k * 64 + 63`. */
   segments: Record[][];
-  /** Position of the first slot of the first segment; at most `first`. */
+  /** The LSN of the first slot in the first segment. It is at most `first`. */
   base: number;
 }
 
-const size = 64;
+const segmentSize = 64;
 
-/** An empty log whose first record will be at `first`. */
+/** Creates an empty log whose first record will have LSN `first`. */
 export const emptyLog = <R extends Positioned>(first: Lsn): ReplicatedLog<R> => ({
   first,
   last: (first - 1) as Lsn,
@@ -35,55 +36,66 @@ export const emptyLog = <R extends Positioned>(first: Lsn): ReplicatedLog<R> => 
   base: first,
 });
 
-/** Appends the record after the last one; a hole is a bug. */
+/** Appends a record. Throws InvariantViolation if its LSN does not directly follow the last one. */
 export function append<R extends Positioned>(log: ReplicatedLog<R>, record: R): void {
   if (record.lsn !== log.last + 1) {
-    throw new InvariantViolation(`record ${record.lsn} would leave a hole after ${log.last}`);
+    throw new InvariantViolation(
+      `cannot append record ${record.lsn}: it would leave a gap after the last record, ${log.last}`,
+    );
   }
-  if ((record.lsn - log.base) % size === 0) log.segments.push([]);
+  if ((record.lsn - log.base) % segmentSize === 0) log.segments.push([]);
   const segment = log.segments[log.segments.length - 1];
-  assert(segment !== undefined, "a log has no segment to append to");
+  assert(segment !== undefined, "the log has no segment to append to");
   segment.push(record);
   log.last = record.lsn;
 }
 
-/** Puts the record in the place of the one at its position, which the log holds. */
+/** Replaces the existing record that has the same LSN. */
 export function overwrite<R extends Positioned>(log: ReplicatedLog<R>, record: R): void {
   const { lsn } = record;
-  assert(lsn >= log.first && lsn <= log.last, `no record at ${lsn} to overwrite`);
+  assert(
+    lsn >= log.first && lsn <= log.last,
+    `cannot overwrite position ${lsn}: the log has no record there`,
+  );
   const slot = lsn - log.base;
-  log.segments[Math.floor(slot / size)]![slot % size] = record;
+  log.segments[Math.floor(slot / segmentSize)]![slot % segmentSize] = record;
 }
 
-/** The record at `lsn`, or undefined where the log does not reach. */
+/** Returns the record at `lsn`, or undefined if it is outside the log. */
 export function recordAt<R extends Positioned>(log: ReplicatedLog<R>, lsn: number): R | undefined {
   if (lsn < log.first || lsn > log.last) return undefined;
   const slot = lsn - log.base;
-  return log.segments[Math.floor(slot / size)]?.[slot % size];
+  return log.segments[Math.floor(slot / segmentSize)]?.[slot % segmentSize];
 }
 
-/** Drops every record after `lsn`, which is at least `first - 1`. */
+/** Removes all records after `lsn`, which must be at least `first - 1`. */
 export function truncateAfter<R extends Positioned>(log: ReplicatedLog<R>, lsn: Lsn): void {
   assert(lsn >= log.first - 1, `cannot truncate after ${lsn}: the log begins at ${log.first}`);
   if (lsn >= log.last) return;
   const kept = lsn + 1 - log.base;
-  const whole = Math.ceil(kept / size);
-  log.segments.length = whole;
-  const tail = log.segments[whole - 1];
-  if (tail !== undefined) tail.length = kept - (whole - 1) * size;
+  const segmentCount = Math.ceil(kept / segmentSize);
+  log.segments.length = segmentCount;
+  const tail = log.segments[segmentCount - 1];
+  if (tail !== undefined) tail.length = kept - (segmentCount - 1) * segmentSize;
   log.last = lsn;
 }
 
-/** Forgets records before `lsn`, in whole segments; `first` may stay below `lsn` for a while. */
+/**
+ * Discards records before `lsn`. Only whole segments are removed, so `first` can remain below
+ * `lsn`.
+ */
 export function trimBefore<R extends Positioned>(log: ReplicatedLog<R>, lsn: Lsn): void {
-  const whole = Math.min(Math.floor((lsn - log.base) / size), log.segments.length - 1);
-  if (whole <= 0) return;
-  log.segments.splice(0, whole);
-  log.base += whole * size;
+  const segmentCount = Math.min(
+    Math.floor((lsn - log.base) / segmentSize),
+    log.segments.length - 1,
+  );
+  if (segmentCount <= 0) return;
+  log.segments.splice(0, segmentCount);
+  log.base += segmentCount * segmentSize;
   log.first = log.base as Lsn;
 }
 
-/** Records from `from` to `to`, both included, as far as the log holds them. */
+/** Returns the records that the log holds from `from` to `to`, inclusive. */
 export function recordsBetween<R extends Positioned>(
   log: ReplicatedLog<R>,
   from: number,
@@ -92,7 +104,8 @@ export function recordsBetween<R extends Positioned>(
   const found: R[] = [];
   for (let lsn = Math.max(from, log.first); lsn <= Math.min(to, log.last); lsn += 1) {
     const record = recordAt(log, lsn);
-    if (record === undefined) throw new InvariantViolation(`hole in the log at ${lsn}`);
+    if (record === undefined)
+      throw new InvariantViolation(`the log is missing the record at position ${lsn}`);
     found.push(record);
   }
   return found;

@@ -1,70 +1,94 @@
 /**
- * Three ways to lay out a hash ring, as compared in DeCandia et al., SOSP 2007, §6.2: where the ranges
- * of keys end, and where the tokens are that say who has them.
+ * The three partitioning strategies compared in DeCandia et al., SOSP 2007, §6.2. They differ in
+ * how key ranges are bounded and where tokens are placed.
  */
 
-import { circle, type HashRing, ownersFrom, ringOf, type Token, tokenAt } from "./hash-ring.ts";
+import {
+  createHashRing,
+  findTokenIndex,
+  type HashRing,
+  listOwnersFrom,
+  ringSize,
+  type Token,
+} from "./hash-ring.ts";
 import { keyHash } from "./key-hash.ts";
 
 export type RingStrategy =
-  /** Strategy 1: tokens at random, and ranges end where tokens are. */
+  /** Strategy 1: random tokens, with ranges bounded by the tokens. */
   | "random-tokens"
-  /** Strategy 2: tokens at random, ranges of equal size. */
+  /** Strategy 2: random tokens and equal-sized ranges. */
   | "random-tokens-equal-ranges"
-  /** Strategy 3: ranges of equal size, of which each owner has as many as any other. */
+  /** Strategy 3: equal-sized ranges, with the same number assigned to each owner. */
   | "equal-shares";
 
-export interface LayoutAsked {
+export interface RingLayoutOptions {
   readonly strategy: RingStrategy;
-  /** Names of the owners; tokens are drawn from them. */
+  /** The owners' names, from which their tokens are derived. */
   readonly names: readonly string[];
-  /** Tokens of each owner. */
+  /** The number of tokens per owner. */
   readonly tokens: number;
-  /** Who came later: they take over ranges, and what the others keep stays where it is. */
+  /**
+   * Owners that joined later. They take over ranges without moving any between the existing owners.
+   */
   readonly joined?: readonly string[];
 }
 
 export interface RingLayout {
   readonly ring: HashRing;
-  /** How many ranges of equal size there are. Undefined: they end where tokens are. */
+  /** The number of equal-sized ranges, or undefined if ranges are bounded by tokens. */
   readonly ranges: number | undefined;
 }
 
-/** Strategy 2 wants many more ranges than tokens. */
+/** Strategy 2 requires many more ranges than tokens. */
 const rangesPerToken = 8;
 
 /** Throws a RangeError for a ring without owners or tokens. */
-export function layRing({ strategy, names, tokens, joined = [] }: LayoutAsked): RingLayout {
+export function createRingLayout({
+  strategy,
+  names,
+  tokens,
+  joined = [],
+}: RingLayoutOptions): RingLayout {
   const count = names.length * tokens;
   if (!(count >= 1)) {
-    throw new RangeError(`expected owners with tokens, got ${names.length} with ${tokens} each`);
+    throw new RangeError(
+      `a ring needs at least one owner and one token, got ${names.length} owners with ${tokens} tokens each`,
+    );
   }
   if (strategy === "equal-shares") {
-    return { ring: ringOf(shared(dealt(names, tokens), names.length, joined)), ranges: count };
+    return {
+      ring: createHashRing(rebalanceTokens(assignTokens(names, tokens), names.length, joined)),
+      ranges: count,
+    };
   }
-  const ring = ringOf(
+  const ring = createHashRing(
     [...names, ...joined].flatMap((name, owner) =>
-      drawn(name, tokens).map((position): Token => ({ position, owner })),
+      derivePositions(name, tokens).map((position): Token => ({ position, owner })),
     ),
   );
   return { ring, ranges: strategy === "random-tokens" ? undefined : count * rangesPerToken };
 }
 
-/** The last position of the range that a position is in: what names the range. */
+/**
+ * Returns the last position of the range that contains `position`. This value identifies the range.
+ */
 export function rangeEnd({ ring, ranges }: RingLayout, position: number): number {
-  if (ranges === undefined) return ring.positions[tokenAt(ring, position)]!;
-  return endOf(Math.floor((position * ranges) / circle), ranges);
+  if (ranges === undefined) return ring.positions[findTokenIndex(ring, position)]!;
+  return computeRangeEnd(Math.floor((position * ranges) / ringSize), ranges);
 }
 
-/** Who has the range of a position, in the order of the walk from its end. */
-export const ownersOf = (layout: RingLayout, position: number, count?: number): number[] =>
-  ownersFrom(layout.ring, rangeEnd(layout, position), count);
+/**
+ * Returns the owners of the range that contains `position`, in clockwise order from the end of the
+ * range.
+ */
+export const listRangeOwners = (layout: RingLayout, position: number, count?: number): number[] =>
+  listOwnersFrom(layout.ring, rangeEnd(layout, position), count);
 
-const endOf = (index: number, ranges: number): number =>
-  Math.ceil(((index + 1) * circle) / ranges) - 1;
+const computeRangeEnd = (index: number, ranges: number): number =>
+  Math.ceil(((index + 1) * ringSize) / ranges) - 1;
 
-/** Whole numbers below 2^32, always the same for the same name. */
-function drawn(name: string, count: number): number[] {
+/** Derives `count` pseudorandom 32-bit positions deterministically from a name. */
+function derivePositions(name: string, count: number): number[] {
   const found: number[] = [];
   for (let block = 0; found.length < count; block += 1) {
     const hash = keyHash(`${name}#${block}`);
@@ -75,35 +99,45 @@ function drawn(name: string, count: number): number[] {
   return found;
 }
 
-/** A token at the end of each range. Everybody gets one a round, in an order drawn for the round. */
-function dealt(names: readonly string[], tokens: number): Token[] {
-  const ranks = names.map((name) => drawn(name, tokens));
+/**
+ * Places a token at the end of each range. Every owner gets one token per round, in a pseudorandom
+ * order.
+ */
+function assignTokens(names: readonly string[], tokens: number): Token[] {
+  const ranks = names.map((name) => derivePositions(name, tokens));
   return Array.from({ length: tokens }, (_, round) =>
     names
       .map((_, owner) => owner)
       .sort((one, other) => ranks[one]![round]! - ranks[other]![round]! || one - other)
       .map((owner, turn) => ({
-        position: endOf(round * names.length + turn, names.length * tokens),
+        position: computeRangeEnd(round * names.length + turn, names.length * tokens),
         owner,
       })),
   ).flat();
 }
 
-/** Each newcomer takes its share, one token at a time from whoever has the most. */
-function shared(tokens: readonly Token[], owners: number, joined: readonly string[]): Token[] {
-  const dealtNow = [...tokens];
-  const places = Array.from({ length: owners }, (): number[] => []);
-  for (const [place, { owner }] of dealtNow.entries()) places[owner]!.push(place);
+/** Gives each new owner its share by repeatedly taking a token from the owner that has the most. */
+function rebalanceTokens(
+  tokens: readonly Token[],
+  owners: number,
+  joined: readonly string[],
+): Token[] {
+  const rebalanced = [...tokens];
+  const indexesByOwner = Array.from({ length: owners }, (): number[] => []);
+  for (const [tokenIndex, { owner }] of rebalanced.entries())
+    indexesByOwner[owner]!.push(tokenIndex);
   for (const newcomer of joined.keys()) {
     const taken: number[] = [];
-    const share = Math.floor(dealtNow.length / (owners + newcomer + 1));
+    const share = Math.floor(rebalanced.length / (owners + newcomer + 1));
     while (taken.length < share) {
-      const richest = places.reduce((most, each) => (each.length > most.length ? each : most));
-      const place = richest.pop()!;
-      taken.push(place);
-      dealtNow[place] = { ...dealtNow[place]!, owner: owners + newcomer };
+      const largestShare = indexesByOwner.reduce((largest, each) =>
+        each.length > largest.length ? each : largest,
+      );
+      const tokenIndex = largestShare.pop()!;
+      taken.push(tokenIndex);
+      rebalanced[tokenIndex] = { ...rebalanced[tokenIndex]!, owner: owners + newcomer };
     }
-    places.push(taken);
+    indexesByOwner.push(taken);
   }
-  return dealtNow;
+  return rebalanced;
 }

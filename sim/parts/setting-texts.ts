@@ -1,66 +1,77 @@
 /**
- * A system's settings as texts: for reports, and for `--set name=value`. Injected bugs are
- * switched on in the same way, by `bug=name` or `bug=one,other`.
+ * Formats a system's settings for reports and parses them from `--set name=value`. Injected bugs
+ * are enabled the same way, with `bug=name` or `bug=one,other`.
  */
 
 import { didYouMean } from "./nearest.ts";
-import { type SettingShown, type Settings, shownSettings } from "./setting.ts";
+import { type DisplayedSetting, listDisplayedSettings, type Settings } from "./setting.ts";
 
-/** Each mistake, and the property that must catch it. */
-export type Mistakes = Readonly<
+/**
+ * The injectable bugs by name, each with a description (`mistake`) and the check that must detect
+ * it.
+ */
+export type InjectedBugTable = Readonly<
   Record<string, { readonly mistake: string; readonly caughtBy: string }>
 >;
 
 export interface SettingTexts<Config> {
-  /** Every setting with its value in force; a line for each mistake that is switched on. */
-  shown(config: Config): SettingShown[];
-  /** What the texts change. Throws a RangeError whose message is a sentence. */
+  /** Returns every setting with its effective value, plus an entry for each enabled bug. */
+  shown(config: Config): DisplayedSetting[];
+  /**
+   * Parses the strings into configuration changes. Throws a RangeError with a user-facing message.
+   */
   changed(config: Config, texts: Readonly<Record<string, string>>): Partial<Config>;
 }
 
 export const settingTexts = <Config extends { readonly bugs: readonly string[] }>(
   table: Settings,
-  mistakes: Mistakes,
+  bugTable: InjectedBugTable,
 ): SettingTexts<Config> => ({
   shown(config) {
     const values = config as unknown as Readonly<Record<string, unknown>>;
-    const bugs = config.bugs.map((bug) => shownBug(bug, mistakes));
-    return [...shownSettings(table, values), ...bugs];
+    const bugs = config.bugs.map((bug) => describeBug(bug, bugTable));
+    return [...listDisplayedSettings(table, values), ...bugs];
   },
 
   changed(config, texts) {
     const changes: Record<string, unknown> = {};
     for (const [name, text] of Object.entries(texts)) {
-      if (name !== "bug") changes[name] = parsed(table, name, text);
-      else changes.bugs = [...config.bugs, ...text.split(",").map((bug) => known(bug, mistakes))];
+      if (name !== "bug") changes[name] = parseSetting(table, name, text);
+      else
+        changes.bugs = [
+          ...config.bugs,
+          ...text.split(",").map((bug) => requireKnownBug(bug, bugTable)),
+        ];
     }
     return changes as Partial<Config>;
   },
 });
 
-const shownBug = (bug: string, mistakes: Mistakes): SettingShown => ({
+const describeBug = (bug: string, bugTable: InjectedBugTable): DisplayedSetting => ({
   name: "bug",
   value: bug,
   unit: "injected bug",
   isDefault: false,
-  meaning: mistakes[bug]?.mistake ?? "",
-  source: `to be caught by ${mistakes[bug]?.caughtBy}`,
+  meaning: bugTable[bug]?.mistake ?? "",
+  source: `should be detected by ${bugTable[bug]?.caughtBy}`,
 });
 
-function parsed(table: Settings, name: string, text: string): unknown {
+function parseSetting(table: Settings, name: string, text: string): unknown {
   const setting = Object.hasOwn(table, name) ? table[name] : undefined;
-  if (setting === undefined) throw unknown("setting", name, [...Object.keys(table), "bug"]);
+  if (setting === undefined)
+    throw createUnknownNameError("setting", name, [...Object.keys(table), "bug"]);
   const result = setting.parse(text);
   if ("value" in result) return result.value;
-  throw new RangeError(`setting ${name} cannot be "${text}": expected ${result.expected}`);
+  throw new RangeError(`invalid value "${text}" for setting ${name}: expected ${result.expected}`);
 }
 
-function known(bug: string, mistakes: Mistakes): string {
-  if (!Object.hasOwn(mistakes, bug)) throw unknown("bug", bug, Object.keys(mistakes));
+function requireKnownBug(bug: string, bugTable: InjectedBugTable): string {
+  if (!Object.hasOwn(bugTable, bug))
+    throw createUnknownNameError("bug", bug, Object.keys(bugTable));
   return bug;
 }
 
-function unknown(what: string, name: string, names: readonly string[]): RangeError {
+function createUnknownNameError(what: string, name: string, names: readonly string[]): RangeError {
   if (names.length === 0) return new RangeError(`unknown ${what} "${name}": this system has none`);
   return new RangeError(`unknown ${what} "${name}"${didYouMean(name, names)}`);
 }

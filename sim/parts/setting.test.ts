@@ -13,12 +13,12 @@ const table = {
   asking: onOff({ default: true, meaning: "Ask peers first.", source: "ATC'22, 6.2" }),
 };
 
-test("a table of settings gives its defaults, typed by name", (t) => {
+test("a settings table provides typed defaults", (t) => {
   const values: Values<typeof table> = defaults(table);
   t.deepEqual(values, { lease: seconds(2), members: 3, strong: 0.25, asking: true });
 });
 
-test("every kind reads back what it writes", (t) => {
+test("every setting type parses its own formatted output", (t) => {
   t.deepEqual(table.lease.parse(table.lease.format(ms(150))), { value: ms(150) });
   t.deepEqual(table.members.parse(table.members.format(64)), { value: 64 });
   t.deepEqual(table.strong.parse(table.strong.format(0.125)), { value: 0.125 });
@@ -27,12 +27,12 @@ test("every kind reads back what it writes", (t) => {
   }
 });
 
-test("on and off may be written true and false", (t) => {
+test("true and false are accepted for on and off", (t) => {
   t.deepEqual(table.asking.parse("true"), { value: true });
   t.deepEqual(table.asking.parse("false"), { value: false });
 });
 
-test("a value out of bounds is answered with the bound", (t) => {
+test("an out-of-range value is rejected with the bound", (t) => {
   const about = { meaning: "How often.", source: "assumption" };
   const interval = duration({ default: seconds(1), least: ms(1), most: seconds(60), ...about });
   t.deepEqual(interval.parse("0s"), { expected: "at least 1ms" });
@@ -47,7 +47,7 @@ test("a value out of bounds is answered with the bound", (t) => {
   t.deepEqual(repair.parse("3us"), { expected: "at least 100ms, or 0s" });
 });
 
-test("a value of the wrong kind is answered with what was expected", (t) => {
+test("a value of the wrong type is rejected with the expected format", (t) => {
   const length = { expected: "a length of time such as 2s, 150ms or 20us" };
   for (const text of ["2", "two seconds", "-2s"]) t.deepEqual(table.lease.parse(text), length);
   const whole = { expected: "a whole number such as 64" };

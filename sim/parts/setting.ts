@@ -1,101 +1,112 @@
 /**
- * Settings as documented values: each says what it means, its unit, its default, and where the
- * default comes from. A table of them gives the type of a configuration, the text of a report's
- * settings panel, and the parser of `--set name=value`.
+ * Self-documenting settings. Each has a description, a unit, a default and a source for the
+ * default. A table of settings provides the configuration type, the text of a report's settings
+ * panel and the parser for `--set name=value`.
  */
 
 import { type Duration, minutes } from "../kernel/time.ts";
 import { formatDuration, parseDuration } from "./duration-text.ts";
 import { nearestSuffix } from "./nearest.ts";
 
-interface Documented<T> {
+interface SettingDefinition<T> {
   readonly default: T;
-  /** One sentence: what it changes. */
+  /** One sentence that describes what the setting controls. */
   readonly meaning: string;
-  /** Paper and section; or "assumption" and the reason for the value. */
+  /**
+   * The source of the default: a paper and section, or "assumption" and the reason for the value.
+   */
   readonly source: string;
-  /** When not to touch it. */
+  /** A warning about when not to change the setting. */
   readonly caution?: string;
 }
 
-export type Setting<T> = Documented<T> & {
+export type Setting<T> = SettingDefinition<T> & {
   readonly unit: string;
   readonly format: (value: T) => string;
-  /** The value, or a sentence fragment that says what was expected: "a length of time such as 2s". */
+  /**
+   * Returns the parsed value, or a phrase that describes the expected input, such as "a duration
+   * such as 2s".
+   */
   readonly parse: (text: string) => { readonly value: T } | { readonly expected: string };
 };
 
 // biome-ignore lint/suspicious/noExplicitAny: a table mixes settings of all types.
 export type Settings = Readonly<Record<string, Setting<any>>>;
 
-/** The configuration that a table of settings describes. */
+/** The configuration type that a table of settings describes. */
 export type Values<Table extends Settings> = {
   readonly [Name in keyof Table]: Table[Name] extends Setting<infer T> ? T : never;
 };
 
-/** Values outside of them make no sense, or so many events or parts that a run does not end. */
+/**
+ * The inclusive minimum (`least`) and maximum (`most`). Values outside them are meaningless or make
+ * a run too large to finish.
+ */
 interface Bounds<T> {
   readonly least?: T;
   readonly most?: T;
 }
 
-/** Far longer than any run; sums and multiples of it are still exact. */
-const longest = minutes(6_000_000);
+/**
+ * The default maximum duration. It is far longer than any run, but its sums and multiples are still
+ * exact.
+ */
+const maxDuration = minutes(6_000_000);
 
 export const duration = ({
-  least,
-  most = longest,
+  least: min,
+  most: max = maxDuration,
   orNever = false,
-  ...about
-}: Documented<Duration> &
+  ...definition
+}: SettingDefinition<Duration> &
   Bounds<Duration> & {
-    /** 0 stands for "never", whatever the least length is. */
+    /** Also accepts 0, meaning "never", regardless of the minimum. */
     readonly orNever?: boolean;
   }): Setting<Duration> => ({
-  ...about,
+  ...definition,
   unit: "time",
   format: formatDuration,
   parse(text) {
     const value = parseDuration(text);
-    if (value === undefined) return { expected: "a length of time such as 2s, 150ms or 20us" };
-    if (least !== undefined && value < least && !(orNever && value === 0)) {
-      return { expected: `at least ${formatDuration(least)}${orNever ? ", or 0s" : ""}` };
+    if (value === undefined) return { expected: "a duration such as 2s, 150ms or 20us" };
+    if (min !== undefined && value < min && !(orNever && value === 0)) {
+      return { expected: `at least ${formatDuration(min)}${orNever ? ", or 0s" : ""}` };
     }
-    if (value > most) return { expected: `at most ${formatDuration(most)}` };
+    if (value > max) return { expected: `at most ${formatDuration(max)}` };
     return { value };
   },
 });
 
 export const count = ({
-  least = 0,
-  most,
-  ...about
-}: Documented<number> & Bounds<number>): Setting<number> => ({
-  ...about,
+  least: min = 0,
+  most: max,
+  ...definition
+}: SettingDefinition<number> & Bounds<number>): Setting<number> => ({
+  ...definition,
   unit: "count",
   format: String,
   parse(text) {
     if (!/^\d{1,15}$/.test(text)) return { expected: "a whole number such as 64" };
     const value = Number(text);
-    if (value < least) return { expected: `at least ${least}` };
-    return most !== undefined && value > most ? { expected: `at most ${most}` } : { value };
+    if (value < min) return { expected: `at least ${min}` };
+    return max !== undefined && value > max ? { expected: `at most ${max}` } : { value };
   },
 });
 
-export const share = (about: Documented<number>): Setting<number> => ({
-  ...about,
+export const share = (definition: SettingDefinition<number>): Setting<number> => ({
+  ...definition,
   unit: "share",
   format: (value) => String(Number(value.toPrecision(4))),
   parse(text) {
     const value = Number(text);
     return /^[\d.]+$/.test(text) && value >= 0 && value <= 1
       ? { value }
-      : { expected: "a share between 0 and 1 such as 0.25" };
+      : { expected: "a fraction between 0 and 1, such as 0.25" };
   },
 });
 
-export const onOff = (about: Documented<boolean>): Setting<boolean> => ({
-  ...about,
+export const onOff = (definition: SettingDefinition<boolean>): Setting<boolean> => ({
+  ...definition,
   unit: "on or off",
   format: (value) => (value ? "on" : "off"),
   parse(text) {
@@ -105,22 +116,24 @@ export const onOff = (about: Documented<boolean>): Setting<boolean> => ({
   },
 });
 
-/** One of a closed list of words, the first of which need not be the default. */
+/** Defines a setting with a fixed list of values. The default need not be the first one. */
 export const choice = <Word extends string>(
-  about: Documented<Word> & { readonly words: readonly Word[] },
+  definition: SettingDefinition<Word> & { readonly words: readonly Word[] },
 ): Setting<Word> => ({
-  ...about,
+  ...definition,
   unit: "choice",
   format: (value) => value,
   parse(text) {
-    const value = about.words.find((word) => word === text);
+    const value = definition.words.find((word) => word === text);
     if (value !== undefined) return { value };
-    return { expected: `one of ${about.words.join(", ")}${nearestSuffix(text, about.words)}` };
+    return {
+      expected: `one of ${definition.words.join(", ")}${nearestSuffix(text, definition.words)}`,
+    };
   },
 });
 
-/** One setting as used in a run, for reports. */
-export interface SettingShown {
+/** A setting and its effective value in a run, for reports. */
+export interface DisplayedSetting {
   readonly name: string;
   readonly value: string;
   readonly unit: string;
@@ -130,12 +143,12 @@ export interface SettingShown {
   readonly unused?: string;
 }
 
-/** Every setting of a table with its value in force, in the table's order. */
-export const shownSettings = (
+/** Returns every setting in the table with its effective value, in table order. */
+export const listDisplayedSettings = (
   table: Settings,
   values: Readonly<Record<string, unknown>>,
   prefix = "",
-): SettingShown[] =>
+): DisplayedSetting[] =>
   Object.entries(table).map(([name, setting]) => ({
     name: prefix + name,
     value: setting.format(values[name]),
@@ -145,7 +158,7 @@ export const shownSettings = (
     source: setting.source,
   }));
 
-/** Every setting at its default. */
+/** Returns the default value of every setting in the table. */
 export function defaults<Table extends Settings>(table: Table): Values<Table> {
   const entries = Object.entries(table).map(([name, setting]) => [name, setting.default]);
   return Object.fromEntries(entries) as Values<Table>;

@@ -1,18 +1,19 @@
-import type { SortWanted } from "../client/operation.ts";
+import type { SortKeyCondition } from "../client/operation.ts";
 import type { SortRange } from "./primary-key.ts";
 
-/** A query's condition on the sort key, in the words of `primary-key.ts`. */
-export function sortRange(wanted: SortWanted): SortRange {
-  switch (wanted.kind) {
+/** Converts a query's sort key condition to the `SortRange` type of `primary-key.ts`. */
+export function toSortRange(condition: SortKeyCondition): SortRange {
+  switch (condition.kind) {
     case "all":
     case "begins-with":
-      return wanted;
+      return condition;
     case "between": {
-      const { low, high } = wanted;
-      // A table's sort keys are all of one type; ends of two types are as far apart as can be.
+      const { low, high } = condition;
+      // The cast is safe because all sort keys in a table have one type. Bounds of different types
+      // would sort far apart.
       return { kind: "between", low, high } as SortRange;
     }
     default:
-      return { kind: wanted.kind, key: wanted.value };
+      return { kind: condition.kind, key: condition.value };
   }
 }

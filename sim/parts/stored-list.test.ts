@@ -1,11 +1,11 @@
 import test from "ava";
-import { piecesOf, storedList } from "./stored-list.ts";
+import { iterateInGroups, storedList } from "./stored-list.ts";
 
 const numbers = Array.from({ length: 100 }, (_, place) => (place * 37) % 101);
 const list = storedList({ length: numbers.length, at: (place) => numbers[place]! });
 const isOdd = (value: number): boolean => value % 2 === 1;
 
-test("it answers as the array would", (t) => {
+test("a stored list behaves like the equivalent array", (t) => {
   t.true(Array.isArray(list));
   const [first, ...others] = list;
   t.deepEqual([first, ...others], numbers);
@@ -40,7 +40,7 @@ test("it answers as the array would", (t) => {
       stored.every((value) => value < 101),
       held.every((value) => value < 101),
     );
-    // Not written for it: place by place.
+    // These methods have no dedicated implementation and use indexed access.
     t.deepEqual(stored.slice(3, 9), held.slice(3, 9));
     t.deepEqual(stored.toReversed(), held.toReversed());
     t.is(stored.indexOf(held[7]!), 7);
@@ -53,14 +53,14 @@ test("it answers as the array would", (t) => {
   }
 });
 
-test("what is filtered can be filtered again, down to nothing", (t) => {
+test("a filtered list can be filtered again, down to an empty list", (t) => {
   const both = (all: readonly number[]) => all.filter(isOdd).filter((value) => value > 60);
   t.deepEqual([...both(list)], both(numbers));
   const none = list.filter(() => false);
   t.deepEqual([...none, none.length, none[0], none.at(-1)], [0, undefined, undefined]);
 });
 
-test("it comes in pieces of what belongs together, also what was filtered out of it", (t) => {
+test("a stored list and its filtered views can be iterated in groups", (t) => {
   const piece = (rest: number) => {
     const places = numbers.flatMap((value, place) => (value % 3 === rest ? [place] : []));
     return {
@@ -71,16 +71,16 @@ test("it comes in pieces of what belongs together, also what was filtered out of
   const pieces = () => [piece(0), piece(1), piece(2)];
   const parted = storedList({ length: 100, at: (place) => numbers[place]!, pieces });
   const expected = [0, 1, 2].map((rest) => numbers.filter((value) => value % 3 === rest));
-  t.deepEqual([...piecesOf(parted)], expected);
+  t.deepEqual([...iterateInGroups(parted)], expected);
   t.deepEqual(
-    [...piecesOf(parted.filter(isOdd))],
+    [...iterateInGroups(parted.filter(isOdd))],
     expected.map((some) => some.filter(isOdd)),
   );
-  t.deepEqual([...piecesOf(list)], [numbers]);
-  t.deepEqual([...piecesOf(numbers)], [numbers]);
+  t.deepEqual([...iterateInGroups(list)], [numbers]);
+  t.deepEqual([...iterateInGroups(numbers)], [numbers]);
 });
 
-test("nobody can write into it", (t) => {
+test("a stored list is read-only", (t) => {
   t.throws(() => {
     (list as number[])[0] = 1;
   });

@@ -1,48 +1,48 @@
-/** Something in order that is not in memory. Looking at places one after the other is cheap. */
+/** An ordered sequence that is stored outside memory. Sequential access is cheap. */
 export interface Rows<T> {
   readonly length: number;
-  at(place: number): T;
-  /** The same in pieces of what belongs together; undefined: it all does. */
-  pieces?(): Iterable<Piece<T>> | undefined;
+  at(index: number): T;
+  /** Returns the rows in groups of related items, or undefined if they form a single group. */
+  pieces?(): Iterable<RowGroup<T>> | undefined;
 }
 
-/** In memory. */
-export interface Piece<T> {
+/** A group of related rows, loaded into memory. */
+export interface RowGroup<T> {
   readonly items: readonly T[];
-  /** Where in all the rows an item is. */
+  /** Maps an index in `items` to the index of that row in the whole sequence. */
   placeOf(item: number): number;
 }
 
 const pieces = Symbol("pieces");
 
 /**
- * A list in pieces of what belongs together, each in memory, where something is the same object
- * whenever it is met. An array is one.
+ * Iterates over a list in in-memory groups of related items. Within a group, object identity is
+ * stable. An ordinary array is a single group.
  */
-export const piecesOf = <T>(list: readonly T[]): Iterable<readonly T[]> =>
+export const iterateInGroups = <T>(list: readonly T[]): Iterable<readonly T[]> =>
   (list as { [pieces]?(): Iterable<readonly T[]> })[pieces]?.() ?? [list];
 
 /**
- * Rows as an array to read: whoever judges or counts an array can do the same with ten million rows,
- * and holds no more than he keeps himself. What is filtered out of it costs a bit a row. Everything
- * that can be asked of an array without changing it works; what is not below goes place by place. But
- * what is met twice need not be the same object: copy it into an array where that matters.
+ * Wraps stored rows in a read-only array proxy, so that code written for arrays can process ten
+ * million rows without loading them all. A filtered list costs one bit per row. All non-mutating
+ * array methods work; those not implemented below fall back to indexed access. Reading a row twice
+ * can return different objects, so copy the list into an array if identity matters.
  */
 export function storedList<T>(rows: Rows<T>): readonly T[] {
   return asArray(rows, undefined, rows.length);
 }
 
-/** One bit a row; undefined: all are chosen. */
-type Chosen = Uint8Array | undefined;
+/** A bitmap of the selected rows. Undefined selects all rows. */
+type RowSelection = Uint8Array | undefined;
 
-function asArray<T>(rows: Rows<T>, chosen: Chosen, length: number): readonly T[] {
-  const methods = methodsOf(rows, chosen);
-  const row = placeIn(rows, chosen, length);
-  const has = (key: string | symbol): boolean => isPlace(key) && Number(key) < length;
+function asArray<T>(rows: Rows<T>, selection: RowSelection, length: number): readonly T[] {
+  const methods = createScanMethods(rows, selection);
+  const row = createRowLocator(rows, selection, length);
+  const has = (key: string | symbol): boolean => isIndexKey(key) && Number(key) < length;
   return new Proxy<T[]>([], {
     get(target, key) {
       if (key === "length") return length;
-      if (isPlace(key)) return Number(key) < length ? rows.at(row(Number(key))) : undefined;
+      if (isIndexKey(key)) return Number(key) < length ? rows.at(row(Number(key))) : undefined;
       return methods[key as keyof typeof methods] ?? Reflect.get(target, key);
     },
     has: (target, key) => has(key) || Reflect.has(target, key),
@@ -50,25 +50,28 @@ function asArray<T>(rows: Rows<T>, chosen: Chosen, length: number): readonly T[]
   });
 }
 
-const isPlace = (key: string | symbol): key is string =>
+const isIndexKey = (key: string | symbol): key is string =>
   typeof key === "string" && key.charCodeAt(0) >= 48 && key.charCodeAt(0) <= 57;
 
-type Visit<T, Result> = (item: T, place: number) => Result;
+type Visit<T, Result> = (item: T, index: number) => Result;
 
-/** Those that go through all of it, which by way of places would be slow. */
-function methodsOf<T>(rows: Rows<T>, chosen: Chosen) {
-  /** Until `visit` says true; whether it did. */
-  const goThrough = (visit: (item: T, place: number, row: number) => boolean): boolean => {
+/**
+ * Implements the array methods that scan the whole list, which would be slow through indexed
+ * access.
+ */
+function createScanMethods<T>(rows: Rows<T>, selection: RowSelection) {
+  /** Visits the selected rows until `visit` returns true, and returns whether it did. */
+  const scan = (visit: (item: T, index: number, row: number) => boolean): boolean => {
     let place = 0;
-    for (let row = nextRow(chosen, 0, rows.length); row < rows.length; place += 1) {
+    for (let row = nextRow(selection, 0, rows.length); row < rows.length; place += 1) {
       if (visit(rows.at(row), place, row)) return true;
-      row = nextRow(chosen, row + 1, rows.length);
+      row = nextRow(selection, row + 1, rows.length);
     }
     return false;
   };
   const forEach = (visit: Visit<T, void>): void => {
-    goThrough((item, place) => {
-      visit(item, place);
+    scan((item, index) => {
+      visit(item, index);
       return false;
     });
   };
@@ -77,21 +80,23 @@ function methodsOf<T>(rows: Rows<T>, chosen: Chosen) {
       const all = rows.pieces?.();
       if (all === undefined) yield [...this];
       for (const { items, placeOf } of all ?? []) {
-        yield chosen === undefined ? items : items.filter((_, at) => isChosen(chosen, placeOf(at)));
+        yield selection === undefined
+          ? items
+          : items.filter((_, at) => isSelected(selection, placeOf(at)));
       }
     },
     *[Symbol.iterator](): Generator<T, void> {
-      for (let row = nextRow(chosen, 0, rows.length); row < rows.length; ) {
+      for (let row = nextRow(selection, 0, rows.length); row < rows.length; ) {
         yield rows.at(row);
-        row = nextRow(chosen, row + 1, rows.length);
+        row = nextRow(selection, row + 1, rows.length);
       }
     },
     forEach,
     filter(isWanted: Visit<T, boolean>): readonly T[] {
       const found = new Uint8Array(Math.ceil(rows.length / 8));
       let count = 0;
-      goThrough((item, place, row) => {
-        if (isWanted(item, place)) {
+      scan((item, index, row) => {
+        if (isWanted(item, index)) {
           found[row >> 3]! |= 1 << (row & 7);
           count += 1;
         }
@@ -99,47 +104,48 @@ function methodsOf<T>(rows: Rows<T>, chosen: Chosen) {
       });
       return asArray(rows, found, count);
     },
-    map<Result>(of: Visit<T, Result>): Result[] {
+    map<Result>(transform: Visit<T, Result>): Result[] {
       const results: Result[] = [];
-      forEach((item, place) => results.push(of(item, place)));
+      forEach((item, index) => results.push(transform(item, index)));
       return results;
     },
-    flatMap<Result>(of: Visit<T, Result | readonly Result[]>): Result[] {
+    flatMap<Result>(transform: Visit<T, Result | readonly Result[]>): Result[] {
       const results: Result[] = [];
-      forEach((item, place) => {
-        const some = of(item, place);
+      forEach((item, index) => {
+        const some = transform(item, index);
         if (Array.isArray(some)) for (const each of some) results.push(each);
         else results.push(some as Result);
       });
       return results;
     },
-    reduce<Result>(add: (sum: Result, item: T, place: number) => Result, first: Result): Result {
+    reduce<Result>(add: (sum: Result, item: T, index: number) => Result, first: Result): Result {
       let sum = first;
-      forEach((item, place) => {
-        sum = add(sum, item, place);
+      forEach((item, index) => {
+        sum = add(sum, item, index);
       });
       return sum;
     },
-    /** From the front: the other way each place would have to be found. */
-    findLastIndex(is: Visit<T, boolean>): number {
+    /** Scans forward, because scanning backward would require a search for each index. */
+    findLastIndex(predicate: Visit<T, boolean>): number {
       let found = -1;
-      forEach((item, place) => {
-        if (is(item, place)) found = place;
+      forEach((item, index) => {
+        if (predicate(item, index)) found = index;
       });
       return found;
     },
-    /** In memory, as an array of its own: what is filtered is often sorted next. */
+    /** Returns a sorted in-memory copy, because filtered lists are often sorted next. */
     sort(compare?: (one: T, other: T) => number): T[] {
       const items: T[] = [];
       forEach((item) => items.push(item));
       return items.sort(compare);
     },
-    some: (is: Visit<T, boolean>): boolean => goThrough((item, place) => is(item, place)),
-    every: (is: Visit<T, boolean>): boolean => !goThrough((item, place) => !is(item, place)),
-    find(is: Visit<T, boolean>): T | undefined {
+    some: (predicate: Visit<T, boolean>): boolean => scan((item, index) => predicate(item, index)),
+    every: (predicate: Visit<T, boolean>): boolean =>
+      !scan((item, index) => !predicate(item, index)),
+    find(predicate: Visit<T, boolean>): T | undefined {
       let found: T | undefined;
-      goThrough((item, place) => {
-        if (!is(item, place)) return false;
+      scan((item, index) => {
+        if (!predicate(item, index)) return false;
         found = item;
         return true;
       });
@@ -148,36 +154,40 @@ function methodsOf<T>(rows: Rows<T>, chosen: Chosen) {
   };
 }
 
-const isChosen = (chosen: Uint8Array, row: number): boolean =>
-  (chosen[row >> 3]! & (1 << (row & 7))) !== 0;
+const isSelected = (selection: Uint8Array, row: number): boolean =>
+  (selection[row >> 3]! & (1 << (row & 7))) !== 0;
 
-/** The first chosen row from here on; `end` if there is none. */
-function nextRow(chosen: Chosen, from: number, end: number): number {
-  if (chosen === undefined) return from;
+/** Returns the first selected row at or after `from`, or `end` if there is none. */
+function nextRow(selection: RowSelection, from: number, end: number): number {
+  if (selection === undefined) return from;
   let row = from;
-  while (row < end && !isChosen(chosen, row)) {
-    row = chosen[row >> 3] === 0 ? ((row >> 3) + 1) << 3 : row + 1;
+  while (row < end && !isSelected(selection, row)) {
+    row = selection[row >> 3] === 0 ? ((row >> 3) + 1) << 3 : row + 1;
   }
   return Math.min(row, end);
 }
 
-/** Finds the row of a place: quick for whoever asks for one after the other. */
-function placeIn<T>(rows: Rows<T>, chosen: Chosen, length: number): (place: number) => number {
-  if (chosen === undefined) return (place) => place;
+/** Returns a function that maps a list index to a row. It is fast for sequential access. */
+function createRowLocator<T>(
+  rows: Rows<T>,
+  selection: RowSelection,
+  length: number,
+): (index: number) => number {
+  if (selection === undefined) return (index) => index;
   let [at, row] = [-1, -1];
-  return (place) => {
-    if (place < at) [at, row] = [-1, -1];
-    // The last one is what `at(-1)` wants, of however many.
-    if (place === length - 1 && place > at + 1) {
-      [at, row] = [place, lastRow(chosen, rows.length)];
+  return (index) => {
+    if (index < at) [at, row] = [-1, -1];
+    // Find the last row directly, so that `at(-1)` does not scan the whole list.
+    if (index === length - 1 && index > at + 1) {
+      [at, row] = [index, lastRow(selection, rows.length)];
     }
-    for (; at < place; at += 1) row = nextRow(chosen, row + 1, rows.length);
+    for (; at < index; at += 1) row = nextRow(selection, row + 1, rows.length);
     return row;
   };
 }
 
-function lastRow(chosen: Uint8Array, end: number): number {
+function lastRow(selection: Uint8Array, end: number): number {
   let row = end - 1;
-  while (!isChosen(chosen, row)) row -= 1;
+  while (!isSelected(selection, row)) row -= 1;
   return row;
 }

@@ -1,16 +1,17 @@
 /**
- * Text as UTF-8 (RFC 3629), in plain data. Half of a surrogate pair counts as the three bytes of
- * its number: as many as of the sign that encoders put in its place, and no two texts become one.
+ * UTF-8 encoding (RFC 3629) into plain arrays. A lone surrogate is encoded as the three bytes of
+ * its code unit. That is the same length as the replacement character that other encoders use, but
+ * it keeps different strings distinct.
  */
 
-/** The bytes of `text`, each 0 to 255. */
-export function utf8Of(text: string): number[] {
+/** Returns the UTF-8 bytes of `text`. */
+export function encodeUtf8(text: string): number[] {
   const bytes: number[] = [];
   for (let index = 0; index < text.length; index += 1) {
     const unit = text.charCodeAt(index);
     if (unit < 0x80) bytes.push(unit);
     else if (unit < 0x800) bytes.push(0xc0 | (unit >> 6), 0x80 | (unit & 63));
-    else if (isPair(text, index)) {
+    else if (isSurrogatePair(text, index)) {
       const point = text.codePointAt(index)!;
       bytes.push(0xf0 | (point >> 18), 0x80 | ((point >> 12) & 63));
       bytes.push(0x80 | ((point >> 6) & 63), 0x80 | (point & 63));
@@ -20,17 +21,18 @@ export function utf8Of(text: string): number[] {
   return bytes;
 }
 
-/** How many bytes `text` takes. */
+/** Returns the UTF-8 length of `text` in bytes. */
 export function utf8Length(text: string): number {
   let bytes = text.length;
   for (let index = 0; index < text.length; index += 1) {
     const unit = text.charCodeAt(index);
     if (unit >= 0x80) bytes += unit < 0x800 ? 1 : 2;
-    // Two units, four bytes: two more than the length has counted, all of them with the first unit.
-    if (unit >= 0xd800 && isPair(text, index)) index += 1;
+    // A surrogate pair takes four bytes. The two extra bytes were added for its first unit, so skip
+    // the second.
+    if (unit >= 0xd800 && isSurrogatePair(text, index)) index += 1;
   }
   return bytes;
 }
 
-const isPair = (text: string, index: number): boolean =>
+const isSurrogatePair = (text: string, index: number): boolean =>
   (text.charCodeAt(index) & 0xfc00) === 0xd800 && (text.charCodeAt(index + 1) & 0xfc00) === 0xdc00;

@@ -1,7 +1,9 @@
 import test from "ava";
-import { counted, descends, merged, type VectorClock } from "./vector-clock.ts";
+import { descends, mergeClocks, updateClockEntry, type VectorClock } from "./vector-clock.ts";
 
-/** "X2 Y1": X has counted 2 and Y 1, at the instants 1, 2 and so on. */
+/**
+ * Parses a clock. "X2 Y1" gives X a count of 2 and Y a count of 1, with timestamps 1, 2 and so on.
+ */
 const clock = (text: string): VectorClock =>
   text.split(" ").map((entry, index) => ({
     node: entry.replace(/\d+$/, ""),
@@ -21,15 +23,15 @@ for (const [id, left, right, expected, context] of [
   ["DY-28", "X1", "Y1", "conflict", "X1 Y1"],
   ["DY-29", "X2 Y1", "X1 Y2", "conflict", "X2 Y2"],
 ] as const) {
-  test(`${id}: ${left} beside ${right}: ${expected}`, (t) => {
+  test(`${id}: ${left} compared with ${right}: ${expected}`, (t) => {
     t.is(relation(left, right), expected);
-    t.is(textOf(merged([clock(left), clock(right)])), context);
+    t.is(textOf(mergeClocks([clock(left), clock(right)])), context);
   });
 }
 
-test("DY-27: a write that has seen both replaces both", (t) => {
-  const context = merged([clock("X2 Y1"), clock("X2 Z1")]);
-  const next = counted(context, { node: "X", count: 3, at: 9 }, 10);
+test("DY-27: a write that descends from both versions replaces both", (t) => {
+  const context = mergeClocks([clock("X2 Y1"), clock("X2 Z1")]);
+  const next = updateClockEntry(context, { node: "X", count: 3, at: 9 }, 10);
   t.is(textOf(next), "X3 Y1 Z1");
   t.true(descends(next, clock("X2 Y1")) && descends(next, clock("X2 Z1")));
 });
@@ -38,26 +40,28 @@ const nine = clock("n1 n1 n1 n1 n1 n1 n1 n1 n1").map((entry, index) => ({
   ...entry,
   node: `n${index + 1}`,
 }));
-const tenth = counted(nine, { node: "nX", count: 1, at: 10 }, 10);
+const tenth = updateClockEntry(nine, { node: "nX", count: 1, at: 10 }, 10);
 
-test("DY-31: the list that reaches ten entries loses the oldest", (t) => {
+test("DY-31: a clock that reaches ten entries drops the oldest", (t) => {
   t.deepEqual(
     tenth.map(({ node }) => node),
     ["n2", "n3", "n4", "n5", "n6", "n7", "n8", "n9", "nX"],
   );
 });
 
-test("a clock merged from several loses as many as are too many", (t) => {
+test("a merged clock drops all entries above the limit", (t) => {
   const merged = [...nine, { node: "nY", count: 1, at: 0 }, { node: "nZ", count: 1, at: 10 }];
-  const cut = counted(merged, { node: "nX", count: 1, at: 11 }, 10).map(({ node }) => node);
+  const cut = updateClockEntry(merged, { node: "nX", count: 1, at: 11 }, 10).map(
+    ({ node }) => node,
+  );
   t.deepEqual(cut, ["n3", "n4", "n5", "n6", "n7", "n8", "n9", "nX", "nZ"]);
 });
 
-test("DY-32: the version before then looks like a concurrent one", (t) => {
+test("DY-32: after truncation, the previous version appears concurrent", (t) => {
   t.false(descends(tenth, nine) || descends(nine, tenth));
 });
 
-test("DY-33: a conflict can look like a descendant, and one update is lost", (t) => {
+test("DY-33: a conflicting version can appear to be a descendant, which loses an update", (t) => {
   t.is(relation("a5 b2", "a3 b2 c1"), "conflict");
   t.is(relation("b2", "a3 b2 c1"), "ancestor");
 });

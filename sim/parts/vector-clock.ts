@@ -1,60 +1,69 @@
 /**
- * Vector clocks: how many writes of each node a version has seen, which tells whether one version
- * descends from another or both were written side by side (Lamport 1978; DeCandia et al., 2007, §4.4).
+ * Vector clocks (Lamport 1978; DeCandia et al., 2007, §4.4). A clock counts the writes from each
+ * node that a version has seen, which shows whether one version descends from another or the two
+ * are concurrent.
  */
 
-import { remembered } from "./recent-map.ts";
+import { memoizeRecent } from "./recent-map.ts";
 
 export interface ClockEntry {
   readonly node: string;
   readonly count: number;
-  /** When the node last counted, on its own clock: which entry goes first where there are too many. */
+  /**
+   * The node's local time of its last increment. It decides which entry is dropped when the clock
+   * is truncated.
+   */
   readonly at: number;
 }
 
-/** One entry a node, in the order of their names; who has none has counted 0. */
+/** One entry per node, sorted by node name. A missing node has a count of 0. */
 export type VectorClock = readonly ClockEntry[];
 
-/** A node's name, interned as V8 interns property names: comparing two such strings takes no look at their characters. */
-export const clockName = remembered(1 << 12, (name) => Object.keys({ [name]: 0 })[0]!);
+/** Interns a node name by using it as a property key, so that V8 can compare names by pointer. */
+export const internNodeName = memoizeRecent(1 << 12, (name) => Object.keys({ [name]: 0 })[0]!);
 
-export function countOf(clock: VectorClock, node: string): number {
+export function getNodeCount(clock: VectorClock, node: string): number {
   for (const entry of clock) if (entry.node === node) return entry.count;
   return 0;
 }
 
-/** Whether `later` has seen all that `earlier` has: it is the same version, or descends from it. */
+/** Returns true if `later` is the same version as `earlier` or descends from it. */
 export function descends(later: VectorClock, earlier: VectorClock): boolean {
-  for (const { node, count } of earlier) if (count > countOf(later, node)) return false;
+  for (const { node, count } of earlier) if (count > getNodeCount(later, node)) return false;
   return true;
 }
 
-/** What has seen all that any of the clocks has. */
-export const merged = (clocks: readonly VectorClock[]): VectorClock =>
-  clocks.length === 0 ? [] : clocks.reduce(both);
+/** Returns the entrywise maximum of the clocks. */
+export const mergeClocks = (clocks: readonly VectorClock[]): VectorClock =>
+  clocks.length === 0 ? [] : clocks.reduce(mergeTwoClocks);
 
-/** Walks along both at once, as their entries are in order. */
-function both(one: VectorClock, other: VectorClock): VectorClock {
+/** Merges two clocks in one pass, relying on their entries being sorted. */
+function mergeTwoClocks(one: VectorClock, other: VectorClock): VectorClock {
   if (descends(one, other)) return one;
   const latest: ClockEntry[] = [];
-  let place = 0;
+  let index = 0;
   for (const entry of one) {
-    while (place < other.length && other[place]!.node < entry.node) latest.push(other[place++]!);
-    const same = other[place]?.node === entry.node ? other[place++]! : entry;
+    while (index < other.length && other[index]!.node < entry.node) latest.push(other[index++]!);
+    const same = other[index]?.node === entry.node ? other[index++]! : entry;
     latest.push(same.count > entry.count ? same : entry);
   }
-  while (place < other.length) latest.push(other[place++]!);
+  while (index < other.length) latest.push(other[index++]!);
   return latest;
 }
 
 /**
- * The clock with this node's entry renewed. Once it has `limit` entries the oldest of the others go;
- * what these had told is then forgotten, and an old version may look like a concurrent one.
+ * Returns the clock with this node's entry updated. When the clock reaches `limit` entries, the
+ * oldest other entries are dropped. That loses history, so an ancestor version can then appear
+ * concurrent.
  */
-export function counted(clock: VectorClock, entry: ClockEntry, limit: number): VectorClock {
+export function updateClockEntry(
+  clock: VectorClock,
+  entry: ClockEntry,
+  limit: number,
+): VectorClock {
   const others = clock.filter(({ node }) => node !== entry.node);
   if (others.length + 1 < limit) return [...others, entry].sort(byName);
-  // Clocks that were merged may have more than one too many.
+  // A merged clock can exceed the limit by more than one entry.
   const latest = others.toSorted((one, other) => other.at - one.at || byName(other, one));
   return [...latest.slice(0, limit - 2), entry].sort(byName);
 }

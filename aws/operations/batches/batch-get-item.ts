@@ -1,102 +1,106 @@
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type { Path } from "../../../sim/systems/dynamodb/documents/expression.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
-import { projected } from "../../../sim/systems/dynamodb/documents/project.ts";
+import { projectDocument } from "../../../sim/systems/dynamodb/documents/project.ts";
 import { invalid } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
-import { checkMixing } from "../expressions/mixing.ts";
-import { expressionsOf } from "../expressions/parsed.ts";
-import { describeConsumed, unitsOf } from "../items/capacity.ts";
-import { documentOf } from "../items/document-text.ts";
-import { type Place, placeOfKey } from "../items/keys.ts";
-import { checkNames } from "../reading/page.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { tableInUse } from "../tables/status.ts";
-import { checkDistinct, mayBeTriedAgain } from "./batch.ts";
+import { checkParameterMix } from "../expressions/parameter-mix.ts";
+import { parseRequestExpressions } from "../expressions/request-expressions.ts";
+import { describeConsumed, getConsumedUnits } from "../items/capacity.ts";
+import { parseStoredItem } from "../items/document-text.ts";
+import { type ItemLocation, locateKey } from "../items/keys.ts";
+import { checkAttributeNames } from "../reading/page.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { checkDistinct, toRetryableError } from "./batch.ts";
 
-type OfTable = NonNullable<Asked<"BatchGetItem">["RequestItems"]>[string];
+type TableRequest = NonNullable<ApiRequest<"BatchGetItem">["RequestItems"]>[string];
 
-const mostKeys = 100;
-/** Of one answer; what is left over is given back as unprocessed. */
-const mostBytes = 16 * 1024 * 1024;
+const maxKeys = 100;
+/** The maximum size of one response. The remaining keys are returned as unprocessed. */
+const maxResponseBytes = 16 * 1024 * 1024;
 
-/** What is asked of one table. */
-interface Part {
+/** The reads requested from one table. */
+interface TableReads {
   readonly name: string;
-  readonly asked: OfTable;
+  readonly asked: TableRequest;
   readonly keys: readonly Document[];
   readonly paths: readonly Path[] | undefined;
 }
 
 export const batchGetItem: Handler<"BatchGetItem"> = async (request, context) => {
-  const { RequestItems: tables = {}, ReturnConsumedCapacity: wish } = request;
-  const parts = Object.entries(tables).map(partOf);
+  const { RequestItems: tables = {}, ReturnConsumedCapacity: capacityDetail } = request;
+  const parts = Object.entries(tables).map(parseTableReads);
   if (parts.length === 0) throw invalid("The requestItems parameter is required for BatchGetItem");
-  if (parts.reduce((sum, { keys }) => sum + keys.length, 0) > mostKeys) {
+  if (parts.reduce((sum, { keys }) => sum + keys.length, 0) > maxKeys) {
     throw invalid("Too many items requested for the BatchGetItem call");
   }
   const now = context.region.now();
   const placed = parts.map((part) => {
-    const table = tableInUse(context.account, part.name, now);
-    const places = part.keys.map((key) => placeOfKey(table, key));
+    const table = requireUsableTable(context.account, part.name, now);
+    const places = part.keys.map((key) => locateKey(table, key));
     checkDistinct(places);
     return { ...part, places };
   });
-  const read = await Promise.all(placed.map((part) => readPart(context, part)));
-  const isRefused = read.every(({ got }) => got.every((one) => one instanceof Error));
-  if (isRefused) throw read[0]!.got[0];
+  const read = await Promise.all(placed.map((part) => readTable(context, part)));
+  const hasAllFailed = read.every(({ got }) => got.every((result) => result instanceof Error));
+  if (hasAllFailed) throw read[0]!.got[0];
   let bytes = 0;
   const responses: [string, Document[]][] = [];
   const unprocessed: [string, object][] = [];
   for (const { name, asked, got, paths } of read) {
     const items: Document[] = [];
-    const left: unknown[] = [];
-    for (const [index, one] of got.entries()) {
-      const item = one instanceof Error ? undefined : one.item;
-      if (one instanceof Error || bytes > mostBytes) left.push(asked.Keys[index]!.json);
+    const unprocessedKeys: unknown[] = [];
+    for (const [index, result] of got.entries()) {
+      const item = result instanceof Error ? undefined : result.item;
+      if (result instanceof Error || bytes > maxResponseBytes)
+        unprocessedKeys.push(asked.Keys[index]!.json);
       else if (item !== undefined) {
         bytes += documentSize(item);
-        items.push(paths === undefined ? item : projected(item, paths));
+        items.push(paths === undefined ? item : projectDocument(item, paths));
       }
     }
     responses.push([name, items]);
-    if (left.length > 0) unprocessed.push([name, { ...asked, Keys: left }]);
+    if (unprocessedKeys.length > 0) unprocessed.push([name, { ...asked, Keys: unprocessedKeys }]);
   }
   return {
     Responses: Object.fromEntries(responses),
     UnprocessedKeys: Object.fromEntries(unprocessed),
-    ...(wish === undefined || wish === "NONE"
+    ...(capacityDetail === undefined || capacityDetail === "NONE"
       ? {}
       : {
           ConsumedCapacity: read.map(({ name, got }) =>
-            describeConsumed(wish, name, {
-              table: got.reduce((sum, one) => sum + (one instanceof Error ? 0 : one.units), 0),
+            describeConsumed(capacityDetail, name, {
+              table: got.reduce(
+                (sum, result) => sum + (result instanceof Error ? 0 : result.units),
+                0,
+              ),
             }),
           ),
         }),
   };
 };
 
-function partOf([name, asked]: readonly [string, OfTable]): Part {
-  checkMixing(asked, { expressions: ["ProjectionExpression"], older: ["AttributesToGet"] });
-  checkNames(asked.AttributesToGet);
-  const { projection } = expressionsOf(asked);
+function parseTableReads([name, asked]: readonly [string, TableRequest]): TableReads {
+  checkParameterMix(asked, { expressions: ["ProjectionExpression"], older: ["AttributesToGet"] });
+  checkAttributeNames(asked.AttributesToGet);
+  const { projection } = parseRequestExpressions(asked);
   const paths = projection ?? asked.AttributesToGet?.map((attribute) => [attribute]);
   return { name, asked, keys: asked.Keys.map((key) => key.read()), paths };
 }
 
-type Got = { readonly item: Document | undefined; readonly units: number } | Error;
+type ReadResult = { readonly item: Document | undefined; readonly units: number } | Error;
 
-async function readPart<Placed extends Part & { readonly places: readonly Place[] }>(
+async function readTable<Placed extends TableReads & { readonly places: readonly ItemLocation[] }>(
   { region }: Context,
   part: Placed,
-): Promise<Placed & { readonly got: readonly Got[] }> {
+): Promise<Placed & { readonly got: readonly ReadResult[] }> {
   const consistency = part.asked.ConsistentRead === true ? "strong" : "eventual";
   const got = await Promise.all(
-    part.places.map(async (place): Promise<Got> => {
-      const answer = await region.ask({ kind: "get", ...place, consistency });
-      if (answer.kind !== "done") return mayBeTriedAgain(answer);
-      return { item: documentOf(answer.value), units: unitsOf(answer) };
+    part.places.map(async (place): Promise<ReadResult> => {
+      const response = await region.ask({ kind: "get", ...place, consistency });
+      if (response.kind !== "done") return toRetryableError(response);
+      return { item: parseStoredItem(response.value), units: getConsumedUnits(response) };
     }),
   );
   return { ...part, got };

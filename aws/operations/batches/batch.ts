@@ -1,21 +1,27 @@
-/** What batches have in common: no item twice, and what could not be done is given back to be sent again. */
+/** Rejects a batch that contains the same item twice. */
 
 import { itemName } from "../../../sim/client/item-key.ts";
 import type { Failed, Rejected } from "../../../sim/client/operation.ts";
 import { invalid } from "../api-error.ts";
-import type { Place } from "../items/keys.ts";
-import { errorOf } from "../refusals.ts";
+import type { ItemLocation } from "../items/keys.ts";
+import { toApiError } from "../response-errors.ts";
 
-export function checkDistinct(places: readonly Place[]): void {
-  if (new Set(places.map(itemName)).size === places.length) return;
+export function checkDistinct(locations: readonly ItemLocation[]): void {
+  if (new Set(locations.map(itemName)).size === locations.length) return;
   throw invalid("Provided list of item keys contains duplicates");
 }
 
-/** Refusals that say something of the request itself end the batch. */
-const final: readonly string[] = ["invalid", "item-too-large", "key-too-long", "unsupported"];
+/** These reasons mean that the request itself is invalid, so they fail the whole batch. */
+const fatalReasons: readonly string[] = [
+  "invalid",
+  "item-too-large",
+  "key-too-long",
+  "unsupported",
+];
 
-export function mayBeTriedAgain(answer: Rejected | Failed): Error {
-  const error = errorOf(answer);
-  if (final.includes(answer.reason)) throw error;
+/** Returns the error for an item that can be retried as unprocessed, and throws any other error. */
+export function toRetryableError(response: Rejected | Failed): Error {
+  const error = toApiError(response);
+  if (fatalReasons.includes(response.reason)) throw error;
   return error;
 }

@@ -1,18 +1,23 @@
-/** `ConsumedCapacity`: of tables and their indexes, in the shape that the request wants. */
+/**
+ * The value of `ReturnConsumedCapacity`, which selects the level of detail in `ConsumedCapacity`.
+ */
 
 import type { Done } from "../../../sim/client/operation.ts";
 
-export type Wish = "INDEXES" | "TOTAL" | "NONE" | undefined;
+export type CapacityDetail = "INDEXES" | "TOTAL" | "NONE" | undefined;
 
-/** What one request consumed of one table. */
-export interface Consumed {
+/** The capacity that one request consumed on one table and its LSIs and GSIs. */
+export interface ConsumedUnits {
   readonly table: number;
   readonly locals?: Readonly<Record<string, number>>;
   readonly globals?: Readonly<Record<string, number>>;
 }
 
-/** What two requests consumed of the same table. */
-export function together(one: Consumed = { table: 0 }, other: Consumed): Consumed {
+/** Adds up the capacity that two requests consumed on the same table. */
+export function addConsumedUnits(
+  one: ConsumedUnits = { table: 0 },
+  other: ConsumedUnits,
+): ConsumedUnits {
   const sum = (
     first: Readonly<Record<string, number>> = {},
     second: Readonly<Record<string, number>> = {},
@@ -30,12 +35,12 @@ export function together(one: Consumed = { table: 0 }, other: Consumed): Consume
 }
 
 export function describeConsumed(
-  wish: Wish,
+  detail: CapacityDetail,
   name: string,
-  consumed: Consumed,
+  consumed: ConsumedUnits,
   kind?: "ReadCapacityUnits" | "WriteCapacityUnits",
 ): object | undefined {
-  if (wish === undefined || wish === "NONE") return undefined;
+  if (detail === undefined || detail === "NONE") return undefined;
   const { table, locals = {}, globals = {} } = consumed;
   const total = [table, ...Object.values(locals), ...Object.values(globals)].reduce(
     (sum, units) => sum + units,
@@ -45,7 +50,7 @@ export function describeConsumed(
     CapacityUnits: count,
     ...(kind === undefined ? {} : { [kind]: count }),
   });
-  const ofIndexes = (field: string, indexes: Readonly<Record<string, number>>): object => {
+  const describeIndexes = (field: string, indexes: Readonly<Record<string, number>>): object => {
     const entries = Object.entries(indexes);
     if (entries.length === 0) return {};
     return { [field]: Object.fromEntries(entries.map(([index, count]) => [index, units(count)])) };
@@ -53,18 +58,18 @@ export function describeConsumed(
   return {
     TableName: name,
     ...units(total),
-    ...(wish === "TOTAL"
+    ...(detail === "TOTAL"
       ? {}
       : {
           Table: units(table),
-          ...ofIndexes("LocalSecondaryIndexes", locals),
-          ...ofIndexes("GlobalSecondaryIndexes", globals),
+          ...describeIndexes("LocalSecondaryIndexes", locals),
+          ...describeIndexes("GlobalSecondaryIndexes", globals),
         }),
   };
 }
 
-/** As a member of an answer: absent where nobody asked. */
-export const capacityIn = (described: object | undefined): object =>
+/** Returns the `ConsumedCapacity` field of a response, or no field if it was not requested. */
+export const consumedCapacityField = (described: object | undefined): object =>
   described === undefined ? {} : { ConsumedCapacity: described };
 
-export const unitsOf = ({ units = 0 }: Done): number => units;
+export const getConsumedUnits = ({ units = 0 }: Done): number => units;

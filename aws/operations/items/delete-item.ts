@@ -1,15 +1,15 @@
 import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import { checkMixing } from "../expressions/mixing.ts";
-import { expectationOf } from "../expressions/older-conditions.ts";
-import { expressionsOf } from "../expressions/parsed.ts";
-import { tableInUse } from "../tables/status.ts";
-import { placeOfKey } from "./keys.ts";
-import { attributesOf } from "./returned.ts";
-import { answerToWrite, change } from "./writing.ts";
+import { convertExpected } from "../expressions/legacy-conditions.ts";
+import { checkParameterMix } from "../expressions/parameter-mix.ts";
+import { parseRequestExpressions } from "../expressions/request-expressions.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { locateKey } from "./keys.ts";
+import { selectReturnValues } from "./return-values.ts";
+import { buildWriteResponse, sendWrite } from "./single-write.ts";
 
 export const deleteItem: Handler<"DeleteItem"> = async (request, context) => {
-  checkMixing(request, {
+  checkParameterMix(request, {
     expressions: ["ConditionExpression"],
     older: ["Expected", "ConditionalOperator"],
   });
@@ -18,11 +18,14 @@ export const deleteItem: Handler<"DeleteItem"> = async (request, context) => {
   if (returned !== "NONE" && returned !== "ALL_OLD") {
     throw invalid("ReturnValues can only be ALL_OLD or NONE");
   }
-  const expected = expectationOf(request);
-  const { condition = expected } = expressionsOf(request);
-  const table = tableInUse(context.account, request.TableName, context.region.now());
-  const place = placeOfKey(table, key);
-  const wanted = { ...(condition && { condition }), write: { kind: "delete" } } as const;
-  const left = await change(context, place, wanted, request);
-  return answerToWrite({ table, item: key, left, returned: attributesOf(returned, left) }, request);
+  const expected = convertExpected(request);
+  const { condition = expected } = parseRequestExpressions(request);
+  const table = requireUsableTable(context.account, request.TableName, context.region.now());
+  const location = locateKey(table, key);
+  const deletion = { ...(condition && { condition }), write: { kind: "delete" } } as const;
+  const result = await sendWrite(context, location, deletion, request);
+  return buildWriteResponse(
+    { table, item: key, left: result, returned: selectReturnValues(returned, result) },
+    request,
+  );
 };

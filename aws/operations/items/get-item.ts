@@ -1,28 +1,32 @@
-import { projected } from "../../../sim/systems/dynamodb/documents/project.ts";
+import { projectDocument } from "../../../sim/systems/dynamodb/documents/project.ts";
 import type { Handler } from "../context.ts";
-import { checkMixing } from "../expressions/mixing.ts";
-import { expressionsOf } from "../expressions/parsed.ts";
-import { checkNames } from "../reading/page.ts";
-import { errorOf } from "../refusals.ts";
-import { tableInUse } from "../tables/status.ts";
-import { capacityIn, describeConsumed, unitsOf } from "./capacity.ts";
-import { documentOf } from "./document-text.ts";
-import { placeOfKey } from "./keys.ts";
+import { checkParameterMix } from "../expressions/parameter-mix.ts";
+import { parseRequestExpressions } from "../expressions/request-expressions.ts";
+import { checkAttributeNames } from "../reading/page.ts";
+import { toApiError } from "../response-errors.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { consumedCapacityField, describeConsumed, getConsumedUnits } from "./capacity.ts";
+import { parseStoredItem } from "./document-text.ts";
+import { locateKey } from "./keys.ts";
 
 export const getItem: Handler<"GetItem"> = async (request, { region, account }) => {
-  checkMixing(request, { expressions: ["ProjectionExpression"], older: ["AttributesToGet"] });
+  checkParameterMix(request, { expressions: ["ProjectionExpression"], older: ["AttributesToGet"] });
   const key = request.Key.read();
-  checkNames(request.AttributesToGet);
-  const { projection } = expressionsOf(request);
+  checkAttributeNames(request.AttributesToGet);
+  const { projection } = parseRequestExpressions(request);
   const paths = projection ?? request.AttributesToGet?.map((name) => [name]);
-  const table = tableInUse(account, request.TableName, region.now());
+  const table = requireUsableTable(account, request.TableName, region.now());
   const consistency = request.ConsistentRead === true ? "strong" : "eventual";
-  const answer = await region.ask({ kind: "get", ...placeOfKey(table, key), consistency });
-  if (answer.kind !== "done") throw errorOf(answer);
-  const item = documentOf(answer.value);
-  const consumed = { table: unitsOf(answer) };
+  const response = await region.ask({ kind: "get", ...locateKey(table, key), consistency });
+  if (response.kind !== "done") throw toApiError(response);
+  const item = parseStoredItem(response.value);
+  const consumed = { table: getConsumedUnits(response) };
   return {
-    ...(item === undefined ? {} : { Item: paths === undefined ? item : projected(item, paths) }),
-    ...capacityIn(describeConsumed(request.ReturnConsumedCapacity, table.name, consumed)),
+    ...(item === undefined
+      ? {}
+      : { Item: paths === undefined ? item : projectDocument(item, paths) }),
+    ...consumedCapacityField(
+      describeConsumed(request.ReturnConsumedCapacity, table.name, consumed),
+    ),
   };
 };

@@ -1,14 +1,17 @@
-/** Where an item lies: its key attributes, held against the table's schema, as the texts that order them. */
+/**
+ * The location of an item: its table and its key attributes, encoded as strings that sort in key
+ * order.
+ */
 
-import { isTooLongFor } from "../../../sim/parts/item-size.ts";
+import { isKeyTooLong } from "../../../sim/parts/item-size.ts";
 import { base64Bytes } from "../../../sim/systems/dynamodb/documents/binary.ts";
 import type { AttributeValue, Document } from "../../../sim/systems/dynamodb/documents/document.ts";
-import { keyText } from "../../../sim/systems/dynamodb/documents/key-text.ts";
-import { attributeOf } from "../../../sim/systems/dynamodb/documents/path.ts";
+import { encodeKeyAttribute } from "../../../sim/systems/dynamodb/documents/key-text.ts";
+import { getAttribute } from "../../../sim/systems/dynamodb/documents/path.ts";
 import { invalid, invalidValue } from "../api-error.ts";
 import type { AttributeType, KeySchema, Table } from "../tables/table.ts";
 
-export interface Place {
+export interface ItemLocation {
   readonly table: string;
   readonly key: string;
   readonly sort?: string;
@@ -16,57 +19,58 @@ export interface Place {
 
 const mismatch = "The provided key element does not match the schema";
 
-/** Of a whole item. */
-export function placeOfItem(table: Table, item: Document): Place {
+/** Validates the table and index keys of a complete item, and returns its location. */
+export function locateItem(table: Table, item: Document): ItemLocation {
   for (const { AttributeName: name, KeyType } of table.keys) {
-    const value = attributeOf(item, name);
+    const value = getAttribute(item, name);
     if (value === undefined) throw invalidValue(`Missing the key ${name} in the item`);
-    const [wanted, actual] = [typeIn(table, name), typeOf(value)];
-    if (actual !== wanted) {
-      throw invalidValue(`Type mismatch for key ${name} expected: ${wanted} actual: ${actual}`);
+    const [expected, actual] = [getDeclaredType(table, name), getValueType(value)];
+    if (actual !== expected) {
+      throw invalidValue(`Type mismatch for key ${name} expected: ${expected} actual: ${actual}`);
     }
     checkContent(name, value, KeyType, "One or more parameter values are not valid. ");
   }
   checkIndexKeys(table, item);
-  return placeOf(table, item);
+  return encodeLocation(table, item);
 }
 
-/** Of a key by itself, which has nothing else in it. */
-export function placeOfKey(table: Table, key: Document): Place {
+/** Validates a key, which must contain only the key attributes, and returns its location. */
+export function locateKey(table: Table, key: Document): ItemLocation {
   if (Object.keys(key).length !== table.keys.length) throw invalid(mismatch);
   for (const { AttributeName: name, KeyType } of table.keys) {
-    const value = attributeOf(key, name);
-    if (value === undefined || typeOf(value) !== typeIn(table, name)) throw invalid(mismatch);
+    const value = getAttribute(key, name);
+    if (value === undefined || getValueType(value) !== getDeclaredType(table, name))
+      throw invalid(mismatch);
     checkContent(name, value, KeyType, "One or more parameter values were invalid: ");
   }
-  return placeOf(table, key);
+  return encodeLocation(table, key);
 }
 
-function placeOf({ name, keys }: Table, item: Document): Place {
+function encodeLocation({ name, keys }: Table, item: Document): ItemLocation {
   const [hash, range] = keys;
-  const key = keyText(attributeOf(item, hash!.AttributeName)!);
+  const key = encodeKeyAttribute(getAttribute(item, hash!.AttributeName)!);
   if (range === undefined) return { table: name, key };
-  return { table: name, key, sort: keyText(attributeOf(item, range.AttributeName)!) };
+  return { table: name, key, sort: encodeKeyAttribute(getAttribute(item, range.AttributeName)!) };
 }
 
 function checkContent(
   name: string,
   value: AttributeValue,
   role: KeySchema[number]["KeyType"],
-  beginning: string,
+  messagePrefix: string,
 ): void {
   if ("N" in value) return;
   const isText = "S" in value;
   const content = isText ? value.S : "B" in value ? value.B : "";
   if (content === "") {
-    const what = isText ? "string" : "binary";
+    const typeName = isText ? "string" : "binary";
     throw invalid(
-      `${beginning}The AttributeValue for a key attribute cannot contain an empty ${what} value. Key: ${name}`,
+      `${messagePrefix}The AttributeValue for a key attribute cannot contain an empty ${typeName} value. Key: ${name}`,
     );
   }
   const isHash = role === "HASH";
   const isTooLong = isText
-    ? isTooLongFor(isHash ? "partition" : "sort", content)
+    ? isKeyTooLong(isHash ? "partition" : "sort", content)
     : base64Bytes(content) > (isHash ? 2048 : 1024);
   if (!isTooLong) return;
   throw invalidValue(
@@ -76,29 +80,31 @@ function checkContent(
   );
 }
 
-/** An item may lack an index's attributes, but not have them with another type, or empty. */
+/**
+ * An item may omit an index's key attributes, but they must not be empty or have the wrong type.
+ */
 export function checkIndexKeys(table: Table, item: Document): void {
   for (const { IndexName, KeySchema } of [...table.globals, ...table.locals]) {
     for (const { AttributeName: name } of KeySchema) {
-      const value = attributeOf(item, name);
+      const value = getAttribute(item, name);
       if (value === undefined) continue;
-      const [wanted, actual] = [typeIn(table, name), typeOf(value)];
-      if (actual !== wanted) {
+      const [expected, actual] = [getDeclaredType(table, name), getValueType(value)];
+      if (actual !== expected) {
         throw invalidValue(
-          `Type mismatch for Index Key ${name} Expected: ${wanted} Actual: ${actual} IndexName: ${IndexName}`,
+          `Type mismatch for Index Key ${name} Expected: ${expected} Actual: ${actual} IndexName: ${IndexName}`,
         );
       }
       if (("S" in value && value.S === "") || ("B" in value && value.B === "")) {
-        const what = actual === "S" ? "string" : "binary";
+        const typeName = actual === "S" ? "string" : "binary";
         throw invalid(
-          `One or more parameter values are not valid. A value specified for a secondary index key is not supported. The AttributeValue for a key attribute cannot contain an empty ${what} value. IndexName: ${IndexName}, IndexKey: ${name}`,
+          `One or more parameter values are not valid. A value specified for a secondary index key is not supported. The AttributeValue for a key attribute cannot contain an empty ${typeName} value. IndexName: ${IndexName}, IndexKey: ${name}`,
         );
       }
     }
   }
 }
 
-export const typeIn = ({ definitions }: Table, name: string): AttributeType | undefined =>
+export const getDeclaredType = ({ definitions }: Table, name: string): AttributeType | undefined =>
   definitions.find(({ AttributeName }) => AttributeName === name)?.AttributeType;
 
-export const typeOf = (value: AttributeValue): string => Object.keys(value)[0]!;
+export const getValueType = (value: AttributeValue): string => Object.keys(value)[0]!;

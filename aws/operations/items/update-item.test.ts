@@ -3,7 +3,7 @@ import { askOrders } from "../region.test-helper.ts";
 
 const Key = { pk: { S: "a" }, sk: { N: "1" } };
 
-test("an update shows what it was asked to show: all or only what it names, before or after", async (t) => {
+test("an update returns the requested values: all or only updated attributes, old or new", async (t) => {
   const ask = await askOrders();
   await ask("PutItem", {
     Item: { ...Key, n: { N: "1" }, m: { M: { x: { S: "x" }, y: { S: "y" } } } },
@@ -28,7 +28,7 @@ test("an update shows what it was asked to show: all or only what it names, befo
   t.is(await update("NONE"), undefined);
 });
 
-test("older parameters do what expressions do", async (t) => {
+test("legacy parameters behave like expressions", async (t) => {
   const ask = await askOrders();
   const answer = await ask("UpdateItem", {
     Key,
@@ -61,7 +61,7 @@ test("older parameters do what expressions do", async (t) => {
   t.is(again.message, "The conditional request failed");
 });
 
-test("keys stay as they are, and keys of indexes keep their type", async (t) => {
+test("table keys cannot be updated, and index keys must keep their type", async (t) => {
   const ask = await askOrders({
     AttributeDefinitions: [
       { AttributeName: "pk", AttributeType: "S" },

@@ -1,7 +1,7 @@
 import test from "ava";
 import { askOrders } from "../region.test-helper.ts";
 
-test("a write says what it cost on each index: one that moves an entry pays for both places", async (t) => {
+test("a write reports its cost on each index, and moving an entry is charged for both locations", async (t) => {
   const ask = await askOrders({
     AttributeDefinitions: [
       { AttributeName: "pk", AttributeType: "S" },

@@ -1,45 +1,51 @@
 import { ValidationError } from "../../../sim/systems/dynamodb/documents/validation-error.ts";
 import { ApiError, invalid } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { tableInUse } from "../tables/status.ts";
-import { placeSelected, tableOf } from "./changing.ts";
-import { changeOne, parsed } from "./execute-statement.ts";
-import { select } from "./selecting.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { executeWriteStatement, parseRequestStatement } from "./execute-statement.ts";
+import { select } from "./select.ts";
+import { getStatementTable, locateSelectedItem } from "./write-statements.ts";
 
-type Sent = Asked<"BatchExecuteStatement">["Statements"][number];
+type BatchStatement = ApiRequest<"BatchExecuteStatement">["Statements"][number];
 
-/** Each statement is for one item, and answered for itself: one that fails leaves the others alone. */
+/**
+ * Each statement targets one item and gets its own response. A failed statement does not affect the
+ * others.
+ */
 export const batchExecuteStatement: Handler<"BatchExecuteStatement"> = async (request, context) => {
-  const Responses = await Promise.all(request.Statements.map((sent) => answerOne(context, sent)));
+  const Responses = await Promise.all(request.Statements.map((sent) => executeOne(context, sent)));
   return { Responses };
 };
 
-async function answerOne(context: Context, sent: Sent): Promise<object> {
+async function executeOne(context: Context, sent: BatchStatement): Promise<object> {
   let name: string | undefined;
   try {
-    const statement = parsed(sent);
-    name = tableOf(statement);
+    const statement = parseRequestStatement(sent);
+    name = getStatementTable(statement);
     if (statement.kind !== "select") {
-      const { Items: [item] = [] } = (await changeOne(context, statement, sent)) as {
+      const { Items: [item] = [] } = (await executeWriteStatement(context, statement, sent)) as {
         readonly Items?: readonly object[];
       };
       return { TableName: name, ...(item === undefined ? {} : { Item: item }) };
     }
-    const table = tableInUse(context.account, name, context.region.now());
-    placeSelected(table, statement);
-    const wish = { isStrong: sent.ConsistentRead === true };
-    const [item] = (await select(context, statement, wish)).Items;
+    const table = requireUsableTable(context.account, name, context.region.now());
+    locateSelectedItem(table, statement);
+    const options = { isStrong: sent.ConsistentRead === true };
+    const [item] = (await select(context, statement, options)).Items;
     return { TableName: name, ...(item === undefined ? {} : { Item: item }) };
   } catch (error) {
-    const known = error instanceof ValidationError ? invalid(error.message) : error;
-    if (!(known instanceof ApiError)) throw known;
-    return { Error: errorIn(known), ...(name === undefined ? {} : { TableName: name }) };
+    const apiError = error instanceof ValidationError ? invalid(error.message) : error;
+    if (!(apiError instanceof ApiError)) throw apiError;
+    return { Error: toBatchError(apiError), ...(name === undefined ? {} : { TableName: name }) };
   }
 }
 
-/** Codes of batches are the names of exceptions without that word; one is another. */
-function errorIn({ body, message }: ApiError): object {
+/**
+ * A batch error code is the exception name without "Exception", except that "Validation" becomes
+ * "ValidationError".
+ */
+function toBatchError({ body, message }: ApiError): object {
   const type = String(body.__type)
     .replace(/^.*#/, "")
     .replace(/Exception$/, "");

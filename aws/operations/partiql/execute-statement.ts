@@ -3,21 +3,22 @@ import type { Statement } from "../../../sim/systems/dynamodb/documents/partiql/
 import { readDocument } from "../../../sim/systems/dynamodb/documents/read-value.ts";
 import { ApiError, invalid } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
-import { attributesOf } from "../items/returned.ts";
-import { answerToWrite, change } from "../items/writing.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { tableInUse } from "../tables/status.ts";
-import { type Change, placeChange } from "./changing.ts";
-import { type Start, select } from "./selecting.ts";
+import { selectReturnValues } from "../items/return-values.ts";
+import { buildWriteResponse, sendWrite } from "../items/single-write.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { type SelectPosition, select } from "./select.ts";
+import { locateWrite, type WriteStatement } from "./write-statements.ts";
 
-/** Where a SELECT goes on, as the text that its caller gives back. */
+/** Encodes the position at which a SELECT continues as a `NextToken`. */
 
-const pageToken = (start: Start): string => btoa(encodeURIComponent(JSON.stringify(start)));
+const encodePageToken = (start: SelectPosition): string =>
+  btoa(encodeURIComponent(JSON.stringify(start)));
 
-function startOf(token: string): Start {
+function decodePageToken(token: string): SelectPosition {
   try {
-    const { query, last } = JSON.parse(decodeURIComponent(atob(token))) as Partial<Start>;
-    if (!Number.isInteger(query)) throw new TypeError("not made here");
+    const { query, last } = JSON.parse(decodeURIComponent(atob(token))) as Partial<SelectPosition>;
+    if (!Number.isInteger(query)) throw new TypeError("malformed page token");
     return { query: query!, ...(last === undefined ? {} : { last: readDocument(last) }) };
   } catch {
     throw invalid("NextToken does not match request");
@@ -25,27 +26,27 @@ function startOf(token: string): Start {
 }
 
 export const executeStatement: Handler<"ExecuteStatement"> = async (request, context) => {
-  const statement = parsed(request);
-  if (statement.kind !== "select") return changeOne(context, statement, request);
+  const statement = parseRequestStatement(request);
+  if (statement.kind !== "select") return executeWriteStatement(context, statement, request);
   const { next, ...page } = await select(context, statement, {
     isStrong: request.ConsistentRead === true,
     limit: request.Limit,
-    start: request.NextToken === undefined ? undefined : startOf(request.NextToken),
+    start: request.NextToken === undefined ? undefined : decodePageToken(request.NextToken),
     capacity: request.ReturnConsumedCapacity,
   });
   const { Items, LastEvaluatedKey, ConsumedCapacity } = page;
   return {
     Items,
     ...(LastEvaluatedKey === undefined ? {} : { LastEvaluatedKey }),
-    ...(next === undefined ? {} : { NextToken: pageToken(next) }),
+    ...(next === undefined ? {} : { NextToken: encodePageToken(next) }),
     ...(ConsumedCapacity === undefined ? {} : { ConsumedCapacity }),
   };
 };
 
-export const parsed = ({
+export const parseRequestStatement = ({
   Statement: text,
   Parameters = [],
-}: Pick<Asked<"ExecuteStatement">, "Statement" | "Parameters">): Statement =>
+}: Pick<ApiRequest<"ExecuteStatement">, "Statement" | "Parameters">): Statement =>
   parseStatement(
     text,
     Parameters.map((sent) => sent.read()),
@@ -58,32 +59,32 @@ const returnValues = {
   "MODIFIED NEW": "UPDATED_NEW",
 } as const;
 
-export async function changeOne(
+export async function executeWriteStatement(
   context: Context,
-  statement: Change,
+  statement: WriteStatement,
   request: Pick<
-    Asked<"ExecuteStatement">,
+    ApiRequest<"ExecuteStatement">,
     "ReturnConsumedCapacity" | "ReturnValuesOnConditionCheckFailure"
   >,
 ): Promise<object> {
   if (statement.kind === "exists") {
     throw invalid("EXISTS() function is supported only in ExecuteTransaction API");
   }
-  const table = tableInUse(context.account, statement.table, context.region.now());
-  const { place, item, change: wanted } = placeChange(table, statement);
-  const left = await change(context, place, wanted, request).catch((error: unknown) => {
-    throw statement.kind === "insert" && isConditionFailed(error) ? duplicate() : error;
+  const table = requireUsableTable(context.account, statement.table, context.region.now());
+  const { place, item, change: itemChange } = locateWrite(table, statement);
+  const result = await sendWrite(context, place, itemChange, request).catch((error: unknown) => {
+    throw statement.kind === "insert" && isConditionFailed(error) ? duplicateItemError() : error;
   });
   const actions = statement.kind === "update" ? statement.actions : [];
   const returning = statement.kind === "insert" ? undefined : statement.returning;
-  const returned = attributesOf(returning && returnValues[returning], left, actions);
-  const answer = answerToWrite({ table, item, left, returned: undefined }, request);
-  return { Items: returned === undefined ? [] : [returned], ...answer };
+  const returned = selectReturnValues(returning && returnValues[returning], result, actions);
+  const response = buildWriteResponse({ table, item, left: result, returned: undefined }, request);
+  return { Items: returned === undefined ? [] : [returned], ...response };
 }
 
 const isConditionFailed = (error: unknown): boolean =>
   error instanceof ApiError &&
   String(error.body.__type).endsWith("#ConditionalCheckFailedException");
 
-const duplicate = (): ApiError =>
+const duplicateItemError = (): ApiError =>
   new ApiError("DuplicateItemException", "Duplicate primary key exists in table");

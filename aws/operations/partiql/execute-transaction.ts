@@ -1,25 +1,33 @@
 import type { Select } from "../../../sim/systems/dynamodb/documents/partiql/statement.ts";
-import { selected } from "../../../sim/systems/dynamodb/documents/partiql/statement-requests.ts";
+import { projectSelectedPaths } from "../../../sim/systems/dynamodb/documents/partiql/statement-requests.ts";
 import { invalid } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
-import { documentOf } from "../items/document-text.ts";
-import { errorOf } from "../refusals.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { tableInUse } from "../tables/status.ts";
-import { cancelled, eachOrCancelled } from "../transactions/cancelled.ts";
-import { capacityOf } from "../transactions/capacity.ts";
+import { parseStoredItem } from "../items/document-text.ts";
+import { toApiError } from "../response-errors.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { transactionCanceledError, validateEachOrCancel } from "../transactions/cancellation.ts";
+import { describeTransactionCapacity } from "../transactions/capacity.ts";
 import { checkItemsDiffer } from "../transactions/transact-write-items.ts";
-import { writeTogether } from "../transactions/write-together.ts";
-import { type Change, placeChange, placeSelected, tableOf } from "./changing.ts";
-import { parsed } from "./execute-statement.ts";
+import { sendWriteTransaction } from "../transactions/write-transaction.ts";
+import { parseRequestStatement } from "./execute-statement.ts";
+import {
+  getStatementTable,
+  locateSelectedItem,
+  locateWrite,
+  type WriteStatement,
+} from "./write-statements.ts";
 
-type Request = Asked<"ExecuteTransaction">;
+type Request = ApiRequest<"ExecuteTransaction">;
 
-/** All of them read, or all of them write; EXISTS is a condition beside writes. */
+/**
+ * The statements must be all reads or all writes. EXISTS is a condition check in a write
+ * transaction.
+ */
 export const executeTransaction: Handler<"ExecuteTransaction"> = (request, context) => {
-  const statements = request.TransactStatements.map(parsed);
-  const reads = statements.filter((one) => one.kind === "select");
-  const writes = statements.filter((one) => one.kind !== "select");
+  const statements = request.TransactStatements.map(parseRequestStatement);
+  const reads = statements.filter((statement) => statement.kind === "select");
+  const writes = statements.filter((statement) => statement.kind !== "select");
   if (reads.length === 0) return write(context, request, writes);
   if (reads.length === statements.length) return read(context, request, reads);
   throw invalid("Transactions cannot mix reads and writes: use EXISTS for conditions");
@@ -28,28 +36,37 @@ export const executeTransaction: Handler<"ExecuteTransaction"> = (request, conte
 async function write(
   { account, region }: Context,
   request: Request,
-  statements: readonly Change[],
+  statements: readonly WriteStatement[],
 ): Promise<object> {
   const now = region.now();
-  const tables = statements.map((statement) => tableInUse(account, tableOf(statement), now));
-  const placed = eachOrCancelled(
-    statements.map((statement, index) => () => placeChange(tables[index]!, statement)),
+  const tables = statements.map((statement) =>
+    requireUsableTable(account, getStatementTable(statement), now),
   );
-  checkItemsDiffer(placed.map(({ place }) => place));
-  const answer = await writeTogether(region, placed, request.ClientRequestToken);
-  if (answer.kind === "rejected" && answer.reasons !== undefined) {
-    throw cancelled(answer.reasons.map((code, index) => reasonOf(code, statements[index]!)));
+  const located = validateEachOrCancel(
+    statements.map((statement, index) => () => locateWrite(tables[index]!, statement)),
+  );
+  checkItemsDiffer(located.map(({ place }) => place));
+  const response = await sendWriteTransaction(region, located, request.ClientRequestToken);
+  if (response.kind === "rejected" && response.reasons !== undefined) {
+    throw transactionCanceledError(
+      response.reasons.map((code, index) => toCancellationReason(code, statements[index]!)),
+    );
   }
-  if (answer.kind !== "done") throw errorOf(answer);
-  const costs = statements.map((statement) => ({ name: tableOf(statement), units: 1 }));
+  if (response.kind !== "done") throw toApiError(response);
+  const costs = statements.map((statement) => ({ name: getStatementTable(statement), units: 1 }));
   return {
     Responses: statements.map(() => ({})),
-    ...capacityOf(request.ReturnConsumedCapacity, costs, answer, "WriteCapacityUnits"),
+    ...describeTransactionCapacity(
+      request.ReturnConsumedCapacity,
+      costs,
+      response,
+      "WriteCapacityUnits",
+    ),
   };
 }
 
-/** An INSERT that finds its item there has a code of its own. */
-const reasonOf = (code: string, { kind }: Change) =>
+/** An INSERT of an existing item has its own cancellation code. */
+const toCancellationReason = (code: string, { kind }: WriteStatement) =>
   code === "ConditionalCheckFailed" && kind === "insert"
     ? { code: "DuplicateItem", message: "Duplicate primary key exists in table" }
     : { code };
@@ -61,20 +78,27 @@ async function read(
 ): Promise<object> {
   const now = region.now();
   const items = statements.map((statement) =>
-    placeSelected(tableInUse(account, statement.table, now), statement),
+    locateSelectedItem(requireUsableTable(account, statement.table, now), statement),
   );
   checkItemsDiffer(items);
-  const answer = await region.ask({ kind: "transact-get", key: "", items });
-  if (answer.kind === "rejected" && answer.reasons !== undefined) {
-    throw cancelled(answer.reasons.map((code) => ({ code })));
+  const response = await region.ask({ kind: "transact-get", key: "", items });
+  if (response.kind === "rejected" && response.reasons !== undefined) {
+    throw transactionCanceledError(response.reasons.map((code) => ({ code })));
   }
-  if (answer.kind !== "done") throw errorOf(answer);
+  if (response.kind !== "done") throw toApiError(response);
   const costs = statements.map(({ table: name }) => ({ name, units: 1 }));
   return {
-    Responses: (answer.parts ?? []).map(({ value }, index) => {
-      const item = documentOf(value);
-      return item === undefined ? {} : { Item: selected(item, statements[index]?.paths) };
+    Responses: (response.parts ?? []).map(({ value }, index) => {
+      const item = parseStoredItem(value);
+      return item === undefined
+        ? {}
+        : { Item: projectSelectedPaths(item, statements[index]?.paths) };
     }),
-    ...capacityOf(request.ReturnConsumedCapacity, costs, answer, "ReadCapacityUnits"),
+    ...describeTransactionCapacity(
+      request.ReturnConsumedCapacity,
+      costs,
+      response,
+      "ReadCapacityUnits",
+    ),
   };
 }

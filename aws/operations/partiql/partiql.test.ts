@@ -1,7 +1,7 @@
 import test from "ava";
 import { askOrders } from "../region.test-helper.ts";
 
-test("statements write, change, read and delete what operations do", async (t) => {
+test("statements write, update, read and delete items like the equivalent operations", async (t) => {
   const ask = await askOrders();
   const run = async (Statement: string, ...Parameters: readonly object[]) =>
     ask("ExecuteStatement", { Statement, ...(Parameters.length > 0 ? { Parameters } : {}) });
@@ -25,7 +25,7 @@ test("statements write, change, read and delete what operations do", async (t) =
   t.deepEqual(await run("SELECT * FROM orders"), { Items: [] });
 });
 
-test("partition keys that IN names share a page, and with a limit they do not", async (t) => {
+test("the partition keys of an IN condition share a page unless there is a limit", async (t) => {
   const ask = await askOrders();
   const item = (pk: string) => ({ pk: { S: pk }, sk: { N: "1" } });
   for (const pk of ["a", "b", "c"]) await ask("PutItem", { Item: item(pk) });

@@ -1,74 +1,81 @@
-/** Which keys a query wants: from `KeyConditionExpression`, or from `KeyConditions`, which is older. */
+/**
+ * Parses the key conditions of a query, from `KeyConditionExpression` or the legacy
+ * `KeyConditions`.
+ */
 
 import type { AttributeValue } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type { Condition, Operand } from "../../../sim/systems/dynamodb/documents/expression.ts";
 import { invalid } from "../api-error.ts";
-import { checked, type OlderConditions } from "../expressions/older-conditions.ts";
+import { type LegacyConditions, validateComparison } from "../expressions/legacy-conditions.ts";
 
-/** What is asked of one key attribute. */
+/** A condition on one key attribute. */
 export interface KeyCondition {
   readonly name: string;
   readonly operator: "=" | "<" | "<=" | ">" | ">=" | "between" | "begins_with";
   readonly values: readonly AttributeValue[];
 }
 
-const of = "KeyConditionExpression";
+const parameterName = "KeyConditionExpression";
 
-export function conditionsIn(condition: Condition): readonly KeyCondition[] {
+export function parseKeyConditions(condition: Condition): readonly KeyCondition[] {
   const found =
-    condition.kind === "and" ? condition.conditions.flatMap(conditionsIn) : [one(condition)];
+    condition.kind === "and"
+      ? condition.conditions.flatMap(parseKeyConditions)
+      : [parseKeyCondition(condition)];
   const names = new Set(found.map(({ name }) => name));
   if (names.size === found.length) return found;
   throw invalid("KeyConditionExpressions must only contain one condition per key");
 }
 
-function one(condition: Condition): KeyCondition {
+function parseKeyCondition(condition: Condition): KeyCondition {
   switch (condition.kind) {
     case "compare": {
       const { comparator, left, right } = condition;
-      if (comparator === "<>") throw unusable("<>");
-      const [name, other] = [nameOf(left), nameOf(right)];
+      if (comparator === "<>") throw invalidOperatorError("<>");
+      const [name, other] = [getAttributeName(left), getAttributeName(right)];
       if (name !== undefined && other !== undefined) {
-        throw invalid(`Invalid condition in ${of}: Multiple attribute names used in one condition`);
+        throw invalid(
+          `Invalid condition in ${parameterName}: Multiple attribute names used in one condition`,
+        );
       }
-      if (name !== undefined) return { name, operator: comparator, values: [givenValue(right)] };
+      if (name !== undefined) return { name, operator: comparator, values: [requireValue(right)] };
       if (other === undefined) {
-        throw invalid(`Invalid condition in ${of}: No key attribute specified`);
+        throw invalid(`Invalid condition in ${parameterName}: No key attribute specified`);
       }
-      return { name: other, operator: turned[comparator], values: [givenValue(left)] };
+      return { name: other, operator: mirroredOperators[comparator], values: [requireValue(left)] };
     }
     case "between": {
       const { operand, low, high } = condition;
       const name = firstOperand(operand, "BETWEEN");
-      return { name, operator: "between", values: [givenValue(low), givenValue(high)] };
+      return { name, operator: "between", values: [requireValue(low), requireValue(high)] };
     }
     case "begins_with": {
       const name = firstOperand(condition.operand, "begins_with");
-      return { name, operator: "begins_with", values: [givenValue(condition.part)] };
+      return { name, operator: "begins_with", values: [requireValue(condition.part)] };
     }
     case "or":
     case "not":
     case "in":
-      throw unusable(condition.kind.toUpperCase());
+      throw invalidOperatorError(condition.kind.toUpperCase());
     default:
-      throw unusable(condition.kind);
+      throw invalidOperatorError(condition.kind);
   }
 }
 
-const turned = { "=": "=", "<": ">", "<=": ">=", ">": "<", ">=": "<=" } as const;
+const mirroredOperators = { "=": "=", "<": ">", "<=": ">=", ">": "<", ">=": "<=" } as const;
 
-const unusable = (operator: string): Error =>
-  invalid(`Invalid operator used in ${of}: ${operator}`);
+const invalidOperatorError = (operator: string): Error =>
+  invalid(`Invalid operator used in ${parameterName}: ${operator}`);
 
 function firstOperand(operand: Operand, operator: string): string {
-  const name = nameOf(operand);
+  const name = getAttributeName(operand);
   if (name !== undefined) return name;
   throw invalid(
-    `Invalid condition in ${of}: ${operator} operator must have the key attribute as its first operand`,
+    `Invalid condition in ${parameterName}: ${operator} operator must have the key attribute as its first operand`,
   );
 }
 
-function nameOf(operand: Operand): string | undefined {
+function getAttributeName(operand: Operand): string | undefined {
   if (operand.kind === "size") {
     throw invalid("KeyConditionExpressions cannot contain nested operations");
   }
@@ -78,9 +85,11 @@ function nameOf(operand: Operand): string | undefined {
   throw invalid("KeyConditionExpressions cannot have conditions on nested attributes");
 }
 
-function givenValue(operand: Operand): AttributeValue {
+function requireValue(operand: Operand): AttributeValue {
   if (operand.kind === "value") return operand.value;
-  throw invalid(`Invalid condition in ${of}: Multiple attribute names used in one condition`);
+  throw invalid(
+    `Invalid condition in ${parameterName}: Multiple attribute names used in one condition`,
+  );
 }
 
 const operators = {
@@ -93,9 +102,9 @@ const operators = {
   BEGINS_WITH: "begins_with",
 } as const;
 
-export function olderConditions(conditions: OlderConditions): readonly KeyCondition[] {
+export function parseLegacyKeyConditions(conditions: LegacyConditions): readonly KeyCondition[] {
   const found = Object.entries(conditions).map(([name, condition]): KeyCondition => {
-    const { operator, values } = checked(condition);
+    const { operator, values } = validateComparison(condition);
     if (!(operator in operators)) {
       throw invalid("Attempted conditional constraint is not an indexable operation");
     }

@@ -1,73 +1,85 @@
-/** The keys that a query's conditions leave: one partition key, and a range of sort keys. */
+/** The keys that a query selects: one partition key and a range of sort keys. */
 
-import type { SortWanted } from "../../../sim/client/operation.ts";
-import { orderedText } from "../../../sim/parts/ordered-text.ts";
-import { compareValues } from "../../../sim/systems/dynamodb/documents/comparing.ts";
+import type { SortKeyCondition } from "../../../sim/client/operation.ts";
+import { encodeOrderedText } from "../../../sim/parts/ordered-text.ts";
 import type { AttributeValue } from "../../../sim/systems/dynamodb/documents/document.ts";
-import { keyText, keyTexts } from "../../../sim/systems/dynamodb/documents/key-text.ts";
+import {
+  encodeKeyAttribute,
+  encodeKeyAttributes,
+} from "../../../sim/systems/dynamodb/documents/key-text.ts";
+import { compareValues } from "../../../sim/systems/dynamodb/documents/value-comparison.ts";
 import { invalid, invalidValue } from "../api-error.ts";
-import { typeIn, typeOf } from "../items/keys.ts";
+import { getDeclaredType, getValueType } from "../items/keys.ts";
 import type { KeyCondition } from "./key-conditions.ts";
-import type { Schema } from "./schema.ts";
+import type { ReadSchema } from "./schema.ts";
 
-export interface KeysWanted {
+export interface QueryKeyRange {
   readonly key: string;
-  readonly wanted: SortWanted;
+  readonly wanted: SortKeyCondition;
 }
 
-export function keysWanted(schema: Schema, conditions: readonly KeyCondition[]): KeysWanted {
+export function computeKeyRange(
+  schema: ReadSchema,
+  conditions: readonly KeyCondition[],
+): QueryKeyRange {
   const { table, partition, sort } = schema;
   const byName = new Map(conditions.map((condition) => [condition.name, condition]));
   const values = partition.map((name) => {
     const condition = byName.get(name);
-    if (condition === undefined) throw missed(name);
+    if (condition === undefined) throw missingKeyError(name);
     return condition;
   });
   const known = [...partition, ...sort];
   const missing = sort.find((name) => !byName.has(name));
   if (conditions.some(({ name }) => !known.includes(name))) {
-    throw missing === undefined ? invalid("Query key condition not supported") : missed(missing);
+    throw missing === undefined
+      ? invalid("Query key condition not supported")
+      : missingKeyError(missing);
   }
   for (const { name, values: compared } of conditions) {
-    if (compared.every((value) => typeOf(value) === typeIn(table, name))) continue;
+    if (compared.every((value) => getValueType(value) === getDeclaredType(table, name))) continue;
     throw invalidValue("Condition parameter type does not match schema type");
   }
   if (values.some(({ operator }) => operator !== "=")) {
     throw invalid("Query key condition not supported");
   }
-  const key = keyTexts(values.map(({ values: [value] }) => value!));
-  return { key, wanted: sortWanted(sort, byName) };
+  const key = encodeKeyAttributes(values.map(({ values: [value] }) => value!));
+  return { key, wanted: computeSortRange(sort, byName) };
 }
 
-const missed = (name: string): Error =>
+const missingKeyError = (name: string): Error =>
   invalid(`Query condition missed key schema element: ${name}`);
 
-/** Attributes of a sort key are given from the left, all but the last by "=". */
-function sortWanted(
+/**
+ * The attributes of a composite sort key must be specified from left to right, and all but the last
+ * must use "=".
+ */
+function computeSortRange(
   sort: readonly string[],
   byName: ReadonlyMap<string, KeyCondition>,
-): SortWanted {
-  const given = sort.map((name) => byName.get(name));
-  const count = given.filter((condition) => condition !== undefined).length;
-  const conditions = given.slice(0, count);
-  if (conditions.includes(undefined)) throw missed(sort[given.indexOf(undefined)]!);
+): SortKeyCondition {
+  const specified = sort.map((name) => byName.get(name));
+  const count = specified.filter((condition) => condition !== undefined).length;
+  const conditions = specified.slice(0, count);
+  if (conditions.includes(undefined)) throw missingKeyError(sort[specified.indexOf(undefined)]!);
   const last = conditions.pop();
   if (last === undefined) return { kind: "all" };
   if (last.operator === "between" && (compareValues(last.values[0]!, last.values[1]!) ?? 0) > 0) {
     throw invalid(
       "Invalid KeyConditionExpression: The BETWEEN operator requires upper bound to be greater than or equal to lower bound; lower bound operand: AttributeValue: " +
-        `${shown(last.values[0]!)}, upper bound operand: AttributeValue: ${shown(last.values[1]!)}`,
+        `${formatValue(last.values[0]!)}, upper bound operand: AttributeValue: ${formatValue(last.values[1]!)}`,
     );
   }
-  if (sort.length === 1) return rangeOf(last);
+  if (sort.length === 1) return toSortRange(last);
   if (conditions.some((condition) => condition?.operator !== "=")) {
     throw invalid("Query key condition not supported");
   }
   const before = conditions.map((condition) => condition!.values[0]!);
-  return rangeWithin(before, last, count === sort.length);
+  return computeCompositeRange(before, last, count === sort.length);
 }
 
-const shown = (value: AttributeValue): string => `{${typeOf(value)}:${Object.values(value)[0]}}`;
+const formatValue = (value: AttributeValue): string =>
+  `{${getValueType(value)}:${Object.values(value)[0]}}`;
 
 const kinds = {
   "=": "equals",
@@ -77,56 +89,59 @@ const kinds = {
   ">=": "at-least",
 } as const;
 
-function rangeOf({ operator, values }: KeyCondition): SortWanted {
-  const [first, second] = values.map(keyText);
+function toSortRange({ operator, values }: KeyCondition): SortKeyCondition {
+  const [first, second] = values.map(encodeKeyAttribute);
   if (operator === "between") return { kind: "between", low: first!, high: second! };
   if (operator === "begins_with") return { kind: "begins-with", prefix: first! };
   return { kind: kinds[operator], value: first! };
 }
 
-/** Behind every text that `keyTexts` makes of several values, and before each that begins otherwise. */
-const end = "\u{10ffff}";
+/**
+ * A character that sorts after any key text, so that a prefix followed by it is an upper bound for
+ * that prefix.
+ */
+const maxChar = "\u{10ffff}";
 const separator = "\0";
 
 /**
- * A range of one attribute among several.
+ * Returns the range for a condition on one attribute of a composite sort key.
  *
- * @param before values of those in front of it
- * @param isLast whether none follows: then a key ends with its text
+ * @param before the values of the preceding attributes
+ * @param isLast whether this is the last attribute, so that the key ends with its text
  */
-function rangeWithin(
+function computeCompositeRange(
   before: readonly AttributeValue[],
   { operator, values }: KeyCondition,
   isLast: boolean,
-): SortWanted {
-  const textWith = (value: AttributeValue): string => joined([...before, value]);
-  const own = textWith(values[0]!);
-  const beginning = before.length === 0 ? "" : `${joined(before)}${separator}`;
-  const through = (text: string): string => (isLast ? text : `${text}${separator}${end}`);
+): SortKeyCondition {
+  const textWith = (value: AttributeValue): string => encodeComposite([...before, value]);
+  const encoded = textWith(values[0]!);
+  const prefixText = before.length === 0 ? "" : `${encodeComposite(before)}${separator}`;
+  const inclusiveEnd = (text: string): string => (isLast ? text : `${text}${separator}${maxChar}`);
   switch (operator) {
     case "=":
       return isLast
-        ? { kind: "equals", value: own }
-        : { kind: "begins-with", prefix: `${own}${separator}` };
+        ? { kind: "equals", value: encoded }
+        : { kind: "begins-with", prefix: `${encoded}${separator}` };
     case "begins_with":
-      return { kind: "begins-with", prefix: own };
+      return { kind: "begins-with", prefix: encoded };
     case "between":
-      return { kind: "between", low: own, high: through(textWith(values[1]!)) };
+      return { kind: "between", low: encoded, high: inclusiveEnd(textWith(values[1]!)) };
     case "<=":
-      return { kind: "between", low: beginning, high: through(own) };
+      return { kind: "between", low: prefixText, high: inclusiveEnd(encoded) };
     case "<":
-      return { kind: "between", low: beginning, high: justBefore(own) };
+      return { kind: "between", low: prefixText, high: justBefore(encoded) };
     case ">=":
-      return { kind: "between", low: own, high: `${beginning}${end}` };
+      return { kind: "between", low: encoded, high: `${prefixText}${maxChar}` };
     case ">":
-      return { kind: "between", low: `${own}\x01`, high: `${beginning}${end}` };
+      return { kind: "between", low: `${encoded}\x01`, high: `${prefixText}${maxChar}` };
   }
 }
 
-/** As `keyTexts` has several values, even where it is only the first. */
-const joined = (values: readonly AttributeValue[]): string =>
-  values.map((value) => orderedText(keyText(value))).join(separator);
+/** Encodes values as `encodeKeyAttributes` does for a composite key, even if there is only one. */
+const encodeComposite = (values: readonly AttributeValue[]): string =>
+  values.map((value) => encodeOrderedText(encodeKeyAttribute(value))).join(separator);
 
-/** Before the text, with none between that a key may have. */
+/** Returns a string that sorts just before the text, with no possible key in between. */
 const justBefore = (text: string): string =>
-  `${text.slice(0, -1)}${String.fromCharCode(text.charCodeAt(text.length - 1) - 1)}${end}`;
+  `${text.slice(0, -1)}${String.fromCharCode(text.charCodeAt(text.length - 1) - 1)}${maxChar}`;

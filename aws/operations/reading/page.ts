@@ -1,48 +1,48 @@
-/** A page of items, of a query or of a scan: what is asked of the Region, and what the caller sees of it. */
+/** A Query or Scan request. */
 
 import type { Done, PageItem } from "../../../sim/client/operation.ts";
 import { satisfies } from "../../../sim/systems/dynamodb/documents/condition.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type { Condition, Path } from "../../../sim/systems/dynamodb/documents/expression.ts";
-import { pathsInCondition } from "../../../sim/systems/dynamodb/documents/paths-in.ts";
-import { projected } from "../../../sim/systems/dynamodb/documents/project.ts";
+import { listConditionPaths } from "../../../sim/systems/dynamodb/documents/expression-paths.ts";
+import { projectDocument } from "../../../sim/systems/dynamodb/documents/project.ts";
 import { invalid, invalidValue } from "../api-error.ts";
 import type { Context } from "../context.ts";
 import {
-  type Consumed,
-  capacityIn,
+  type CapacityDetail,
+  type ConsumedUnits,
+  consumedCapacityField,
   describeConsumed,
-  unitsOf,
-  type Wish,
+  getConsumedUnits,
 } from "../items/capacity.ts";
-import { documentOf } from "../items/document-text.ts";
-import { errorOf } from "../refusals.ts";
-import type { Asked } from "../shapes/requests.ts";
-import type { KeysWanted } from "./key-range.ts";
-import { keyIn, type Schema, startAfter } from "./schema.ts";
+import { parseStoredItem } from "../items/document-text.ts";
+import { toApiError } from "../response-errors.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import type { QueryKeyRange } from "./key-range.ts";
+import { encodeStartKey, extractLastEvaluatedKey, type ReadSchema } from "./schema.ts";
 
-type Request = Asked<"Query"> | Asked<"Scan">;
+type Request = ApiRequest<"Query"> | ApiRequest<"Scan">;
 
-interface Wishes {
+interface ReadOptions {
   readonly Select?: Request["Select"];
   readonly ConsistentRead?: boolean;
-  readonly ReturnConsumedCapacity?: Wish;
+  readonly ReturnConsumedCapacity?: CapacityDetail;
 }
 
-/** What the caller wants to see of the items looked at. */
-export interface View {
+/** The filter and projection to apply to the evaluated items. */
+export interface ResultView {
   readonly filter: Condition | undefined;
   readonly paths: readonly Path[] | undefined;
   readonly isCount: boolean;
-  /** What is shown of an item; absent: what its paths lead to. */
+  /** Projects an item. Defaults to the attributes in `paths`. */
   readonly show?: (item: Document) => Document;
 }
 
-export function viewOf(
+export function createResultView(
   { Select: select, AttributesToGet: names }: Request,
   filter: Condition | undefined,
   projection: readonly Path[] | undefined,
-): View {
+): ResultView {
   const paths = projection ?? names?.map((name) => [name]);
   if (select === "SPECIFIC_ATTRIBUTES" && paths === undefined) {
     throw invalidValue(
@@ -50,15 +50,15 @@ export function viewOf(
     );
   }
   if (paths !== undefined && select !== undefined && select !== "SPECIFIC_ATTRIBUTES") {
-    const what = select === "COUNT" ? "only the Count" : select;
+    const selection = select === "COUNT" ? "only the Count" : select;
     const parameter = projection === undefined ? "AttributesToGet" : "ProjectionExpression";
-    throw invalid(`Cannot specify the ${parameter} when choosing to get ${what}`);
+    throw invalid(`Cannot specify the ${parameter} when choosing to get ${selection}`);
   }
   return { filter, paths, isCount: select === "COUNT" };
 }
 
-/** Duplicates among names are refused before the table is looked for. */
-export function checkNames(names: readonly string[] | undefined): void {
+/** Duplicate attribute names are rejected before the table is looked up. */
+export function checkAttributeNames(names: readonly string[] | undefined): void {
   const seen = new Set<string>();
   for (const name of names ?? []) {
     if (seen.has(name)) throw invalidValue(`Duplicate value in attribute name: ${name}`);
@@ -66,11 +66,14 @@ export function checkNames(names: readonly string[] | undefined): void {
   }
 }
 
-/** Whether the items have to be read, too: an entry of a local index may hold less than is wanted. */
-function fetches(
-  { index, table, partition, sort }: Schema,
-  { Select, ConsistentRead }: Wishes,
-  { filter, paths }: View,
+/**
+ * Validates the request against the index's projection. Returns true if items must be fetched from
+ * the table, because an LSI does not project every requested attribute.
+ */
+function needsTableFetch(
+  { index, table, partition, sort }: ReadSchema,
+  { Select, ConsistentRead }: ReadOptions,
+  { filter, paths }: ResultView,
 ): boolean {
   if (index === undefined) {
     if (Select !== "ALL_PROJECTED_ATTRIBUTES") return false;
@@ -89,78 +92,87 @@ function fetches(
       `Select type ALL_ATTRIBUTES is not supported for global secondary index ${name} because its projection type is not ALL`,
     );
   }
-  const held = new Set([
+  const projectedNames = new Set([
     ...partition,
     ...sort,
     ...table.keys.map(({ AttributeName }) => AttributeName),
     ...(projection.NonKeyAttributes ?? []),
   ]);
-  const named = [...(paths ?? []), ...(filter === undefined ? [] : pathsInCondition(filter))].map(
-    ([first]) => String(first),
+  const requestedNames = [
+    ...(paths ?? []),
+    ...(filter === undefined ? [] : listConditionPaths(filter)),
+  ].map(([first]) => String(first));
+  const missing = [...new Set(requestedNames)].filter(
+    (attribute) => !projectedNames.has(attribute),
   );
-  const lacking = [...new Set(named)].filter((attribute) => !held.has(attribute));
-  if (lacking.length === 0 || !isGlobal) return lacking.length > 0;
-  throw invalidValue(`Global secondary index ${name} does not project [${lacking.join(", ")}]`);
+  if (missing.length === 0 || !isGlobal) return missing.length > 0;
+  throw invalidValue(`Global secondary index ${name} does not project [${missing.join(", ")}]`);
 }
 
-export interface PageAsked {
-  readonly schema: Schema;
-  readonly view: View;
-  /** Absent: a scan. */
-  readonly keys?: KeysWanted;
+export interface PageRequest {
+  readonly schema: ReadSchema;
+  readonly view: ResultView;
+  /** Absent for a scan. */
+  readonly keys?: QueryKeyRange;
   readonly backwards?: boolean;
   readonly segment?: { readonly index: number; readonly of: number } | undefined;
   readonly start: Document | undefined;
   readonly limit: number | undefined;
-  readonly request: Wishes;
+  readonly request: ReadOptions;
 }
 
-export async function askPage({ region }: Context, asked: PageAsked): Promise<object> {
-  const { schema, view, keys, segment, start, request } = asked;
-  const alsoFetches = fetches(schema, request, view);
+export async function readPage({ region }: Context, pageRequest: PageRequest): Promise<object> {
+  const { schema, view, keys, segment, start, request } = pageRequest;
+  const alsoFetches = needsTableFetch(schema, request, view);
   const page = {
     table: schema.table.name,
     consistency: request.ConsistentRead === true ? "strong" : "eventual",
-    limit: asked.limit,
-    startAfter: start && startAfter(schema, start),
+    limit: pageRequest.limit,
+    startAfter: start && encodeStartKey(schema, start),
     ...(schema.index === undefined ? {} : { index: schema.index.name }),
     ...(alsoFetches ? ({ fetches: true } as const) : {}),
   };
-  const answer = await region.ask(
+  const response = await region.ask(
     keys === undefined
       ? { kind: "scan", key: "", ...page, ...(segment === undefined ? {} : { segment }) }
-      : { kind: "query", ...keys, ...page, backwards: asked.backwards === true },
+      : { kind: "query", ...keys, ...page, backwards: pageRequest.backwards === true },
   );
-  if (answer.kind !== "done") throw errorOf(answer);
-  return answerToPage(schema, answer, view, request);
+  if (response.kind !== "done") throw toApiError(response);
+  return buildPageResponse(schema, response, view, request);
 }
 
-function answerToPage(schema: Schema, done: Done, view: View, request: Wishes): object {
+function buildPageResponse(
+  schema: ReadSchema,
+  done: Done,
+  view: ResultView,
+  request: ReadOptions,
+): object {
   const { items, last } = done.page ?? { items: [], last: undefined };
-  const looked = items.map(documentIn);
+  const scanned = items.map(parsePageItem);
   const { filter, paths, isCount } = view;
-  const show = view.show ?? ((item) => (paths === undefined ? item : projected(item, paths)));
-  const found = filter === undefined ? looked : looked.filter((item) => satisfies(item, filter));
-  const end = last === undefined ? undefined : looked[looked.length - 1];
+  const show = view.show ?? ((item) => (paths === undefined ? item : projectDocument(item, paths)));
+  const matching =
+    filter === undefined ? scanned : scanned.filter((item) => satisfies(item, filter));
+  const end = last === undefined ? undefined : scanned[scanned.length - 1];
   return {
-    ...(isCount ? {} : { Items: found.map(show) }),
-    Count: found.length,
-    ScannedCount: looked.length,
-    ...(end === undefined ? {} : { LastEvaluatedKey: keyIn(schema, end) }),
-    ...capacityIn(
+    ...(isCount ? {} : { Items: matching.map(show) }),
+    Count: matching.length,
+    ScannedCount: scanned.length,
+    ...(end === undefined ? {} : { LastEvaluatedKey: extractLastEvaluatedKey(schema, end) }),
+    ...consumedCapacityField(
       describeConsumed(
         request.ReturnConsumedCapacity,
         schema.table.name,
-        consumedBy(schema, unitsOf(done)),
+        consumedBy(schema, getConsumedUnits(done)),
       ),
     ),
   };
 }
 
-const documentIn = ({ value }: PageItem): Document => documentOf(value)!;
+const parsePageItem = ({ value }: PageItem): Document => parseStoredItem(value)!;
 
-function consumedBy({ index }: Schema, units: number): Consumed {
+function consumedBy({ index }: ReadSchema, units: number): ConsumedUnits {
   if (index === undefined) return { table: units };
-  const own = { [index.name]: units };
-  return index.isGlobal ? { table: 0, globals: own } : { table: 0, locals: own };
+  const indexUnits = { [index.name]: units };
+  return index.isGlobal ? { table: 0, globals: indexUnits } : { table: 0, locals: indexUnits };
 }

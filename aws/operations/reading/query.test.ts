@@ -16,7 +16,7 @@ const ofA = {
   ExpressionAttributeValues: { ":a": { S: "a" } },
 };
 
-test("pages follow one another to the end, forwards and backwards", async (t) => {
+test("pagination reaches the end, forward and backward", async (t) => {
   const ask = await withItems(7);
   for (const ScanIndexForward of [true, false]) {
     const seen: unknown[] = [];
@@ -36,7 +36,7 @@ test("pages follow one another to the end, forwards and backwards", async (t) =>
   }
 });
 
-test("a filter takes away from what was looked at, not from what counts towards the limit", async (t) => {
+test("a filter removes items from the result, but they still count toward the limit", async (t) => {
   const ask = await withItems(6);
   const page = await ask("Query", {
     ...ofA,
@@ -121,7 +121,7 @@ testProp(
   { numRuns: 60 },
 );
 
-test("what is no key condition is told in AWS's words", async (t) => {
+test("an invalid key condition is rejected with AWS's message", async (t) => {
   const ask = await withItems(0);
   const messages = {
     "sk = :a": "Query condition missed key schema element: pk",

@@ -1,31 +1,31 @@
 import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import { checkMixing } from "../expressions/mixing.ts";
-import { conditionOf } from "../expressions/older-conditions.ts";
-import { expressionsOf } from "../expressions/parsed.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { withFilledIndexes } from "../tables/progress.ts";
-import { tableInUse } from "../tables/status.ts";
-import { askPage, checkNames, viewOf } from "./page.ts";
-import { schemaOf } from "./schema.ts";
+import { convertLegacyConditions } from "../expressions/legacy-conditions.ts";
+import { checkParameterMix } from "../expressions/parameter-mix.ts";
+import { parseRequestExpressions } from "../expressions/request-expressions.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { refreshBackfillStatus } from "../tables/progress.ts";
+import { requireUsableTable } from "../tables/status.ts";
+import { checkAttributeNames, createResultView, readPage } from "./page.ts";
+import { resolveReadSchema } from "./schema.ts";
 
 export const scan: Handler<"Scan"> = (request, context) => {
-  checkMixing(request, {
+  checkParameterMix(request, {
     expressions: ["ProjectionExpression", "FilterExpression"],
     older: ["AttributesToGet", "ScanFilter", "ConditionalOperator"],
   });
-  checkNames(request.AttributesToGet);
-  const older = conditionOf(request.ScanFilter, request.ConditionalOperator);
+  checkAttributeNames(request.AttributesToGet);
+  const legacyFilter = convertLegacyConditions(request.ScanFilter, request.ConditionalOperator);
   const start = request.ExclusiveStartKey?.read();
-  const segment = segmentOf(request);
-  const { filter = older, projection } = expressionsOf(request);
-  const view = viewOf(request, filter, projection);
-  const table = tableInUse(context.account, request.TableName, context.region.now());
-  const schema = schemaOf(withFilledIndexes(context, table), request.IndexName);
-  return askPage(context, { schema, view, segment, start, limit: request.Limit, request });
+  const segment = parseSegment(request);
+  const { filter = legacyFilter, projection } = parseRequestExpressions(request);
+  const view = createResultView(request, filter, projection);
+  const table = requireUsableTable(context.account, request.TableName, context.region.now());
+  const schema = resolveReadSchema(refreshBackfillStatus(context, table), request.IndexName);
+  return readPage(context, { schema, view, segment, start, limit: request.Limit, request });
 };
 
-function segmentOf({ Segment: index, TotalSegments: of }: Asked<"Scan">) {
+function parseSegment({ Segment: index, TotalSegments: of }: ApiRequest<"Scan">) {
   if (index === undefined && of === undefined) return undefined;
   if (of === undefined) {
     throw invalid(

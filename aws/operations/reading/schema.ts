@@ -1,16 +1,16 @@
-/** What a query or scan goes by: the table's keys, or those of one of its indexes. */
+/** The key schema that a query or scan uses: that of the table or of one of its indexes. */
 
 import { entryKey, itemKey } from "../../../sim/parts/primary-key.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
-import { keyTexts } from "../../../sim/systems/dynamodb/documents/key-text.ts";
-import { attributeOf } from "../../../sim/systems/dynamodb/documents/path.ts";
+import { encodeKeyAttributes } from "../../../sim/systems/dynamodb/documents/key-text.ts";
+import { getAttribute } from "../../../sim/systems/dynamodb/documents/path.ts";
 import { invalid } from "../api-error.ts";
-import { placeOfKey, typeIn, typeOf } from "../items/keys.ts";
+import { getDeclaredType, getValueType, locateKey } from "../items/keys.ts";
 import type { KeySchema, LocalIndex, Table } from "../tables/table.ts";
 
-export interface Schema {
+export interface ReadSchema {
   readonly table: Table;
-  /** Names of attributes. */
+  /** The attribute names of the partition key and the sort key. */
   readonly partition: readonly string[];
   readonly sort: readonly string[];
   readonly index?: {
@@ -20,8 +20,8 @@ export interface Schema {
   };
 }
 
-export function schemaOf(table: Table, index: string | undefined): Schema {
-  if (index === undefined) return { table, ...halvesOf(table.keys) };
+export function resolveReadSchema(table: Table, index: string | undefined): ReadSchema {
+  if (index === undefined) return { table, ...splitKeySchema(table.keys) };
   const local = table.locals.find(({ IndexName }) => IndexName === index);
   const global = table.globals.find(({ IndexName }) => IndexName === index);
   const found = local ?? global;
@@ -33,52 +33,57 @@ export function schemaOf(table: Table, index: string | undefined): Schema {
   }
   return {
     table,
-    ...halvesOf(found.KeySchema),
+    ...splitKeySchema(found.KeySchema),
     index: { name: index, isGlobal: local === undefined, projection: found.Projection },
   };
 }
 
-export function halvesOf(keys: KeySchema): Pick<Schema, "partition" | "sort"> {
+export function splitKeySchema(keys: KeySchema): Pick<ReadSchema, "partition" | "sort"> {
   const named = (type: string): string[] =>
     keys.filter(({ KeyType }) => KeyType === type).map(({ AttributeName }) => AttributeName);
   return { partition: named("HASH"), sort: named("RANGE") };
 }
 
-/** What names one entry: keys of the index, then of the table, each once. */
-const namesOf = ({ table, partition, sort }: Schema): readonly string[] => [
+/**
+ * Returns the attributes that identify an entry: the index keys and then the table keys, without
+ * duplicates.
+ */
+const listEntryKeyNames = ({ table, partition, sort }: ReadSchema): readonly string[] => [
   ...new Set([...partition, ...sort, ...table.keys.map(({ AttributeName }) => AttributeName)]),
 ];
 
-/** The `LastEvaluatedKey` of a page that ends with this item. */
-export const keyIn = (schema: Schema, item: Document): Document =>
-  Object.fromEntries(namesOf(schema).map((name) => [name, attributeOf(item, name)!]));
+/** Returns the `LastEvaluatedKey` of a page that ends with this item. */
+export const extractLastEvaluatedKey = (schema: ReadSchema, item: Document): Document =>
+  Object.fromEntries(listEntryKeyNames(schema).map((name) => [name, getAttribute(item, name)!]));
 
-const bad = "The provided starting key is invalid";
+const invalidStartKey = "The provided starting key is invalid";
 
-/** Where a page goes on, as the Region knows it. */
-export function startAfter(schema: Schema, start: Document): string {
+/** Converts an `ExclusiveStartKey` to the Region's internal key. */
+export function encodeStartKey(schema: ReadSchema, start: Document): string {
   const { table, partition, sort, index } = schema;
-  const names = namesOf(schema);
+  const names = listEntryKeyNames(schema);
   if (Object.keys(start).length !== names.length) {
     throw invalid(
-      index === undefined ? `${bad}: The provided key element does not match the schema` : bad,
+      index === undefined
+        ? `${invalidStartKey}: The provided key element does not match the schema`
+        : invalidStartKey,
     );
   }
   for (const name of names) {
-    const value = attributeOf(start, name);
-    if (value === undefined || typeOf(value) !== typeIn(table, name)) {
-      throw invalid(`${bad}: The provided key element does not match the schema`);
+    const value = getAttribute(start, name);
+    if (value === undefined || getValueType(value) !== getDeclaredType(table, name)) {
+      throw invalid(`${invalidStartKey}: The provided key element does not match the schema`);
     }
   }
-  const ofTable = table.keys.map(({ AttributeName: name }) => [name, attributeOf(start, name)!]);
-  const place = placeOfKey(table, Object.fromEntries(ofTable));
-  const item = itemKey(place.key, place.sort);
+  const tableKey = table.keys.map(({ AttributeName: name }) => [name, getAttribute(start, name)!]);
+  const location = locateKey(table, Object.fromEntries(tableKey));
+  const item = itemKey(location.key, location.sort);
   if (index === undefined) return item;
-  const textOf = (half: readonly string[]): string =>
-    keyTexts(half.map((name) => attributeOf(start, name)!));
+  const encodeKey = (attributes: readonly string[]): string =>
+    encodeKeyAttributes(attributes.map((name) => getAttribute(start, name)!));
   return entryKey({
-    partition: textOf(partition),
-    sort: sort.length === 0 ? undefined : textOf(sort),
+    partition: encodeKey(partition),
+    sort: sort.length === 0 ? undefined : encodeKey(sort),
     of: item,
   });
 }

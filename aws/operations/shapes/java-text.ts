@@ -1,66 +1,70 @@
-/** A part of a request as AWS repeats it in its texts: as Java prints it, but for values. */
+/**
+ * Formats part of a request as AWS echoes it in error messages: in Java's `toString` style, except
+ * for attribute values.
+ */
 
-import type { Sent } from "./sent.ts";
+import type { DeferredValue } from "./deferred-value.ts";
 import type { AnyShape } from "./shape.ts";
 
-/** Of a request of many megabytes no more is repeated than this, about. */
-const most = 65_536;
+/** The approximate maximum number of characters to echo from a very large request. */
+const maxLength = 65_536;
 
-export function javaText(shape: AnyShape, value: unknown): string {
-  const text = new Text();
+export function formatLikeJava(shape: AnyShape, value: unknown): string {
+  const text = new BoundedText();
   write(text, shape, value);
   return text.written;
 }
 
-class Text {
+class BoundedText {
   written = "";
 
   get isFull(): boolean {
-    return this.written.length > most;
+    return this.written.length > maxLength;
   }
 
   add(part: string): void {
-    if (!this.isFull) this.written += part.length > most ? `${part.slice(0, most)}...` : part;
+    if (!this.isFull)
+      this.written += part.length > maxLength ? `${part.slice(0, maxLength)}...` : part;
   }
 
-  /** Stops in the middle once there is enough. */
-  each<One>(ones: Iterable<One>, add: (one: One) => void): void {
+  /** Adds comma-separated elements, and stops once the text is full. */
+  each<Element>(elements: Iterable<Element>, add: (element: Element) => void): void {
     let isFirst = true;
-    for (const one of ones) {
+    for (const element of elements) {
       if (this.isFull) return;
       if (!isFirst) this.add(", ");
       isFirst = false;
-      add(one);
+      add(element);
     }
   }
 }
 
-function write(text: Text, shape: AnyShape, value: unknown): void {
+function write(text: BoundedText, shape: AnyShape, value: unknown): void {
   if (value === undefined) return text.add("null");
   switch (shape.kind) {
     case "list":
       text.add("[");
-      text.each(value as readonly unknown[], (one) => write(text, shape.of, one));
+      text.each(value as readonly unknown[], (element) => write(text, shape.of, element));
       return text.add("]");
     case "map":
       text.add("{");
-      text.each(Object.entries(value as object), ([name, one]) => {
+      text.each(Object.entries(value as object), ([name, element]) => {
         text.add(`${name}=`);
-        write(text, shape.of, one);
+        write(text, shape.of, element);
       });
       return text.add("}");
     case "members": {
-      const given = value as Readonly<Record<string, unknown>>;
+      const fields = value as Readonly<Record<string, unknown>>;
       text.add(`${shape.name}(`);
-      text.each(Object.entries(shape.of), ([member, own]) => {
+      text.each(Object.entries(shape.of), ([member, memberShape]) => {
         text.add(`${lowerFirst(member)}=`);
-        write(text, own, given[member]);
+        write(text, memberShape, fields[member]);
       });
       return text.add(")");
     }
     case "value":
     case "item":
-      return text.add(JSON.stringify((value as Sent<unknown>).json));
+      return text.add(JSON.stringify((value as DeferredValue<unknown>).json));
     default:
       return text.add(String(value));
   }

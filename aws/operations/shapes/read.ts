@@ -1,10 +1,7 @@
-/**
- * A request's JSON held against its shape. What has the wrong type is a SerializationException, as with
- * AWS; members that the shape does not know, and nulls, are left out.
- */
+/** A JSON object. */
 
 import { ApiError } from "../api-error.ts";
-import { sentItem, sentValue } from "./sent.ts";
+import { deferItem, deferValue } from "./deferred-value.ts";
 import type { AnyShape, Members } from "./shape.ts";
 
 type Json = Readonly<Record<string, unknown>>;
@@ -16,42 +13,48 @@ export function readRequest(shape: Members, json: unknown): Json {
 function read(shape: AnyShape, json: unknown): unknown {
   switch (shape.kind) {
     case "text":
-      return typeof json === "string" ? json : refuse(json, "String");
+      return typeof json === "string" ? json : throwTypeError(json, "String");
     case "flag":
-      return typeof json === "boolean" ? json : flagOf(json);
+      return typeof json === "boolean" ? json : parseBoolean(json);
     case "whole":
-      return typeof json === "number" ? Math.floor(json) : refuse(json, "Integer");
+      return typeof json === "number" ? Math.floor(json) : throwTypeError(json, "Integer");
     case "list":
-      if (!Array.isArray(json)) throw notThat(json);
-      return json.filter(isThere).map((one) => read(shape.of, one));
+      if (!Array.isArray(json)) throw collectionTypeError(json);
+      return json.filter(isPresent).map((element) => read(shape.of, element));
     case "map":
       return readMap(shape.of, json);
     case "members":
       return readMembers(shape, json);
     case "value":
-      return sentValue(json);
+      return deferValue(json);
     case "item":
-      return sentItem(json);
+      return deferItem(json);
   }
 }
 
 function readMembers({ all, name }: Members, json: unknown): Json {
-  if (!isRecord(json)) throw notThat(json, `class com.amazonaws.dynamodb.v20120810.${name}`);
-  const found: Record<string, unknown> = {};
+  if (!isRecord(json))
+    throw collectionTypeError(json, `class com.amazonaws.dynamodb.v20120810.${name}`);
+  const parsed: Record<string, unknown> = {};
   for (const [member, shape] of all) {
     if (!Object.hasOwn(json, member)) continue;
-    const given = json[member];
-    if (isThere(given)) found[member] = read(shape, given);
+    const memberValue = json[member];
+    if (isPresent(memberValue)) parsed[member] = read(shape, memberValue);
   }
-  return found;
+  return parsed;
 }
 
-/** Names are the caller's, "__proto__" among them, so the copy is made of entries. */
+/**
+ * The copy is built from entries, because the keys come from the caller and may include
+ * "__proto__".
+ */
 function readMap(of: AnyShape, json: unknown): Json {
-  if (!isRecord(json)) throw notThat(json, "java.util.Map");
+  if (!isRecord(json)) throw collectionTypeError(json, "java.util.Map");
   const entries = Object.entries(json);
   return Object.fromEntries(
-    entries.filter(([, one]) => isThere(one)).map(([name, one]) => [name, read(of, one)]),
+    entries
+      .filter(([, element]) => isPresent(element))
+      .map(([name, element]) => [name, read(of, element)]),
   );
 }
 
@@ -64,41 +67,41 @@ const flags = new Map([
   ["NO", false],
 ]);
 
-/** Some texts will do for a Boolean. */
-function flagOf(json: unknown): boolean {
-  if (typeof json !== "string") return refuse(json, "Boolean");
-  const found = flags.get(json.toUpperCase());
-  if (found === undefined) throw unreadable("Unexpected token received from parser");
-  return found;
+/** AWS accepts certain strings as Booleans. */
+function parseBoolean(json: unknown): boolean {
+  if (typeof json !== "string") return throwTypeError(json, "Boolean");
+  const parsed = flags.get(json.toUpperCase());
+  if (parsed === undefined) throw serializationError("Unexpected token received from parser");
+  return parsed;
 }
 
-function refuse(json: unknown, wanted: string): never {
+function throwTypeError(json: unknown, expectedType: string): never {
   if (Array.isArray(json)) {
-    throw unreadable(`Unrecognized collection type class java.lang.${wanted}`);
+    throw serializationError(`Unrecognized collection type class java.lang.${expectedType}`);
   }
   if (typeof json === "object")
-    throw unreadable("Start of structure or map found where not expected");
-  throw unreadable(`${tokenOf(json)} cannot be converted to ${wanted}`);
+    throw serializationError("Start of structure or map found where not expected");
+  throw serializationError(`${getTokenName(json)} cannot be converted to ${expectedType}`);
 }
 
-function tokenOf(json: unknown): string {
+function getTokenName(json: unknown): string {
   if (typeof json === "string") return "STRING_VALUE";
   if (typeof json === "boolean") return json ? "TRUE_VALUE" : "FALSE_VALUE";
   return Number.isInteger(json) ? "NUMBER_VALUE" : "DECIMAL_VALUE";
 }
 
-/** A list, a map or a structure was expected. */
-function notThat(json: unknown, collection = ""): ApiError {
-  if (Array.isArray(json)) return unreadable(`Unrecognized collection type ${collection}`);
+/** Returns the error for a value that should have been a list, a map or a structure. */
+function collectionTypeError(json: unknown, collection = ""): ApiError {
+  if (Array.isArray(json)) return serializationError(`Unrecognized collection type ${collection}`);
   if (typeof json === "object")
-    return unreadable("Start of structure or map found where not expected");
-  return unreadable("Unexpected field type");
+    return serializationError("Start of structure or map found where not expected");
+  return serializationError("Unexpected field type");
 }
 
-export const unreadable = (message: string): ApiError =>
+export const serializationError = (message: string): ApiError =>
   new ApiError("SerializationException", message);
 
-const isThere = (json: unknown): boolean => json !== null && json !== undefined;
+const isPresent = (json: unknown): boolean => json !== null && json !== undefined;
 
 const isRecord = (json: unknown): json is Json =>
   typeof json === "object" && json !== null && !Array.isArray(json);

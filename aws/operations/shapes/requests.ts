@@ -1,28 +1,25 @@
-/**
- * What each operation may be asked, in one table. Where AWS tells of several broken constraints, it does so
- * in the order of the members here.
- */
+/** The characters that table and index names may contain. */
 
 import {
   choice,
   flag,
+  integer,
   item,
   list,
   map,
   members,
-  needed,
-  neededByName,
+  required,
+  requiredByName,
   text,
   type ValueOf,
   value,
-  whole,
 } from "./shape.ts";
 
 const namePattern = "[a-zA-Z0-9_.-]+";
 const tableName = text({ least: 1, most: 255, pattern: namePattern });
 const newName = text({ least: 3, most: 255, pattern: namePattern });
 const indexName = newName;
-const table = needed(tableName);
+const table = required(tableName);
 
 const capacity = choice("INDEXES", "TOTAL", "NONE");
 const metrics = choice("SIZE", "NONE");
@@ -48,7 +45,10 @@ const comparison = choice(
 const names = map(text());
 const attributes = list(text(), { least: 1, most: 255 });
 const conditions = map(
-  members("Condition", { AttributeValueList: list(value), ComparisonOperator: needed(comparison) }),
+  members("Condition", {
+    AttributeValueList: list(value),
+    ComparisonOperator: required(comparison),
+  }),
 );
 const expected = map(
   members("ExpectedAttributeValue", {
@@ -62,29 +62,29 @@ const updates = map(
   members("AttributeValueUpdate", { Action: choice("ADD", "PUT", "DELETE"), Value: value }),
 );
 
-const units = whole({ least: 1 });
+const units = integer({ least: 1 });
 const throughput = members("ProvisionedThroughput", {
-  WriteCapacityUnits: needed(units),
-  ReadCapacityUnits: needed(units),
+  WriteCapacityUnits: required(units),
+  ReadCapacityUnits: required(units),
 });
 const onDemand = members("OnDemandThroughput", {
-  MaxReadRequestUnits: whole(),
-  MaxWriteRequestUnits: whole(),
+  MaxReadRequestUnits: integer(),
+  MaxWriteRequestUnits: integer(),
 });
 const warm = members("WarmThroughput", {
-  ReadUnitsPerSecond: whole(),
-  WriteUnitsPerSecond: whole(),
+  ReadUnitsPerSecond: integer(),
+  WriteUnitsPerSecond: integer(),
 });
 const keyElement = members("KeySchemaElement", {
-  AttributeName: needed(text({ least: 1, most: 255 })),
-  KeyType: needed(choice("HASH", "RANGE")),
+  AttributeName: required(text({ least: 1, most: 255 })),
+  KeyType: required(choice("HASH", "RANGE")),
 });
-/** Keys of global indexes have up to four attributes for each half. */
+/** A GSI's partition key and sort key can each have up to four attributes. */
 const indexKeys = list(keyElement, { least: 1, most: 8 });
 const definitions = list(
   members("AttributeDefinition", {
-    AttributeName: needed(text({ least: 1, most: 255 })),
-    AttributeType: needed(choice("B", "N", "S")),
+    AttributeName: required(text({ least: 1, most: 255 })),
+    AttributeType: required(choice("B", "N", "S")),
   }),
 );
 const projection = members("Projection", {
@@ -92,21 +92,21 @@ const projection = members("Projection", {
   NonKeyAttributes: list(text(), { least: 1 }),
 });
 const globalIndex = members("GlobalSecondaryIndex", {
-  IndexName: needed(indexName),
-  KeySchema: needed(indexKeys),
-  Projection: needed(projection),
+  IndexName: required(indexName),
+  KeySchema: required(indexKeys),
+  Projection: required(projection),
   ProvisionedThroughput: throughput,
   OnDemandThroughput: onDemand,
   WarmThroughput: warm,
 });
 const localIndex = members("LocalSecondaryIndex", {
-  IndexName: needed(indexName),
-  KeySchema: needed(list(keyElement, { least: 1, most: 2 })),
-  Projection: needed(projection),
+  IndexName: required(indexName),
+  KeySchema: required(list(keyElement, { least: 1, most: 2 })),
+  Projection: required(projection),
 });
 const billing = choice("PROVISIONED", "PAY_PER_REQUEST");
 const streamSpecification = members("StreamSpecification", {
-  StreamEnabled: needed(flag),
+  StreamEnabled: required(flag),
   StreamViewType: choice("NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES", "KEYS_ONLY"),
 });
 const encryption = members("SSESpecification", {
@@ -115,7 +115,7 @@ const encryption = members("SSESpecification", {
   KMSMasterKeyId: text(),
 });
 const tableClass = choice("STANDARD", "STANDARD_INFREQUENT_ACCESS");
-const tags = list(members("Tag", { Key: needed(text()), Value: needed(text()) }));
+const tags = list(members("Tag", { Key: required(text()), Value: required(text()) }));
 
 const expressions = {
   ExpressionAttributeNames: names,
@@ -124,7 +124,7 @@ const expressions = {
 
 const statement = {
   Parameters: list(value, { least: 1 }),
-  Statement: needed(text({ least: 1, most: 8192 })),
+  Statement: required(text({ least: 1, most: 8192 })),
   ReturnValuesOnConditionCheckFailure: onFailure,
 } as const;
 
@@ -135,11 +135,11 @@ const action = {
   ReturnValuesOnConditionCheckFailure: onFailure,
 } as const;
 
-const streamArn = needed(text({ least: 37, most: 1024 }));
+const streamArn = required(text({ least: 37, most: 1024 }));
 
 export const requests = {
   BatchExecuteStatement: members("BatchExecuteStatementInput", {
-    Statements: needed(
+    Statements: required(
       list(members("BatchStatementRequest", { ...statement, ConsistentRead: flag }), {
         least: 1,
         most: 25,
@@ -151,7 +151,7 @@ export const requests = {
     ReturnConsumedCapacity: capacity,
     RequestItems: map(
       members("KeysAndAttributes", {
-        Keys: needed(list(item, { least: 1, most: 100, isTerse: true })),
+        Keys: required(list(item, { least: 1, most: 100, isTerse: true })),
         AttributesToGet: attributes,
         ConsistentRead: flag,
         ProjectionExpression: text(),
@@ -166,19 +166,19 @@ export const requests = {
     RequestItems: map(
       list(
         members("WriteRequest", {
-          PutRequest: members("PutRequest", { Item: needed(item) }),
-          DeleteRequest: members("DeleteRequest", { Key: needed(item) }),
+          PutRequest: members("PutRequest", { Item: required(item) }),
+          DeleteRequest: members("DeleteRequest", { Key: required(item) }),
         }),
       ),
       { keys: { least: 1, most: 255, pattern: namePattern }, lengths: { least: 1, most: 25 } },
     ),
   }),
   CreateTable: members("CreateTableInput", {
-    AttributeDefinitions: needed(definitions),
-    TableName: neededByName(newName),
+    AttributeDefinitions: required(definitions),
+    TableName: requiredByName(newName),
     BillingMode: billing,
     ProvisionedThroughput: throughput,
-    KeySchema: needed(list(keyElement, { least: 1, most: 2 })),
+    KeySchema: required(list(keyElement, { least: 1, most: 2 })),
     LocalSecondaryIndexes: list(localIndex),
     GlobalSecondaryIndexes: list(globalIndex),
     StreamSpecification: streamSpecification,
@@ -194,7 +194,7 @@ export const requests = {
     TableName: table,
     ReturnValues: returned,
     ReturnItemCollectionMetrics: metrics,
-    Key: needed(item),
+    Key: required(item),
     ConditionalOperator: operator,
     Expected: expected,
     ConditionExpression: text(),
@@ -212,10 +212,10 @@ export const requests = {
     ConsistentRead: flag,
     NextToken: text({ least: 1, most: 32_768 }),
     ReturnConsumedCapacity: capacity,
-    Limit: whole({ least: 1 }),
+    Limit: integer({ least: 1 }),
   }),
   ExecuteTransaction: members("ExecuteTransactionInput", {
-    TransactStatements: needed(
+    TransactStatements: required(
       list(members("ParameterizedStatement", statement), { least: 1, most: 100 }),
     ),
     ClientRequestToken: text({ least: 1, most: 36 }),
@@ -225,14 +225,14 @@ export const requests = {
     ReturnConsumedCapacity: capacity,
     AttributesToGet: attributes,
     TableName: table,
-    Key: needed(item),
+    Key: required(item),
     ConsistentRead: flag,
     ProjectionExpression: text(),
     ExpressionAttributeNames: names,
   }),
   ListTables: members("ListTablesInput", {
     ExclusiveStartTableName: newName,
-    Limit: whole({ least: 1, most: 100 }),
+    Limit: integer({ least: 1, most: 100 }),
   }),
   ListTagsOfResource: members("ListTagsOfResourceInput", {
     ResourceArn: text(),
@@ -243,7 +243,7 @@ export const requests = {
     TableName: table,
     ReturnItemCollectionMetrics: metrics,
     ReturnValues: returned,
-    Item: needed(item),
+    Item: required(item),
     ConditionalOperator: operator,
     Expected: expected,
     ConditionExpression: text(),
@@ -258,7 +258,7 @@ export const requests = {
     TableName: table,
     ConditionalOperator: operator,
     AttributesToGet: attributes,
-    Limit: whole({ least: 1, isTerse: true }),
+    Limit: integer({ least: 1, isTerse: true }),
     KeyConditions: conditions,
     ExclusiveStartKey: item,
     ConsistentRead: flag,
@@ -271,13 +271,13 @@ export const requests = {
   Scan: members("ScanInput", {
     Select: choice("SPECIFIC_ATTRIBUTES", "COUNT", "ALL_ATTRIBUTES", "ALL_PROJECTED_ATTRIBUTES"),
     IndexName: indexName,
-    TotalSegments: whole({ least: 1, most: 1_000_000 }),
+    TotalSegments: integer({ least: 1, most: 1_000_000 }),
     ReturnConsumedCapacity: capacity,
     TableName: table,
     ConditionalOperator: operator,
     ScanFilter: conditions,
-    Segment: whole({ least: 0, most: 999_999 }),
-    Limit: whole({ least: 1 }),
+    Segment: integer({ least: 0, most: 999_999 }),
+    Limit: integer({ least: 1 }),
     AttributesToGet: attributes,
     ExclusiveStartKey: item,
     ConsistentRead: flag,
@@ -287,12 +287,12 @@ export const requests = {
   }),
   TagResource: members("TagResourceInput", { ResourceArn: text(), Tags: tags }),
   TransactGetItems: members("TransactGetItemsInput", {
-    TransactItems: needed(
+    TransactItems: required(
       list(
         members("TransactGetItem", {
-          Get: needed(
+          Get: required(
             members("Get", {
-              Key: needed(item),
+              Key: required(item),
               TableName: table,
               ProjectionExpression: text(),
               ExpressionAttributeNames: names,
@@ -305,20 +305,20 @@ export const requests = {
     ReturnConsumedCapacity: capacity,
   }),
   TransactWriteItems: members("TransactWriteItemsInput", {
-    TransactItems: needed(
+    TransactItems: required(
       list(
         members("TransactWriteItem", {
           ConditionCheck: members("ConditionCheck", {
-            Key: needed(item),
+            Key: required(item),
             ...action,
-            ConditionExpression: needed(text()),
+            ConditionExpression: required(text()),
           }),
-          Put: members("Put", { Item: needed(item), ...action }),
-          Delete: members("Delete", { Key: needed(item), ...action }),
+          Put: members("Put", { Item: required(item), ...action }),
+          Delete: members("Delete", { Key: required(item), ...action }),
           Update: members("Update", {
-            Key: needed(item),
+            Key: required(item),
             ...action,
-            UpdateExpression: needed(text()),
+            UpdateExpression: required(text()),
           }),
         }),
         { least: 1, most: 100 },
@@ -334,7 +334,7 @@ export const requests = {
     TableName: table,
     ReturnItemCollectionMetrics: metrics,
     ReturnValues: returned,
-    Key: needed(item),
+    Key: required(item),
     ConditionalOperator: operator,
     Expected: expected,
     AttributeUpdates: updates,
@@ -351,20 +351,20 @@ export const requests = {
     GlobalSecondaryIndexUpdates: list(
       members("GlobalSecondaryIndexUpdate", {
         Update: members("UpdateGlobalSecondaryIndexAction", {
-          IndexName: needed(indexName),
+          IndexName: required(indexName),
           ProvisionedThroughput: throughput,
           OnDemandThroughput: onDemand,
           WarmThroughput: warm,
         }),
         Create: members("CreateGlobalSecondaryIndexAction", {
-          Projection: needed(projection),
-          IndexName: needed(indexName),
+          Projection: required(projection),
+          IndexName: required(indexName),
           ProvisionedThroughput: throughput,
-          KeySchema: needed(indexKeys),
+          KeySchema: required(indexKeys),
           OnDemandThroughput: onDemand,
           WarmThroughput: warm,
         }),
-        Delete: members("DeleteGlobalSecondaryIndexAction", { IndexName: needed(indexName) }),
+        Delete: members("DeleteGlobalSecondaryIndexAction", { IndexName: required(indexName) }),
       }),
     ),
     StreamSpecification: streamSpecification,
@@ -376,38 +376,38 @@ export const requests = {
   }),
   UpdateTimeToLive: members("UpdateTimeToLiveInput", {
     TableName: table,
-    TimeToLiveSpecification: needed(
+    TimeToLiveSpecification: required(
       members("TimeToLiveSpecification", {
-        Enabled: needed(flag),
-        AttributeName: needed(text({ least: 1, most: 255 })),
+        Enabled: required(flag),
+        AttributeName: required(text({ least: 1, most: 255 })),
       }),
     ),
   }),
   DescribeStream: members("DescribeStreamInput", {
     StreamArn: streamArn,
-    Limit: whole({ least: 1 }),
+    Limit: integer({ least: 1 }),
     ExclusiveStartShardId: text({ least: 28, most: 65 }),
   }),
   GetRecords: members("GetRecordsInput", {
-    ShardIterator: needed(text({ least: 1, most: 2048 })),
-    Limit: whole({ least: 1 }),
+    ShardIterator: required(text({ least: 1, most: 2048 })),
+    Limit: integer({ least: 1 }),
   }),
   GetShardIterator: members("GetShardIteratorInput", {
     StreamArn: streamArn,
-    ShardId: needed(text({ least: 28, most: 65 })),
-    ShardIteratorType: needed(
+    ShardId: required(text({ least: 28, most: 65 })),
+    ShardIteratorType: required(
       choice("TRIM_HORIZON", "LATEST", "AT_SEQUENCE_NUMBER", "AFTER_SEQUENCE_NUMBER"),
     ),
     SequenceNumber: text({ least: 21, most: 40 }),
   }),
   ListStreams: members("ListStreamsInput", {
     TableName: tableName,
-    Limit: whole({ least: 1 }),
+    Limit: integer({ least: 1 }),
     ExclusiveStartStreamArn: text({ least: 37, most: 1024 }),
   }),
 } as const;
 
 export type Operation = keyof typeof requests;
 
-/** The request of an operation, once it has been read. */
-export type Asked<Name extends Operation> = ValueOf<(typeof requests)[Name]>;
+/** The parsed request of an operation. */
+export type ApiRequest<Name extends Operation> = ValueOf<(typeof requests)[Name]>;

@@ -1,19 +1,23 @@
 /**
- * What a request may look like, as data: types of members, and the constraints that AWS states for them.
- * `requests.ts` has the table of all operations; `read.ts` and `constraints.ts` go by it.
+ * Describes request schemas as data: the types of members and AWS's constraints on them.
+ * `requests.ts` defines the schema of every operation, and `read.ts` and `constraints.ts` apply
+ * them.
  */
 
 import type { AttributeValue, Document } from "../../../sim/systems/dynamodb/documents/document.ts";
-import type { Sent } from "./sent.ts";
+import type { DeferredValue } from "./deferred-value.ts";
 
-/** Least and most: of a number, or of a length. */
+/** `least` and `most` are the minimum and maximum of a number or a length. */
 export interface Limits {
   readonly least?: number;
   readonly most?: number;
-  /** Of a text, the whole of it. */
+  /** A regular expression that must match the entire string. */
   readonly pattern?: string;
   readonly values?: readonly string[];
-  /** DynamoDB words some newer checks without the value, and with the member's name as it is sent. */
+  /**
+   * For some newer checks, DynamoDB's message omits the value and uses the member's name as it was
+   * sent.
+   */
   readonly isTerse?: true;
 }
 
@@ -30,46 +34,55 @@ interface MapOf {
   readonly kind: "map";
   readonly of: AnyShape;
   readonly keys?: Limits;
-  /** Constraints on each value that AWS tells of at the map. */
+  /** Constraints on each value, which AWS reports as violations of the map. */
   readonly lengths?: Limits;
 }
 
 export interface Members {
   readonly kind: "members";
-  /** Java's name of it, which shows in texts. */
+  /** The Java class name, which appears in error messages. */
   readonly name: string;
   readonly of: Readonly<Record<string, AnyShape>>;
-  /** The same, listed once and not for every request. */
+  /** The entries of `of`, computed once instead of for every request. */
   readonly all: readonly (readonly [name: string, shape: AnyShape])[];
 }
 
 export type AnyShape = (Simple | ListOf | MapOf | Members) & {
   readonly limits?: Limits;
-  /** Absent: it may be left out. "by-name": AWS has a sentence of its own for its absence. */
+  /**
+   * Absent for an optional member. "by-name" means that AWS has a special message for a missing
+   * value.
+   */
   readonly isNeeded?: true | "by-name";
 };
 
-/** A shape whose JSON has the type `Value` once it has been read. */
+/** A shape whose parsed JSON has the type `Value`. */
 export type Shape<Value> = AnyShape & { readonly read?: Value };
-type Needed<Value> = Shape<Value> & { readonly isNeeded: true | "by-name" };
+type RequiredShape<Value> = Shape<Value> & { readonly isNeeded: true | "by-name" };
 
 export type ValueOf<One> = One extends { readonly read?: infer Value }
   ? Exclude<Value, undefined>
   : never;
 
-type NeededNames<All> = {
+type RequiredNames<All> = {
   [Name in keyof All]: All[Name] extends { readonly isNeeded: true | "by-name" } ? Name : never;
 }[keyof All];
 
-export type ValuesOf<All> = { readonly [Name in NeededNames<All>]: ValueOf<All[Name]> } & {
-  readonly [Name in Exclude<keyof All, NeededNames<All>>]?: ValueOf<All[Name]>;
+export type ValuesOf<All> = { readonly [Name in RequiredNames<All>]: ValueOf<All[Name]> } & {
+  readonly [Name in Exclude<keyof All, RequiredNames<All>>]?: ValueOf<All[Name]>;
 };
 
-export const text = (limits?: Limits): Shape<string> => ({ kind: "text", ...given(limits) });
+export const text = (limits?: Limits): Shape<string> => ({
+  kind: "text",
+  ...optionalLimits(limits),
+});
 export const flag: Shape<boolean> = { kind: "flag" };
-export const whole = (limits?: Limits): Shape<number> => ({ kind: "whole", ...given(limits) });
-export const value: Shape<Sent<AttributeValue>> = { kind: "value" };
-export const item: Shape<Sent<Document>> = { kind: "item" };
+export const integer = (limits?: Limits): Shape<number> => ({
+  kind: "whole",
+  ...optionalLimits(limits),
+});
+export const value: Shape<DeferredValue<AttributeValue>> = { kind: "value" };
+export const item: Shape<DeferredValue<Document>> = { kind: "item" };
 
 export const choice = <const Value extends string>(...values: readonly Value[]): Shape<Value> => ({
   kind: "text",
@@ -79,13 +92,13 @@ export const choice = <const Value extends string>(...values: readonly Value[]):
 export const list = <Value>(of: Shape<Value>, limits?: Limits): Shape<readonly Value[]> => ({
   kind: "list",
   of,
-  ...given(limits),
+  ...optionalLimits(limits),
 });
 
 export const map = <Value>(
   of: Shape<Value>,
-  more: { readonly limits?: Limits; readonly keys?: Limits; readonly lengths?: Limits } = {},
-): Shape<Readonly<Record<string, Value>>> => ({ kind: "map", of, ...more });
+  constraints: { readonly limits?: Limits; readonly keys?: Limits; readonly lengths?: Limits } = {},
+): Shape<Readonly<Record<string, Value>>> => ({ kind: "map", of, ...constraints });
 
 export const members = <const All extends Readonly<Record<string, AnyShape>>>(
   name: string,
@@ -97,11 +110,14 @@ export const members = <const All extends Readonly<Record<string, AnyShape>>>(
   all: Object.entries(of),
 });
 
-export const needed = <Value>(shape: Shape<Value>): Needed<Value> => ({ ...shape, isNeeded: true });
+export const required = <Value>(shape: Shape<Value>): RequiredShape<Value> => ({
+  ...shape,
+  isNeeded: true,
+});
 
-export const neededByName = <Value>(shape: Shape<Value>): Needed<Value> => ({
+export const requiredByName = <Value>(shape: Shape<Value>): RequiredShape<Value> => ({
   ...shape,
   isNeeded: "by-name",
 });
 
-const given = (limits: Limits | undefined) => (limits === undefined ? {} : { limits });
+const optionalLimits = (limits: Limits | undefined) => (limits === undefined ? {} : { limits });

@@ -2,28 +2,28 @@ import { keyHash } from "../../../sim/parts/key-hash.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import type {
+  StreamReadRejected,
   StreamRecord,
-  StreamRefused,
 } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { ApiError, limitExceeded, notFound } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import { documentOf } from "../items/document-text.ts";
-import { iteratorIn, iteratorText } from "./iterator-text.ts";
-import { sequenceText } from "./shards.ts";
-import { type TableWithStream, tableOfStream } from "./stream-table.ts";
+import { parseStoredItem } from "../items/document-text.ts";
+import { decodeIterator, encodeIterator } from "./iterator-text.ts";
+import { formatSequenceNumber } from "./shards.ts";
+import { findStreamTable, type TableWithStream } from "./stream-table.ts";
 
-const mostRecords = 1000;
+const maxRecords = 1000;
 
 export const getRecords: Handler<"GetRecords"> = async (request, context) => {
-  const { stream, iterator } = iteratorIn(request.ShardIterator);
-  const found = tableOfStream(stream, context);
-  const limit = Math.min(request.Limit ?? mostRecords, mostRecords);
-  const answer = await context.region.readStream({ kind: "get-records", iterator, limit });
-  if (answer?.kind === "stream-refused") throw refused(answer);
-  if (answer?.kind !== "stream-records") {
+  const { stream, iterator } = decodeIterator(request.ShardIterator);
+  const source = findStreamTable(stream, context);
+  const limit = Math.min(request.Limit ?? maxRecords, maxRecords);
+  const response = await context.region.readStream({ kind: "get-records", iterator, limit });
+  if (response?.kind === "stream-refused") throw toStreamError(response);
+  if (response?.kind !== "stream-records") {
     throw new ApiError("InternalServerError", "Internal server error");
   }
-  const { records, came, next } = answer;
+  const { records, came: receivedAt, next } = response;
   return {
     Records: records.map((record, index) => ({
       eventID: keyHash(`${iterator.shard}/${record.sequence}`),
@@ -31,45 +31,59 @@ export const getRecords: Handler<"GetRecords"> = async (request, context) => {
       eventVersion: "1.1",
       eventSource: "aws:dynamodb",
       awsRegion: context.account.region,
-      dynamodb: changeIn(found, record, came[index]!),
+      dynamodb: describeChange(source, record, receivedAt[index]!),
       ...(record.byService === true
         ? { userIdentity: { PrincipalId: "dynamodb.amazonaws.com", Type: "Service" } }
         : {}),
     })),
-    ...(next === undefined ? {} : { NextShardIterator: iteratorText({ stream, iterator: next }) }),
+    ...(next === undefined
+      ? {}
+      : { NextShardIterator: encodeIterator({ stream, iterator: next }) }),
   };
 };
 
-/** Only what the stream's view shows. */
-function changeIn({ table, stream }: TableWithStream, record: StreamRecord, came: number): object {
-  const [before, after] = [documentOf(record.before?.value), documentOf(record.after?.value)];
+/**
+ * Builds the `dynamodb` field of a record, with only the images that the stream's view type
+ * includes.
+ */
+function describeChange(
+  { table, stream }: TableWithStream,
+  record: StreamRecord,
+  receivedAt: number,
+): object {
+  const [before, after] = [
+    parseStoredItem(record.before?.value),
+    parseStoredItem(record.after?.value),
+  ];
   const item = (after ?? before)!;
   const keys = Object.fromEntries(table.keys.map(({ AttributeName: name }) => [name, item[name]!]));
   const { view } = stream;
-  const newer = view === "NEW_IMAGE" || view === "NEW_AND_OLD_IMAGES" ? after : undefined;
-  const older = view === "OLD_IMAGE" || view === "NEW_AND_OLD_IMAGES" ? before : undefined;
+  const newImage = view === "NEW_IMAGE" || view === "NEW_AND_OLD_IMAGES" ? after : undefined;
+  const oldImage = view === "OLD_IMAGE" || view === "NEW_AND_OLD_IMAGES" ? before : undefined;
   return {
-    ApproximateCreationDateTime: Math.floor(came / 1000),
+    ApproximateCreationDateTime: Math.floor(receivedAt / 1000),
     Keys: keys,
-    ...(newer === undefined ? {} : { NewImage: newer }),
-    ...(older === undefined ? {} : { OldImage: older }),
-    SequenceNumber: sequenceText(record.sequence),
-    SizeBytes: documentSize(keys) + sizeOf(newer) + sizeOf(older),
+    ...(newImage === undefined ? {} : { NewImage: newImage }),
+    ...(oldImage === undefined ? {} : { OldImage: oldImage }),
+    SequenceNumber: formatSequenceNumber(record.sequence),
+    SizeBytes: documentSize(keys) + imageSize(newImage) + imageSize(oldImage),
     StreamViewType: view,
   };
 }
 
-const sizeOf = (image: Document | undefined): number =>
+const imageSize = (image: Document | undefined): number =>
   image === undefined ? 0 : documentSize(image);
 
-function refused({ reason }: StreamRefused): ApiError {
+function toStreamError({ reason }: StreamReadRejected): ApiError {
   switch (reason) {
     case "limit-exceeded":
-      return limitExceeded("Rate exceeded for shard: too many readers, or too many calls a second");
+      return limitExceeded(
+        "Rate exceeded for shard: too many readers or too many calls per second",
+      );
     case "expired-iterator":
       return new ApiError(
         "ExpiredIteratorException",
-        "Iterator expired. An iterator is good for 15 minutes after it was given.",
+        "Iterator expired. A shard iterator is valid for 15 minutes after it is returned.",
       );
     case "trimmed":
       return new ApiError(

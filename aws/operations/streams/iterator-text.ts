@@ -1,17 +1,17 @@
-/** An iterator as the text that readers give back. */
+/** A shard iterator with the ARN of its stream. Clients receive it as an opaque string. */
 
 import type { ShardIterator } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { invalid } from "../api-error.ts";
 
-export interface OfStream {
+export interface StreamIterator {
   readonly stream: string;
   readonly iterator: ShardIterator;
 }
 
-export const iteratorText = ({ stream, iterator }: OfStream): string =>
+export const encodeIterator = ({ stream, iterator }: StreamIterator): string =>
   `${stream}|1|${btoa(JSON.stringify([iterator.shard, iterator.after, iterator.issued]))}`;
 
-export function iteratorIn(text: string): OfStream {
+export function decodeIterator(text: string): StreamIterator {
   const [stream = "", , content = ""] = text.split("|");
   try {
     const [shard, after, issued] = JSON.parse(atob(content)) as unknown[];
@@ -19,7 +19,7 @@ export function iteratorIn(text: string): OfStream {
       return { stream, iterator: { shard, after, issued } as ShardIterator };
     }
   } catch {
-    // Not made here: as any other text.
+    // Undecodable text gets the same error as any other invalid iterator.
   }
   throw invalid("Invalid ShardIterator");
 }

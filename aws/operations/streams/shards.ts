@@ -1,4 +1,4 @@
-/** Shards under the API's names, which are longer than the Region's own. */
+/** Lists the shards of a table's stream, with the Region's internal IDs. */
 
 import { keyHash } from "../../../sim/parts/key-hash.ts";
 import type { Lsn } from "../../../sim/parts/replicated-log.ts";
@@ -6,26 +6,33 @@ import type { ShardInfo } from "../../../sim/systems/dynamodb/streams/messages.t
 import { ApiError, notFound } from "../api-error.ts";
 import type { Context } from "../context.ts";
 
-export async function shardsOf({ region }: Context, table: string): Promise<readonly ShardInfo[]> {
-  const answer = await region.readStream({ kind: "list-shards", table });
-  if (answer?.kind === "shards") return answer.shards;
+export async function listShards(
+  { region }: Context,
+  table: string,
+): Promise<readonly ShardInfo[]> {
+  const response = await region.readStream({ kind: "list-shards", table });
+  if (response?.kind === "shards") return response.shards;
   throw new ApiError("InternalServerError", "Internal server error");
 }
 
-/** Where it begins, and eight digits that tell it from others that begin there. */
-export function nameOf(id: string): string {
+/**
+ * Returns the API's shard ID: the shard's start position, and an 8-digit hash that distinguishes
+ * shards with the same start.
+ */
+export function formatShardId(id: string): string {
   const from = id.slice(id.lastIndexOf(":") + 1);
   return `shardId-${from.padStart(20, "0")}-${keyHash(id).slice(0, 8)}`;
 }
 
-export async function shardNamed(context: Context, table: string, name: string): Promise<string> {
-  const shards = await shardsOf(context, table);
-  const found = shards.find(({ id }) => nameOf(id) === name);
+export async function findShardId(context: Context, table: string, name: string): Promise<string> {
+  const shards = await listShards(context, table);
+  const found = shards.find(({ id }) => formatShardId(id) === name);
   if (found !== undefined) return found.id;
   throw notFound(`Requested resource not found: Shard: ${name} not found`);
 }
 
-/** Positions of a log as numbers of 21 digits, in their order. */
-export const sequenceText = (position: number): string => `1${String(position).padStart(20, "0")}`;
+/** Formats a log position as a 21-digit sequence number that sorts in log order. */
+export const formatSequenceNumber = (position: number): string =>
+  `1${String(position).padStart(20, "0")}`;
 
-export const positionIn = (sequence: string): Lsn => Number(sequence.slice(1)) as Lsn;
+export const parseSequenceNumber = (sequence: string): Lsn => Number(sequence.slice(1)) as Lsn;

@@ -1,18 +1,18 @@
-/** The table of a stream, by the stream's ARN. */
+/** A stream and the table that it belongs to. */
 
 import { notFound } from "../api-error.ts";
 import type { Context } from "../context.ts";
-import { tableAt } from "../tables/status.ts";
-import type { StreamOfTable, Table } from "../tables/table.ts";
+import { findTableAt } from "../tables/status.ts";
+import type { Table, TableStream } from "../tables/table.ts";
 
 export interface TableWithStream {
   readonly table: Table;
-  readonly stream: StreamOfTable;
+  readonly stream: TableStream;
 }
 
-export function tableOfStream(arn: string, { account, region }: Context): TableWithStream {
+export function findStreamTable(arn: string, { account, region }: Context): TableWithStream {
   const [, name = ""] = /:table\/([^/]+)\/stream\//.exec(arn) ?? [];
-  const table = tableAt(account, name, region.now());
+  const table = findTableAt(account, name, region.now());
   if (table?.stream?.arn === arn) return { table, stream: table.stream };
   throw notFound(`Requested resource not found: Stream: ${arn} not found`);
 }

@@ -1,7 +1,7 @@
 import test from "ava";
 import { askOrders } from "../region.test-helper.ts";
 
-test("a reader finds its shard, and in it what its view shows of each change", async (t) => {
+test("a reader finds its shard and gets the images that the view type selects for each change", async (t) => {
   const Key = { pk: { S: "a" }, sk: { N: "1" } };
   for (const [StreamViewType, images] of [
     ["KEYS_ONLY", {}],

@@ -1,15 +1,19 @@
-/** What a table is billed by, and how much it has, as `UpdateTable` changes it. */
+/** Applies the billing mode and provisioned throughput changes of an `UpdateTable` request. */
 
 import { ms } from "../../../sim/kernel/time.ts";
-import { decreasedAgain } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
+import { recordDecrease } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
 import { invalid, invalidValue } from "../api-error.ts";
-import type { Asked } from "../shapes/requests.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
 import { checkBounds } from "./create-table.ts";
-import { none } from "./describe.ts";
-import { checkDecreases } from "./few-decreases.ts";
+import { checkDecreases } from "./decrease-limit.ts";
+import { zeroThroughput } from "./describe.ts";
 import type { Billing, Table, Throughput } from "./table.ts";
 
-export function changedBilling(table: Table, request: Asked<"UpdateTable">, now: number): Table {
+export function applyBillingUpdate(
+  table: Table,
+  request: ApiRequest<"UpdateTable">,
+  now: number,
+): Table {
   const { billing } = table;
   const { BillingMode: mode = billing.mode, ProvisionedThroughput: throughput } = request;
   if (mode === "PAY_PER_REQUEST") {
@@ -21,7 +25,7 @@ export function changedBilling(table: Table, request: Asked<"UpdateTable">, now:
     if (billing.mode === mode) return table;
     return {
       ...table,
-      billing: { ...billing, mode, throughput: none, switched: now },
+      billing: { ...billing, mode, throughput: zeroThroughput, switched: now },
       globals: table.globals.map(({ ProvisionedThroughput: _, ...index }) => index),
     };
   }
@@ -31,22 +35,23 @@ export function changedBilling(table: Table, request: Asked<"UpdateTable">, now:
   }
   checkBounds(throughput);
   const isSwitched = billing.mode !== mode;
-  if (!isSwitched && isSame(billing.throughput, throughput)) throw unchanged(throughput);
-  const globals = isSwitched ? withCapacity(table, request) : table.globals;
-  return { ...table, globals, billing: provisioned(billing, throughput, now) };
+  if (!isSwitched && isSame(billing.throughput, throughput))
+    throw unchangedThroughputError(throughput);
+  const globals = isSwitched ? applyIndexCapacity(table, request) : table.globals;
+  return { ...table, globals, billing: applyThroughput(billing, throughput, now) };
 }
 
-function provisioned(billing: Billing, throughput: Throughput, now: number): Billing {
+function applyThroughput(billing: Billing, throughput: Throughput, now: number): Billing {
   const { ReadCapacityUnits: read, WriteCapacityUnits: write } = billing.throughput;
-  const isMore = throughput.ReadCapacityUnits > read || throughput.WriteCapacityUnits > write;
-  const isLess = throughput.ReadCapacityUnits < read || throughput.WriteCapacityUnits < write;
-  if (isLess) checkDecreases(billing.decreased, now);
+  const isIncrease = throughput.ReadCapacityUnits > read || throughput.WriteCapacityUnits > write;
+  const isDecrease = throughput.ReadCapacityUnits < read || throughput.WriteCapacityUnits < write;
+  if (isDecrease) checkDecreases(billing.decreased, now);
   return {
     ...billing,
     mode: "PROVISIONED",
     throughput,
-    ...(isMore ? { increased: now } : {}),
-    ...(isLess ? { decreased: decreasedAgain(billing.decreased, ms(now)) } : {}),
+    ...(isIncrease ? { increased: now } : {}),
+    ...(isDecrease ? { decreased: recordDecrease(billing.decreased, ms(now)) } : {}),
   };
 }
 
@@ -54,27 +59,30 @@ const isSame = (one: Throughput, other: Throughput): boolean =>
   one.ReadCapacityUnits === other.ReadCapacityUnits &&
   one.WriteCapacityUnits === other.WriteCapacityUnits;
 
-const unchanged = ({ ReadCapacityUnits: read, WriteCapacityUnits: write }: Throughput): Error =>
+const unchangedThroughputError = ({
+  ReadCapacityUnits: read,
+  WriteCapacityUnits: write,
+}: Throughput): Error =>
   invalid(
     `The provisioned throughput for the table will not change. The requested value equals the current value. Current ReadCapacityUnits provisioned for the table: ${read}. Requested ReadCapacityUnits: ${read}. Current WriteCapacityUnits provisioned for the table: ${write}. Requested WriteCapacityUnits: ${write}. Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher limits.`,
   );
 
-/** Each index needs a capacity of its own then, too. */
-function withCapacity(table: Table, request: Asked<"UpdateTable">): Table["globals"] {
-  const given = new Map(
+/** A switch to provisioned mode must also specify the capacity of each GSI. */
+function applyIndexCapacity(table: Table, request: ApiRequest<"UpdateTable">): Table["globals"] {
+  const throughputByIndex = new Map(
     (request.GlobalSecondaryIndexUpdates ?? []).flatMap(({ Update: update }) =>
       update?.ProvisionedThroughput === undefined
         ? []
         : [[update.IndexName, update.ProvisionedThroughput] as const],
     ),
   );
-  const lacking = table.globals.filter(({ IndexName }) => !given.has(IndexName));
-  if (lacking.length > 0) {
-    const names = lacking.map(({ IndexName }) => IndexName).join(",");
+  const missing = table.globals.filter(({ IndexName }) => !throughputByIndex.has(IndexName));
+  if (missing.length > 0) {
+    const names = missing.map(({ IndexName }) => IndexName).join(",");
     throw invalidValue(`ProvisionedThroughput must be specified for index: ${names}`);
   }
   return table.globals.map((index) => ({
     ...index,
-    ProvisionedThroughput: given.get(index.IndexName)!,
+    ProvisionedThroughput: throughputByIndex.get(index.IndexName)!,
   }));
 }

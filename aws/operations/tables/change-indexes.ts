@@ -1,42 +1,46 @@
-/** Global indexes as `UpdateTable` adds them, takes them away or changes their capacity. */
+/** An `UpdateTable` request, which can add a GSI, delete one or change its capacity. */
 
-import type { Delays } from "../account.ts";
+import type { ControlPlaneDelays } from "../account.ts";
 import { invalid, invalidValue, notFound } from "../api-error.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { checkKeys, oneIndexAtATime } from "./key-schema.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { checkKeys, concurrentIndexChangeError } from "./key-schema.ts";
 import type { GlobalIndex, Table } from "./table.ts";
 
-type Request = Asked<"UpdateTable">;
+type Request = ApiRequest<"UpdateTable">;
 type Update = NonNullable<Request["GlobalSecondaryIndexUpdates"]>[number];
 
-interface When {
+interface UpdateTiming {
   readonly now: number;
-  readonly delays: Delays;
+  readonly delays: ControlPlaneDelays;
 }
 
-export function changedIndexes(table: Table, request: Request, when: When): Table {
+export function applyIndexUpdates(table: Table, request: Request, timing: UpdateTiming): Table {
   const updates = request.GlobalSecondaryIndexUpdates ?? [];
-  const names = updates.map(nameIn);
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined) {
+  const names = updates.map(getIndexName);
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined) {
     throw invalidValue(
-      `Only one global secondary index update per index is allowed simultaneously. Index: ${twice}`,
+      `Only one global secondary index update per index is allowed simultaneously. Index: ${duplicate}`,
     );
   }
-  const built = updates.filter(({ Update: update }) => update === undefined).length;
+  const createsAndDeletes = updates.filter(({ Update: update }) => update === undefined).length;
   const isBuilding = table.globals.some(
     ({ work }) => work !== undefined && work.status !== "UPDATING",
   );
-  if (built > 1 || (built === 1 && isBuilding)) throw oneIndexAtATime();
-  const withNames: Table = {
+  if (createsAndDeletes > 1 || (createsAndDeletes === 1 && isBuilding))
+    throw concurrentIndexChangeError();
+  const withDefinitions: Table = {
     ...table,
-    definitions: definitionsWith(table, request.AttributeDefinitions ?? []),
+    definitions: mergeDefinitions(table, request.AttributeDefinitions ?? []),
   };
-  const changed = updates.reduce((left, update) => changeOne(left, update, when), withNames);
-  return { ...changed, definitions: usedIn(changed) };
+  const changed = updates.reduce(
+    (current, update) => applyIndexUpdate(current, update, timing),
+    withDefinitions,
+  );
+  return { ...changed, definitions: listUsedDefinitions(changed) };
 }
 
-function nameIn({ Create, Update: update, Delete }: Update): string {
+function getIndexName({ Create, Update: update, Delete }: Update): string {
   const found = Create ?? update ?? Delete;
   if (found !== undefined) return found.IndexName;
   throw invalidValue(
@@ -44,18 +48,18 @@ function nameIn({ Create, Update: update, Delete }: Update): string {
   );
 }
 
-function changeOne(table: Table, update: Update, { now, delays }: When): Table {
+function applyIndexUpdate(table: Table, update: Update, { now, delays }: UpdateTiming): Table {
   const { Create: created, Delete: deleted, Update: altered } = update;
-  const name = nameIn(update);
-  const known = table.globals.find(({ IndexName }) => IndexName === name);
+  const name = getIndexName(update);
+  const existing = table.globals.find(({ IndexName }) => IndexName === name);
   const put = (index: GlobalIndex): Table => ({
     ...table,
-    globals: known
-      ? table.globals.map((one) => (one === known ? index : one))
+    globals: existing
+      ? table.globals.map((one) => (one === existing ? index : one))
       : [...table.globals, index],
   });
   if (created !== undefined) {
-    if (known !== undefined || table.locals.some(({ IndexName }) => IndexName === name)) {
+    if (existing !== undefined || table.locals.some(({ IndexName }) => IndexName === name)) {
       throw invalid("Attempting to create an index which already exists");
     }
     if (table.billing.mode === "PROVISIONED" && created.ProvisionedThroughput === undefined) {
@@ -67,27 +71,30 @@ function changeOne(table: Table, update: Update, { now, delays }: When): Table {
     const until = now + delays.createIndex;
     return put({ ...created, work: { status: "CREATING", until, fills: true } });
   }
-  if (known === undefined) throw notFound("Requested resource not found");
+  if (existing === undefined) throw notFound("Requested resource not found");
   if (deleted !== undefined) {
-    return put({ ...known, work: { status: "DELETING", until: now + delays.update } });
+    return put({ ...existing, work: { status: "DELETING", until: now + delays.update } });
   }
   const { ProvisionedThroughput, OnDemandThroughput } = altered!;
   return put({
-    ...known,
+    ...existing,
     ...(ProvisionedThroughput === undefined ? {} : { ProvisionedThroughput }),
     ...(OnDemandThroughput === undefined ? {} : { OnDemandThroughput }),
     work: { status: "UPDATING", until: now + delays.update },
   });
 }
 
-/** Those that are new come on top of those that are known. */
-function definitionsWith(table: Table, added: Table["definitions"]): Table["definitions"] {
-  const known = new Set(added.map(({ AttributeName }) => AttributeName));
-  return [...table.definitions.filter(({ AttributeName }) => !known.has(AttributeName)), ...added];
+/** Merges attribute definitions. New ones replace existing ones with the same name. */
+function mergeDefinitions(table: Table, added: Table["definitions"]): Table["definitions"] {
+  const existing = new Set(added.map(({ AttributeName }) => AttributeName));
+  return [
+    ...table.definitions.filter(({ AttributeName }) => !existing.has(AttributeName)),
+    ...added,
+  ];
 }
 
-/** An attribute that no key has any more is not defined any more. */
-function usedIn({ definitions, keys, locals, globals }: Table): Table["definitions"] {
+/** Drops the definitions of attributes that no key uses any longer. */
+function listUsedDefinitions({ definitions, keys, locals, globals }: Table): Table["definitions"] {
   const schemas = [keys, ...[...locals, ...globals].map(({ KeySchema }) => KeySchema)];
   const used = new Set(schemas.flat().map(({ AttributeName }) => AttributeName));
   return definitions.filter(({ AttributeName }) => used.has(AttributeName));

@@ -1,12 +1,12 @@
 import { inUse, invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
 import { describeTable } from "./describe.ts";
-import { knownTable } from "./status.ts";
+import { requireTable } from "./status.ts";
 import type { Table } from "./table.ts";
 
 export const deleteTable: Handler<"DeleteTable"> = ({ TableName: name }, { account, region }) => {
   const now = region.now();
-  const table = knownTable(account, name, now);
+  const table = requireTable(account, name, now);
   checkIdle(table);
   if (table.isProtected) {
     throw invalid(
@@ -20,11 +20,11 @@ export const deleteTable: Handler<"DeleteTable"> = ({ TableName: name }, { accou
   return { TableDescription: describeTable(deleting, now) };
 };
 
-/** One change of a table at a time. */
+/** Rejects the request if the table is already being created, updated or deleted. */
 export function checkIdle({ name, work }: Table): void {
   if (work === undefined) return;
-  const what = { CREATING: "created", UPDATING: "updated", DELETING: "deleted" }[work.status];
+  const action = { CREATING: "created", UPDATING: "updated", DELETING: "deleted" }[work.status];
   throw inUse(
-    `Attempt to change a resource which is still in use: Table is being ${what}: ${name}`,
+    `Attempt to change a resource which is still in use: Table is being ${action}: ${name}`,
   );
 }

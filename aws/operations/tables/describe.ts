@@ -1,4 +1,4 @@
-/** A table as `DescribeTable` and its like tell of it. */
+/** Returns the `TableDescription` that `DescribeTable` and related operations respond with. */
 
 import { ms, toMs } from "../../../sim/kernel/time.ts";
 import { decreasesToday } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
@@ -11,7 +11,7 @@ export function describeTable(table: Table, now: number): object {
     TableName: table.name,
     KeySchema: table.keys,
     TableStatus: table.work?.status ?? "ACTIVE",
-    CreationDateTime: seconds(table.created),
+    CreationDateTime: toApiTimestamp(table.created),
     ProvisionedThroughput: describeThroughput(billing.throughput, billing, now),
     TableSizeBytes: counted?.table.bytes ?? 0,
     ItemCount: counted?.table.items ?? 0,
@@ -23,7 +23,7 @@ export function describeTable(table: Table, now: number): object {
       : {
           LocalSecondaryIndexes: locals.map((index) => ({
             ...index,
-            ...countOf(table, index.IndexName),
+            ...describeIndexSize(table, index.IndexName),
             IndexArn: `${table.arn}/index/${index.IndexName}`,
           })),
         }),
@@ -55,8 +55,8 @@ function describeIndex(table: Table, { work, ...index }: GlobalIndex): object {
     ...(work?.status === "CREATING" && table.work?.status !== "CREATING"
       ? { Backfilling: true }
       : {}),
-    ProvisionedThroughput: describeThroughput(index.ProvisionedThroughput ?? none),
-    ...countOf(table, index.IndexName),
+    ProvisionedThroughput: describeThroughput(index.ProvisionedThroughput ?? zeroThroughput),
+    ...describeIndexSize(table, index.IndexName),
     IndexArn: `${table.arn}/index/${index.IndexName}`,
     ...(index.OnDemandThroughput === undefined
       ? {}
@@ -64,33 +64,35 @@ function describeIndex(table: Table, { work, ...index }: GlobalIndex): object {
   };
 }
 
-function countOf({ counted }: Table, index: string): object {
+function describeIndexSize({ counted }: Table, index: string): object {
   const { items = 0, bytes = 0 } = counted?.indexes[index] ?? {};
   return { IndexSizeBytes: bytes, ItemCount: items };
 }
 
-/** On demand: nothing is provisioned. */
-export const none: Throughput = { ReadCapacityUnits: 0, WriteCapacityUnits: 0 };
+/** The provisioned throughput of an on-demand table. */
+export const zeroThroughput: Throughput = { ReadCapacityUnits: 0, WriteCapacityUnits: 0 };
 
 const describeThroughput = (
   { ReadCapacityUnits, WriteCapacityUnits }: Throughput,
   { increased, decreased }: Partial<Billing> = {},
   now = 0,
 ): object => ({
-  ...(increased === undefined ? {} : { LastIncreaseDateTime: seconds(increased) }),
-  ...(decreased === undefined ? {} : { LastDecreaseDateTime: seconds(toMs(decreased.last)) }),
+  ...(increased === undefined ? {} : { LastIncreaseDateTime: toApiTimestamp(increased) }),
+  ...(decreased === undefined
+    ? {}
+    : { LastDecreaseDateTime: toApiTimestamp(toMs(decreased.last)) }),
   NumberOfDecreasesToday: decreasesToday(decreased, ms(now)),
   ReadCapacityUnits,
   WriteCapacityUnits,
 });
 
-/** Tables that were never on demand have no summary. */
+/** A table that was never in on-demand mode has no billing mode summary. */
 function describeBilling({ mode, switched }: Billing): object {
   if (mode === "PROVISIONED" && switched === undefined) return {};
   const since =
-    switched === undefined ? {} : { LastUpdateToPayPerRequestDateTime: seconds(switched) };
+    switched === undefined ? {} : { LastUpdateToPayPerRequestDateTime: toApiTimestamp(switched) };
   return { BillingModeSummary: { BillingMode: mode, ...since } };
 }
 
-/** Times of the API are seconds, with a fraction. */
-export const seconds = (milliseconds: number): number => milliseconds / 1000;
+/** API timestamps are fractional seconds. */
+export const toApiTimestamp = (milliseconds: number): number => milliseconds / 1000;

@@ -1,19 +1,19 @@
-/** Whether the keys of a table and its indexes fit together, as `CreateTable` and `UpdateTable` hold them. */
+/** A table's attribute definitions. */
 
 import { type ApiError, invalid, invalidValue, limitExceeded } from "../api-error.ts";
-import type { GlobalIndexAsked, KeySchema, LocalIndex, Table } from "./table.ts";
+import type { GlobalIndexDefinition, KeySchema, LocalIndex, Table } from "./table.ts";
 
 type Definitions = Table["definitions"];
 
 interface Indexes {
   readonly locals?: readonly LocalIndex[] | undefined;
-  readonly globals?: readonly GlobalIndexAsked[] | undefined;
+  readonly globals?: readonly GlobalIndexDefinition[] | undefined;
 }
 
-const mostLocals = 5;
-const mostGlobals = 20;
-/** Of keys of a global index: so many attributes for each half. */
-const mostAttributes = 4;
+const maxLsis = 5;
+const maxGsis = 20;
+/** The maximum number of attributes in a GSI's partition key, and in its sort key. */
+const maxKeyAttributes = 4;
 
 export function checkKeys(keys: KeySchema, definitions: Definitions, indexes: Indexes): void {
   const { locals, globals } = indexes;
@@ -26,15 +26,15 @@ export function checkKeys(keys: KeySchema, definitions: Definitions, indexes: In
   if (globals !== undefined) checkGlobals(globals, definitions, names);
   const used = new Set(
     [keys, ...[...(locals ?? []), ...(globals ?? [])].map(({ KeySchema }) => KeySchema)].flatMap(
-      namesIn,
+      listAttributeNames,
     ),
   );
   if (definitions.every(({ AttributeName }) => used.has(AttributeName))) return;
-  const isPlain = locals === undefined && globals === undefined;
+  const hasNoIndexes = locals === undefined && globals === undefined;
   throw invalidValue(
-    isPlain
+    hasNoIndexes
       ? "Number of attributes in KeySchema does not exactly match number of attributes defined in AttributeDefinitions"
-      : `Some AttributeDefinitions are not used. AttributeDefinitions: [${namesIn(definitions).join(", ")}], keys used: [${[...used].join(", ")}]`,
+      : `Some AttributeDefinitions are not used. AttributeDefinitions: [${listAttributeNames(definitions).join(", ")}], keys used: [${[...used].join(", ")}]`,
   );
 }
 
@@ -55,41 +55,41 @@ function checkLocals(
     if (KeySchema.length !== 2) {
       throw invalidValue(`Index KeySchema does not have a range key for index: ${IndexName}`);
     }
-    const [own, ofTable] = [KeySchema[0]!.AttributeName, keys[0]!.AttributeName];
-    if (own !== ofTable) {
+    const [indexHashKey, tableHashKey] = [KeySchema[0]!.AttributeName, keys[0]!.AttributeName];
+    if (indexHashKey !== tableHashKey) {
       throw invalidValue(
-        `Index KeySchema does not have the same leading hash key as table KeySchema for index: ${IndexName}. index hash key: ${own}, table hash key: ${ofTable}`,
+        `Index KeySchema does not have the same leading hash key as table KeySchema for index: ${IndexName}. index hash key: ${indexHashKey}, table hash key: ${tableHashKey}`,
       );
     }
     checkProjection(Projection);
-    takeName(IndexName, names);
+    reserveIndexName(IndexName, names);
   }
-  if (locals.length <= mostLocals) return;
-  throw invalidValue(`Number of LocalSecondaryIndexes exceeds per-table limit of ${mostLocals}`);
+  if (locals.length <= maxLsis) return;
+  throw invalidValue(`Number of LocalSecondaryIndexes exceeds per-table limit of ${maxLsis}`);
 }
 
 function checkGlobals(
-  globals: readonly GlobalIndexAsked[],
+  globals: readonly GlobalIndexDefinition[],
   definitions: Definitions,
   names: Set<string>,
 ): void {
   if (globals.length === 0) throw invalidValue("List of GlobalSecondaryIndexes is empty");
   for (const { IndexName, KeySchema, Projection } of globals) {
-    checkSchema(KeySchema, definitions, mostAttributes);
+    checkSchema(KeySchema, definitions, maxKeyAttributes);
     checkProjection(Projection);
-    takeName(IndexName, names);
+    reserveIndexName(IndexName, names);
   }
-  if (globals.length <= mostGlobals) return;
-  throw invalidValue(`GlobalSecondaryIndex count exceeds the per-table limit of ${mostGlobals}`);
+  if (globals.length <= maxGsis) return;
+  throw invalidValue(`GlobalSecondaryIndex count exceeds the per-table limit of ${maxGsis}`);
 }
 
 /**
- * First what is hashed, then what is sorted by.
+ * The HASH attributes must come before the RANGE attributes.
  *
- * @param most attributes of each half
+ * @param maxPerKey the maximum number of attributes of each key type
  */
-function checkSchema(keys: KeySchema, definitions: Definitions, most = 1): void {
-  const [used, defined] = [namesIn(keys), namesIn(definitions)];
+function checkSchema(keys: KeySchema, definitions: Definitions, maxPerKey = 1): void {
+  const [used, defined] = [listAttributeNames(keys), listAttributeNames(definitions)];
   if (used.some((name) => !defined.includes(name))) {
     throw invalidValue(
       `Some index key attributes are not defined in AttributeDefinitions. Keys: [${used.join(", ")}], AttributeDefinitions: [${defined.join(", ")}]`,
@@ -103,10 +103,10 @@ function checkSchema(keys: KeySchema, definitions: Definitions, most = 1): void 
   if (keys[0]!.KeyType !== "HASH") {
     throw invalid("Invalid KeySchema: The first KeySchemaElement is not a HASH key type");
   }
-  const hashed = keys.findIndex(({ KeyType }) => KeyType === "RANGE");
-  const ranges = hashed === -1 ? 0 : keys.length - hashed;
+  const firstRangeIndex = keys.findIndex(({ KeyType }) => KeyType === "RANGE");
+  const ranges = firstRangeIndex === -1 ? 0 : keys.length - firstRangeIndex;
   const isInOrder = keys.slice(keys.length - ranges).every(({ KeyType }) => KeyType === "RANGE");
-  if (isInOrder && ranges <= most && keys.length - ranges <= most) return;
+  if (isInOrder && ranges <= maxPerKey && keys.length - ranges <= maxPerKey) return;
   throw invalid("Invalid KeySchema: The second KeySchemaElement is not a RANGE key type");
 }
 
@@ -120,16 +120,16 @@ function checkProjection({ ProjectionType, NonKeyAttributes }: LocalIndex["Proje
   throw invalidValue(`ProjectionType is ${ProjectionType}, but NonKeyAttributes is specified`);
 }
 
-function takeName(name: string, names: Set<string>): void {
+function reserveIndexName(name: string, names: Set<string>): void {
   if (names.has(name)) throw invalidValue(`Duplicate index name: ${name}`);
   names.add(name);
 }
 
-const namesIn = (elements: readonly { readonly AttributeName: string }[]): string[] =>
+const listAttributeNames = (elements: readonly { readonly AttributeName: string }[]): string[] =>
   elements.map(({ AttributeName }) => AttributeName);
 
-/** One at a time is added to a table or taken from it. */
-export const oneIndexAtATime = (): ApiError =>
+/** Only one index can be created or deleted at a time. */
+export const concurrentIndexChangeError = (): ApiError =>
   limitExceeded(
     "Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously per table",
   );

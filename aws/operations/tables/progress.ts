@@ -1,10 +1,12 @@
-/** What only the Region knows of a table: whether new indexes are full, and how much there is. */
+/**
+ * Refreshes the table metadata that only the Region knows: index backfill status and item counts.
+ */
 
 import type { Context } from "../context.ts";
 import type { Table } from "./table.ts";
 
-/** An index that was added is active once all of its table is in it. */
-export function withFilledIndexes({ account, region }: Context, table: Table): Table {
+/** Marks a new index as active once its backfill is complete. */
+export function refreshBackfillStatus({ account, region }: Context, table: Table): Table {
   if (!table.globals.some(({ work }) => work?.fills === true)) return table;
   const now = region.now();
   const globals = table.globals.map((index) => {
@@ -12,13 +14,13 @@ export function withFilledIndexes({ account, region }: Context, table: Table): T
     const isDone = work?.fills === true && work.until <= now;
     return isDone && region.isFilled(table.name, index.IndexName) ? idle : index;
   });
-  const left: Table = { ...table, globals };
-  account.tables.set(table.name, left);
-  return left;
+  const updated: Table = { ...table, globals };
+  account.tables.set(table.name, updated);
+  return updated;
 }
 
-/** Counts are as old as AWS lets them be. */
-export function withCounts({ account, region }: Context, table: Table): Table {
+/** Refreshes item counts and sizes only as often as AWS does. */
+export function refreshCounts({ account, region }: Context, table: Table): Table {
   const now = region.now();
   const since = table.counted?.at ?? table.created;
   if (table.work !== undefined || now - since < account.delays.count) return table;
@@ -28,7 +30,7 @@ export function withCounts({ account, region }: Context, table: Table): Table {
     region.figures(name, index),
   ]);
   const counted = { at: now, table: region.figures(name), indexes: Object.fromEntries(indexes) };
-  const left: Table = { ...table, counted };
-  account.tables.set(name, left);
-  return left;
+  const updated: Table = { ...table, counted };
+  account.tables.set(name, updated);
+  return updated;
 }

@@ -1,9 +1,9 @@
-/** What may be known of an account beside its tables. */
+/** Operations that return fixed information about the account, its endpoints and its backups. */
 
 import type { Handler } from "../context.ts";
-import { knownTable } from "./status.ts";
+import { requireTable } from "./status.ts";
 
-/** Default quotas of an account and of a table (developer guide, ServiceQuotas), units a second. */
+/** The default account and table quotas in units per second (Developer Guide, ServiceQuotas). */
 export const describeLimits: Handler<"DescribeLimits"> = () => ({
   AccountMaxReadCapacityUnits: 80_000,
   AccountMaxWriteCapacityUnits: 80_000,
@@ -11,17 +11,17 @@ export const describeLimits: Handler<"DescribeLimits"> = () => ({
   TableMaxWriteCapacityUnits: 40_000,
 });
 
-/** Clients that look for their endpoint stay with the Region's. */
+/** Endpoint discovery returns the Region's standard endpoint. */
 export const describeEndpoints: Handler<"DescribeEndpoints"> = (_, { account }) => ({
   Endpoints: [{ Address: `dynamodb.${account.region}.amazonaws.com`, CachePeriodInMinutes: 1440 }],
 });
 
-/** There are no backups. */
+/** Backups are not simulated. */
 export const describeContinuousBackups: Handler<"DescribeContinuousBackups"> = (
   { TableName },
   { account, region },
 ) => {
-  knownTable(account, TableName, region.now());
+  requireTable(account, TableName, region.now());
   return {
     ContinuousBackupsDescription: {
       ContinuousBackupsStatus: "ENABLED",

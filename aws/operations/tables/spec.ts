@@ -1,33 +1,34 @@
-/** The table as the simulated Region is told of it. */
+/** Converts an API table to the specification that the simulated Region uses. */
 
 import type { Capacity, IndexSpec, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
-import { halvesOf } from "../reading/schema.ts";
+import { splitKeySchema } from "../reading/schema.ts";
 import type { GlobalIndex, LocalIndex, Table, Throughput } from "./table.ts";
 
-export function specOf(table: Table): TableSpec {
+export function toTableSpec(table: Table): TableSpec {
   const { name, keys, billing, locals, globals, stream, expiry } = table;
-  const built = globals.filter(({ work }) => work?.status !== "DELETING");
+  const activeGlobals = globals.filter(({ work }) => work?.status !== "DELETING");
   return {
     name,
     documents: true,
-    capacity: capacityOf(table, billing.throughput, table.onDemand),
+    capacity: toCapacity(table, billing.throughput, table.onDemand),
     ...(keys.length > 1 ? { sorted: true } : {}),
     indexes: [
-      ...locals.map((index): IndexSpec => ({ kind: "local", ...keysOf(table, index) })),
-      ...built.map(
+      ...locals.map((index): IndexSpec => ({ kind: "local", ...toIndexSpec(table, index) })),
+      ...activeGlobals.map(
         (index): IndexSpec => ({
-          ...keysOf(table, index),
-          capacity: capacityOf(table, index.ProvisionedThroughput, index.OnDemandThroughput),
+          ...toIndexSpec(table, index),
+          capacity: toCapacity(table, index.ProvisionedThroughput, index.OnDemandThroughput),
         }),
       ),
     ],
-    // Keys can be read in images alone: `streams/get-records.ts` shows what the table's own view does.
+    // The Region always records both images, because keys are read from them.
+    // `streams/get-records.ts` applies the table's view type.
     ...(stream?.isOn === true ? { stream: { view: "new-and-old-images" } } : {}),
     ...(expiry?.isOn === true ? { expiry: { attribute: expiry.attribute } } : {}),
   };
 }
 
-function capacityOf(
+function toCapacity(
   { billing }: Table,
   throughput: Throughput | undefined,
   onDemand: Table["onDemand"],
@@ -44,16 +45,16 @@ function capacityOf(
   };
 }
 
-function keysOf(
+function toIndexSpec(
   { keys, definitions }: Table,
   { IndexName: name, KeySchema, Projection }: LocalIndex | GlobalIndex,
 ): IndexSpec {
-  const { partition, sort } = halvesOf(KeySchema);
+  const { partition, sort } = splitKeySchema(KeySchema);
   const typed = (attribute: string) => ({
     name: attribute,
     type: definitions.find(({ AttributeName }) => AttributeName === attribute)!.AttributeType,
   });
-  const named = [
+  const projectedNames = [
     ...partition,
     ...sort,
     ...keys.map(({ AttributeName }) => AttributeName),
@@ -64,7 +65,7 @@ function keysOf(
     documents: {
       partition: partition.map(typed),
       sort: sort.map(typed),
-      shows: Projection.ProjectionType === "ALL" ? "all" : [...new Set(named)],
+      shows: Projection.ProjectionType === "ALL" ? "all" : [...new Set(projectedNames)],
     },
   };
 }

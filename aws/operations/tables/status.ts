@@ -1,11 +1,14 @@
-/** The life of a table: what the control plane has finished by now has happened. */
+/**
+ * Looks up tables, first applying any control plane operations that have completed by the given
+ * time.
+ */
 
 import type { Account } from "../account.ts";
 import { notFound } from "../api-error.ts";
-import type { Table, Work } from "./table.ts";
+import type { PendingOperation, Table } from "./table.ts";
 
-/** Undefined: there is none, or none any more. */
-export function tableAt({ tables }: Account, name: string, now: number): Table | undefined {
+/** Returns undefined if the table does not exist or its deletion has completed. */
+export function findTableAt({ tables }: Account, name: string, now: number): Table | undefined {
   const table = tables.get(name);
   if (table === undefined) return undefined;
   const isIdle = table.work === undefined && table.globals.every(({ work }) => work === undefined);
@@ -28,20 +31,23 @@ export function tableAt({ tables }: Account, name: string, now: number): Table |
   return settled;
 }
 
-const isDone = (work: Work | undefined, now: number): boolean =>
+const isDone = (work: PendingOperation | undefined, now: number): boolean =>
   work !== undefined && work.until <= now && work.fills !== true;
 
-/** For items: one that is being created or deleted has none. */
-export function tableInUse(account: Account, name: string, now: number): Table {
-  const table = tableAt(account, name, now);
+/**
+ * Returns a table for data operations. A table that is being created or deleted counts as not
+ * found.
+ */
+export function requireUsableTable(account: Account, name: string, now: number): Table {
+  const table = findTableAt(account, name, now);
   const status = table?.work?.status;
   if (table === undefined || status === "CREATING" || status === "DELETING") throw notFound();
   return table;
 }
 
-/** For the control plane, which says which one it did not find. */
-export function knownTable(account: Account, name: string, now: number): Table {
-  const table = tableAt(account, name, now);
+/** Returns a table for control plane operations, whose error names the missing table. */
+export function requireTable(account: Account, name: string, now: number): Table {
+  const table = findTableAt(account, name, now);
   if (table === undefined) throw notFound(`Requested resource not found: Table: ${name} not found`);
   return table;
 }

@@ -1,27 +1,32 @@
-/** A table as the control plane keeps it, and what is so of it at an instant. */
+/**
+ * The `CreateTable` request, from which the types of the control plane's table metadata are
+ * derived.
+ */
 
 import type { Decreases } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
-import type { TableFigures } from "../../region.ts";
-import type { Asked } from "../shapes/requests.ts";
+import type { TableStats } from "../../region.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
 
-type Created = Asked<"CreateTable">;
+type CreateTableRequest = ApiRequest<"CreateTable">;
 
-export type KeySchema = Created["KeySchema"];
-export type AttributeType = Created["AttributeDefinitions"][number]["AttributeType"];
-export type Throughput = NonNullable<Created["ProvisionedThroughput"]>;
-export type LocalIndex = NonNullable<Created["LocalSecondaryIndexes"]>[number];
-export type GlobalIndexAsked = NonNullable<Created["GlobalSecondaryIndexes"]>[number];
+export type KeySchema = CreateTableRequest["KeySchema"];
+export type AttributeType = CreateTableRequest["AttributeDefinitions"][number]["AttributeType"];
+export type Throughput = NonNullable<CreateTableRequest["ProvisionedThroughput"]>;
+export type LocalIndex = NonNullable<CreateTableRequest["LocalSecondaryIndexes"]>[number];
+export type GlobalIndexDefinition = NonNullable<
+  CreateTableRequest["GlobalSecondaryIndexes"]
+>[number];
 
-/** What the control plane does to a table or index, until it is done. Times are Unix milliseconds. */
-export interface Work {
+/** A control plane operation in progress on a table or index. Times are Unix milliseconds. */
+export interface PendingOperation {
   readonly status: "CREATING" | "UPDATING" | "DELETING";
   readonly until: number;
-  /** Of an index that is added: it also ends no sooner than all of the table is in it. */
+  /** Set for a new index, whose creation also waits for its backfill to complete. */
   readonly fills?: true;
 }
 
-export interface GlobalIndex extends GlobalIndexAsked {
-  readonly work?: Work;
+export interface GlobalIndex extends GlobalIndexDefinition {
+  readonly work?: PendingOperation;
 }
 
 export interface Table {
@@ -29,27 +34,27 @@ export interface Table {
   readonly arn: string;
   readonly id: string;
   readonly created: number;
-  readonly definitions: Created["AttributeDefinitions"];
+  readonly definitions: CreateTableRequest["AttributeDefinitions"];
   readonly keys: KeySchema;
   readonly billing: Billing;
   readonly locals: readonly LocalIndex[];
   readonly globals: readonly GlobalIndex[];
-  readonly stream?: StreamOfTable;
+  readonly stream?: TableStream;
   readonly expiry?: { readonly attribute: string; readonly isOn: boolean; readonly since: number };
   readonly tags: Readonly<Record<string, string>>;
   readonly isProtected: boolean;
   readonly class: string;
   readonly isOwnKey: boolean;
-  readonly onDemand?: Created["OnDemandThroughput"];
-  readonly work?: Work;
-  /** Absent: nobody has counted yet. */
-  readonly counted?: Counted;
+  readonly onDemand?: CreateTableRequest["OnDemandThroughput"];
+  readonly work?: PendingOperation;
+  /** The latest item counts and sizes. Absent before the first count. */
+  readonly counted?: TableCounts;
 }
 
-export interface Counted {
+export interface TableCounts {
   readonly at: number;
-  readonly table: TableFigures;
-  readonly indexes: Readonly<Record<string, TableFigures>>;
+  readonly table: TableStats;
+  readonly indexes: Readonly<Record<string, TableStats>>;
 }
 
 export interface Billing {
@@ -60,8 +65,10 @@ export interface Billing {
   readonly switched?: number;
 }
 
-export interface StreamOfTable {
-  readonly view: NonNullable<NonNullable<Created["StreamSpecification"]>["StreamViewType"]>;
+export interface TableStream {
+  readonly view: NonNullable<
+    NonNullable<CreateTableRequest["StreamSpecification"]>["StreamViewType"]
+  >;
   readonly label: string;
   readonly arn: string;
   readonly isOn: boolean;

@@ -1,55 +1,61 @@
-/** Tags of tables, which are named by their ARNs. */
+/** Adds tags to the table that an ARN identifies. */
 
 import type { Account } from "../account.ts";
 import { ApiError, invalid, notFound } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
-import { tableAt } from "./status.ts";
+import { findTableAt } from "./status.ts";
 import type { Table } from "./table.ts";
-import { checkCount, checkTags, type Tags } from "./tags.ts";
+import { checkTagCount, checkTags, type Tags } from "./tags.ts";
 
 export const tagResource: Handler<"TagResource"> = ({ ResourceArn, Tags }, context) => {
-  const table = tableOf(ResourceArn, "TagResource", context);
-  if (Tags === undefined) throw missing("tags");
+  const table = findTableByArn(ResourceArn, "TagResource", context);
+  if (Tags === undefined) throw missingMemberError("tags");
   if (Tags.length === 0) throw invalid("Atleast one Tag needs to be provided as Input.");
   checkTags(Tags);
   const added = Object.fromEntries(Tags.map(({ Key, Value }) => [Key, Value]));
-  return keep(context.account, table, { ...table.tags, ...added });
+  return saveTags(context.account, table, { ...table.tags, ...added });
 };
 
 export const untagResource: Handler<"UntagResource"> = ({ ResourceArn, TagKeys }, context) => {
-  const table = tableOf(ResourceArn, "UntagResource", context);
-  if (TagKeys === undefined) throw missing("tagKeys");
+  const table = findTableByArn(ResourceArn, "UntagResource", context);
+  if (TagKeys === undefined) throw missingMemberError("tagKeys");
   if (TagKeys.length === 0) throw invalid("Atleast one Tag Key needs to be provided as Input.");
-  const left = Object.entries(table.tags).filter(([key]) => !TagKeys.includes(key));
-  return keep(context.account, table, Object.fromEntries(left));
+  const remaining = Object.entries(table.tags).filter(([key]) => !TagKeys.includes(key));
+  return saveTags(context.account, table, Object.fromEntries(remaining));
 };
 
 export const listTagsOfResource: Handler<"ListTagsOfResource"> = ({ ResourceArn }, context) => {
-  const { tags } = tableOf(ResourceArn, "ListTagsOfResource", context);
+  const { tags } = findTableByArn(ResourceArn, "ListTagsOfResource", context);
   return { Tags: Object.entries(tags).map(([Key, Value]) => ({ Key, Value })) };
 };
 
-const missing = (name: string): ApiError =>
+const missingMemberError = (name: string): ApiError =>
   invalid(
     `1 validation error detected: Value null at '${name}' failed to satisfy constraint: Member must not be null`,
   );
 
-function keep({ tables }: Account, table: Table, tags: Tags): object {
-  checkCount(tags);
+function saveTags({ tables }: Account, table: Table, tags: Tags): object {
+  checkTagCount(tags);
   tables.set(table.name, { ...table, tags });
   return {};
 }
 
 const tableArn = /^arn:aws[a-z-]*:dynamodb:[^:]+:(\d+):table\/([a-zA-Z0-9_.-]{3,255})$/;
 
-/** Whoever asks for what is not his own is told that he may not, whether it is there or not. */
-function tableOf(arn: string | undefined, operation: string, { account, region }: Context): Table {
+/**
+ * Finds a table by ARN. Another account's ARN is denied access, whether or not the table exists.
+ */
+function findTableByArn(
+  arn: string | undefined,
+  operation: string,
+  { account, region }: Context,
+): Table {
   if (arn === undefined) throw invalid("Invalid TableArn");
   const [, owner, name = ""] = tableArn.exec(arn) ?? [];
   if (owner === undefined) {
     throw invalid(`Invalid TableArn: Invalid ResourceArn provided as input ${arn}`);
   }
-  const table = tableAt(account, name, region.now());
+  const table = findTableAt(account, name, region.now());
   if (table?.arn === arn) return table;
   if (owner === account.id && operation !== "ListTagsOfResource") {
     throw notFound(`Requested resource not found: ResourcArn: ${arn} not found`);

@@ -1,4 +1,4 @@
-/** Tags: of a table, at most 50. */
+/** A table's tags. A table can have at most 50. */
 
 import { invalid, limitExceeded } from "../api-error.ts";
 
@@ -9,7 +9,7 @@ interface Tag {
   readonly Value: string;
 }
 
-const most = 50;
+const maxTags = 50;
 
 export function checkTags(tags: readonly Tag[]): void {
   const keys = new Set<string>();
@@ -26,6 +26,7 @@ export function checkTags(tags: readonly Tag[]): void {
   }
 }
 
-export function checkCount(tags: Tags): void {
-  if (Object.keys(tags).length > most) throw limitExceeded("Too many tags: a table has at most 50");
+export function checkTagCount(tags: Tags): void {
+  if (Object.keys(tags).length > maxTags)
+    throw limitExceeded("Too many tags: a table has at most 50");
 }

@@ -1,27 +1,27 @@
-/** Time to live of a table: which attribute says when an item expires. */
+/** Enables or disables TTL, and sets the attribute that holds each item's expiration time. */
 
 import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import { specOf } from "./spec.ts";
-import { knownTable } from "./status.ts";
+import { toTableSpec } from "./spec.ts";
+import { requireTable } from "./status.ts";
 import type { Table } from "./table.ts";
 
 export const updateTimeToLive: Handler<"UpdateTimeToLive"> = (request, { account, region }) => {
   const { Enabled: isOn, AttributeName: attribute } = request.TimeToLiveSpecification;
   const now = region.now();
-  const table = knownTable(account, request.TableName, now);
-  const known = table.expiry;
-  if (isOn === (known?.isOn ?? false)) {
+  const table = requireTable(account, request.TableName, now);
+  const current = table.expiry;
+  if (isOn === (current?.isOn ?? false)) {
     throw invalid(`TimeToLive is already ${isOn ? "enabled" : "disabled"}`);
   }
-  if (!isOn && known?.attribute !== attribute) {
+  if (!isOn && current?.attribute !== attribute) {
     throw invalid(
-      `TimeToLive is active on a different AttributeName: current AttributeName is ${known?.attribute}`,
+      `TimeToLive is active on a different AttributeName: current AttributeName is ${current?.attribute}`,
     );
   }
   const changed: Table = { ...table, expiry: { attribute, isOn, since: now } };
   account.tables.set(table.name, changed);
-  region.changeTable(specOf(changed));
+  region.changeTable(toTableSpec(changed));
   return { TimeToLiveSpecification: request.TimeToLiveSpecification };
 };
 
@@ -30,7 +30,7 @@ export const describeTimeToLive: Handler<"DescribeTimeToLive"> = (
   { account, region },
 ) => {
   const now = region.now();
-  const { expiry } = knownTable(account, TableName, now);
+  const { expiry } = requireTable(account, TableName, now);
   const isSettled = expiry !== undefined && now >= expiry.since + account.delays.update;
   if (expiry === undefined || (!expiry.isOn && isSettled)) {
     return { TimeToLiveDescription: { TimeToLiveStatus: "DISABLED" } };

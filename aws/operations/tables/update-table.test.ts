@@ -7,7 +7,7 @@ interface Described {
   readonly GlobalSecondaryIndexes?: readonly { readonly IndexStatus: string }[];
 }
 
-test("an index that is added is active once the table is in it, and what is held is counted every six hours", async (t) => {
+test("a new index becomes active after its backfill, and item counts are updated every six hours", async (t) => {
   const api = await withTable();
   const { ask, region, account } = api;
   await region.wait(60_000);
@@ -55,7 +55,7 @@ test("an index that is added is active once the table is in it, and what is held
   t.is((await describe()).ItemCount, 1);
 });
 
-test("a table's throughput is lowered four times a day at once, then once an hour", async (t) => {
+test("a table's throughput can be decreased four times a day at any time, and then once per hour", async (t) => {
   const of = (units: number) => ({ ReadCapacityUnits: 10, WriteCapacityUnits: units });
   const { ask, region, account } = await withTable({
     BillingMode: "PROVISIONED",

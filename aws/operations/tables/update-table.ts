@@ -1,31 +1,31 @@
 import { invalid, invalidValue } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { changedBilling } from "./change-billing.ts";
-import { changedIndexes } from "./change-indexes.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { applyBillingUpdate } from "./change-billing.ts";
+import { applyIndexUpdates } from "./change-indexes.ts";
 import { checkIdle } from "./delete-table.ts";
 import { describeTable } from "./describe.ts";
-import { withFilledIndexes } from "./progress.ts";
-import { specOf } from "./spec.ts";
-import { knownTable } from "./status.ts";
-import { newStream } from "./stream-of-table.ts";
+import { refreshBackfillStatus } from "./progress.ts";
+import { toTableSpec } from "./spec.ts";
+import { requireTable } from "./status.ts";
 import type { Table } from "./table.ts";
+import { createTableStream } from "./table-stream.ts";
 
-type Request = Asked<"UpdateTable">;
+type Request = ApiRequest<"UpdateTable">;
 
 export const updateTable: Handler<"UpdateTable"> = (request, context) => {
   const { account, region } = context;
   checkRequest(request);
   const now = region.now();
-  const table = withFilledIndexes(context, knownTable(account, request.TableName, now));
+  const table = refreshBackfillStatus(context, requireTable(account, request.TableName, now));
   checkIdle(table);
   const { delays } = account;
   const work = { status: "UPDATING", until: now + delays.update } as const;
-  const billed = changedBilling(table, request, now);
-  const indexed = changedIndexes(billed, request, { now, delays });
+  const billed = applyBillingUpdate(table, request, now);
+  const indexed = applyIndexUpdates(billed, request, { now, delays });
   const changed: Table = {
     ...indexed,
-    ...streamLeft(table, request, now),
+    ...applyStreamUpdate(table, request, now),
     isProtected: request.DeletionProtectionEnabled ?? table.isProtected,
     class: request.TableClass ?? table.class,
     isOwnKey: request.SSESpecification?.Enabled ?? table.isOwnKey,
@@ -33,12 +33,12 @@ export const updateTable: Handler<"UpdateTable"> = (request, context) => {
     work,
   };
   account.tables.set(table.name, changed);
-  region.changeTable(specOf(changed));
+  region.changeTable(toTableSpec(changed));
   return { TableDescription: describeTable(changed, now) };
 };
 
-function checkRequest({ TableName, AttributeDefinitions, ...asked }: Request): void {
-  const { GlobalSecondaryIndexUpdates: updates, ...others } = asked;
+function checkRequest({ TableName, AttributeDefinitions, ...changes }: Request): void {
+  const { GlobalSecondaryIndexUpdates: updates, ...others } = changes;
   if (Object.keys(others).length === 0 && (updates ?? []).length === 0) {
     throw invalid(
       "At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates or SSESpecification or ReplicaUpdates is required",
@@ -46,16 +46,16 @@ function checkRequest({ TableName, AttributeDefinitions, ...asked }: Request): v
   }
 }
 
-/** Switched on again, a stream is a new one. */
-function streamLeft(
+/** Enables or disables the stream. Re-enabling it creates a new stream. */
+function applyStreamUpdate(
   table: Table,
-  { StreamSpecification: wanted }: Request,
+  { StreamSpecification: specification }: Request,
   now: number,
 ): Pick<Table, "stream"> {
-  if (wanted === undefined) return {};
+  if (specification === undefined) return {};
   const { stream } = table;
-  if (wanted.StreamEnabled) {
-    if (stream?.isOn !== true) return newStream(table.arn, wanted, now);
+  if (specification.StreamEnabled) {
+    if (stream?.isOn !== true) return createTableStream(table.arn, specification, now);
     throw invalid(`Table already has an enabled stream: TableName: ${table.name}`);
   }
   if (stream?.isOn === true) return { stream: { ...stream, isOn: false } };

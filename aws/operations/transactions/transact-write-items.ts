@@ -5,81 +5,83 @@ import type { Document } from "../../../sim/systems/dynamodb/documents/document.
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import { invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
-import { checkMixing } from "../expressions/mixing.ts";
-import { expressionsOf } from "../expressions/parsed.ts";
-import { documentOf } from "../items/document-text.ts";
-import { type Place, placeOfItem, placeOfKey } from "../items/keys.ts";
-import { itemToPut } from "../items/put-item.ts";
+import { checkParameterMix } from "../expressions/parameter-mix.ts";
+import { parseRequestExpressions } from "../expressions/request-expressions.ts";
+import { parseStoredItem } from "../items/document-text.ts";
+import { type ItemLocation, locateItem, locateKey } from "../items/keys.ts";
+import { readItemToPut } from "../items/put-item.ts";
+import { describeItemCollection } from "../items/single-write.ts";
 import { checkActions } from "../items/update-item.ts";
-import { collectionOf } from "../items/writing.ts";
-import { errorOf } from "../refusals.ts";
-import type { Asked } from "../shapes/requests.ts";
-import { tableInUse } from "../tables/status.ts";
+import { toApiError } from "../response-errors.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import { requireUsableTable } from "../tables/status.ts";
 import type { Table } from "../tables/table.ts";
-import { cancelled, eachOrCancelled } from "./cancelled.ts";
-import { capacityOf } from "./capacity.ts";
-import { writeTogether } from "./write-together.ts";
+import { transactionCanceledError, validateEachOrCancel } from "./cancellation.ts";
+import { describeTransactionCapacity } from "./capacity.ts";
+import { sendWriteTransaction } from "./write-transaction.ts";
 
-type Sent = Asked<"TransactWriteItems">["TransactItems"][number];
+type TransactItem = ApiRequest<"TransactWriteItems">["TransactItems"][number];
 
-/** One action, as it was read. */
+/** One parsed action of a transaction. */
 interface Action {
   readonly name: string;
   readonly change: DocumentChange;
-  /** The item, or its key. */
+  /** The item or its key. */
   readonly item: Document;
   readonly showsItem: boolean;
 }
 
-interface Placed extends Action {
+interface LocatedAction extends Action {
   readonly table: Table;
-  readonly place: Place;
+  readonly place: ItemLocation;
 }
 
 export const transactWriteItems: Handler<"TransactWriteItems"> = async (request, context) => {
   const { account, region } = context;
-  const actions = request.TransactItems.map(actionOf);
+  const actions = request.TransactItems.map(parseAction);
   const now = region.now();
-  const tables = actions.map(({ name }) => tableInUse(account, name, now));
-  const placed = eachOrCancelled(
-    actions.map((action, index) => (): Placed => placeAction(action, tables[index]!)),
+  const tables = actions.map(({ name }) => requireUsableTable(account, name, now));
+  const located = validateEachOrCancel(
+    actions.map((action, index) => (): LocatedAction => locateAction(action, tables[index]!)),
   );
-  checkItemsDiffer(placed.map(({ place }) => place));
-  const answer = await writeTogether(region, placed, request.ClientRequestToken);
-  if (answer.kind === "rejected" && answer.reasons !== undefined) {
-    const { reasons, details = [] } = answer;
-    throw cancelled(
+  checkItemsDiffer(located.map(({ place }) => place));
+  const response = await sendWriteTransaction(region, located, request.ClientRequestToken);
+  if (response.kind === "rejected" && response.reasons !== undefined) {
+    const { reasons, details = [] } = response;
+    throw transactionCanceledError(
       reasons.map((code, index) => ({
         code,
         message: details[index]?.message,
-        item: placed[index]?.showsItem === true ? documentOf(details[index]?.found) : undefined,
+        item:
+          located[index]?.showsItem === true ? parseStoredItem(details[index]?.found) : undefined,
       })),
     );
   }
-  if (answer.kind !== "done") throw errorOf(answer);
-  const costs = placed.map(({ name, item }) => ({
+  if (response.kind !== "done") throw toApiError(response);
+  const costs = located.map(({ name, item }) => ({
     name,
     units: writeUnits(0, documentSize(item)),
   }));
-  const kind = answer.replayed === true ? "ReadCapacityUnits" : "WriteCapacityUnits";
+  const kind = response.replayed === true ? "ReadCapacityUnits" : "WriteCapacityUnits";
   return {
-    ...capacityOf(request.ReturnConsumedCapacity, costs, answer, kind),
-    ...collections(request, placed),
+    ...describeTransactionCapacity(request.ReturnConsumedCapacity, costs, response, kind),
+    ...describeCollectionMetrics(request, located),
   };
 };
 
-function actionOf(sent: Sent): Action {
-  const given = Object.entries(sent);
-  if (given.length !== 1) {
+function parseAction(sent: TransactItem): Action {
+  const entries = Object.entries(sent);
+  if (entries.length !== 1) {
     throw invalid("TransactItems can only contain one of Check, Put, Update or Delete");
   }
-  const { ConditionCheck: check, Put: put, Update: update, Delete: gone } = sent;
-  const asked = (check ?? put ?? update ?? gone)!;
-  checkMixing(asked, {
+  const { ConditionCheck: check, Put: put, Update: update, Delete: deletion } = sent;
+  const action = (check ?? put ?? update ?? deletion)!;
+  checkParameterMix(action, {
     expressions: [...(update === undefined ? [] : ["UpdateExpression"]), "ConditionExpression"],
   });
-  const item = put === undefined ? (check ?? update ?? gone)!.Key.read() : itemToPut(put.Item);
-  const { condition, update: actions = [] } = expressionsOf(asked);
+  const item =
+    put === undefined ? (check ?? update ?? deletion)!.Key.read() : readItemToPut(put.Item);
+  const { condition, update: actions = [] } = parseRequestExpressions(action);
   const write: DocumentChange["write"] =
     put !== undefined
       ? { kind: "put", item }
@@ -87,40 +89,40 @@ function actionOf(sent: Sent): Action {
         ? { kind: "update", key: item, actions }
         : { kind: check === undefined ? "delete" : "check" };
   return {
-    name: asked.TableName,
+    name: action.TableName,
     change: { ...(condition && { condition }), write },
     item,
-    showsItem: asked.ReturnValuesOnConditionCheckFailure === "ALL_OLD",
+    showsItem: action.ReturnValuesOnConditionCheckFailure === "ALL_OLD",
   };
 }
 
-function placeAction(action: Action, table: Table): Placed {
+function locateAction(action: Action, table: Table): LocatedAction {
   const { write } = action.change;
-  if (write.kind === "put") return { ...action, table, place: placeOfItem(table, action.item) };
-  const place = placeOfKey(table, action.item);
+  if (write.kind === "put") return { ...action, table, place: locateItem(table, action.item) };
+  const place = locateKey(table, action.item);
   if (write.kind === "update") checkActions(table, write.actions);
   return { ...action, table, place };
 }
 
-export function checkItemsDiffer(places: readonly Place[]): void {
-  if (new Set(places.map(itemName)).size === places.length) return;
+export function checkItemsDiffer(locations: readonly ItemLocation[]): void {
+  if (new Set(locations.map(itemName)).size === locations.length) return;
   throw invalid("Transaction request cannot include multiple operations on one item");
 }
 
-function collections(
-  { ReturnItemCollectionMetrics: wish }: Asked<"TransactWriteItems">,
-  placed: readonly Placed[],
+function describeCollectionMetrics(
+  { ReturnItemCollectionMetrics: detail }: ApiRequest<"TransactWriteItems">,
+  located: readonly LocatedAction[],
 ): object {
-  const found = placed.filter(({ table }) => table.locals.length > 0);
-  if (wish !== "SIZE" || found.length === 0) return {};
-  const names = [...new Set(found.map(({ name }) => name))];
+  const withLsis = located.filter(({ table }) => table.locals.length > 0);
+  if (detail !== "SIZE" || withLsis.length === 0) return {};
+  const names = [...new Set(withLsis.map(({ name }) => name))];
   return {
     ItemCollectionMetrics: Object.fromEntries(
       names.map((name) => [
         name,
-        found
+        withLsis
           .filter((one) => one.name === name)
-          .map(({ table, item }) => collectionOf(table, item)),
+          .map(({ table, item }) => describeItemCollection(table, item)),
       ]),
     ),
   };

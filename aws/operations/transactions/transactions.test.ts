@@ -6,7 +6,7 @@ const put = (sk: number, more: object = {}) => ({
   Put: { TableName: "orders", Item: key(sk), ...more },
 });
 
-test("a transaction that comes to nothing says why, action by action", async (t) => {
+test("a canceled transaction reports a reason for each action", async (t) => {
   const ask = await askOrders();
   await ask("PutItem", { Item: { ...key(1), n: { N: "1" } } });
   const isNew = {
@@ -31,7 +31,7 @@ test("a transaction that comes to nothing says why, action by action", async (t)
   t.is(left.Item, undefined);
 });
 
-test("a token stands for one transaction", async (t) => {
+test("a client request token identifies exactly one transaction", async (t) => {
   const ask = await askOrders();
   const send = (sk: number) =>
     ask("TransactWriteItems", { TransactItems: [put(sk)], ClientRequestToken: "token" });

@@ -1,15 +1,15 @@
-/** Scenarios in files of the user's own run like those that come with the package. */
+/** Scenarios in the user's own files behave like the built-in scenarios. */
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-test("the manual's scenario runs as it stands", async (t) => {
+test("the scenario in the manual runs unchanged", async (t) => {
   const page = readFileSync(new URL("../../../docs/command-line.md", import.meta.url), "utf8");
   const [, code = ""] = /^```js\n([\s\S]*?)^```$/m.exec(page) ?? [];
-  const { type } = lab(t, { "mine.mjs": code });
+  const { type } = createProject(t, { "mine.mjs": code });
   const { code: ended, err } = await type("run", "./mine.mjs", "--seed", "1", "--no-report");
   t.is(ended, 0, err);
 });
@@ -27,15 +27,15 @@ export default scenario({
 });
 `;
 
-/** A folder with the package installed, and commands typed there. */
-function lab(t: ExecutionContext, files: Readonly<Record<string, string>>) {
+/** Creates a project directory with the package installed, and a CLI that runs in it. */
+function createProject(t: ExecutionContext, files: Readonly<Record<string, string>>) {
   const { directory } = consumer(t);
   for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
-  return desk(t).with({ directory });
+  return createTestCli(t).with({ directory });
 }
 
-test("a file's scenario runs, is kept, and is replayed by what its run says", async (t) => {
-  const { type, directory } = lab(t, { "mine.mjs": mine, "mine.ts": mine });
+test("a scenario file runs, is stored, and can be replayed with the printed command", async (t) => {
+  const { type, directory } = createProject(t, { "mine.mjs": mine, "mine.ts": mine });
   const run = await type("run", "./mine.mjs", "--seed", "1");
   t.is(run.code, 0, run.err);
   t.regex(run.out, /\nreplay: npx quorate run \.\/mine\.mjs --seed 1\n$/);
@@ -45,8 +45,8 @@ test("a file's scenario runs, is kept, and is replayed by what its run says", as
   t.is((await type("./mine.ts", "--quiet", "--no-report")).code, 0);
 });
 
-test("workers of a sweep load it, and what breaks is shrunk [long]", async (t) => {
-  const { type, directory } = lab(t, { "mine.mjs": mine });
+test("sweep workers load a scenario file, and a failure is shrunk [long]", async (t) => {
+  const { type, directory } = createProject(t, { "mine.mjs": mine });
   const flags = ["--bug", "ack-before-quorum"];
   const swept = await type("sweep", "./mine.mjs", "--seeds", "1..2", "--jobs", "2", ...flags);
   t.is(swept.code, 1, swept.err);
@@ -97,21 +97,21 @@ const wrong: readonly (readonly [string, string, RegExp])[] = [
 ];
 
 for (const [what, text, sentence] of wrong) {
-  test(`${what} is told as the file's mistake`, async (t) => {
-    const { type } = lab(t, { "mine.mjs": text });
+  test(`${what} is reported as an error in the user's file`, async (t) => {
+    const { type } = createProject(t, { "mine.mjs": text });
     const { code, err } = await type("run", "./mine.mjs", "--no-report", "--quiet");
     t.regex(err, sentence);
     t.is(code, 254);
   });
 }
 
-test("a file that is not there is named", async (t) => {
-  const { code, err } = await desk(t).type("run", "./mine.mjs");
+test("the error for a missing file names the file", async (t) => {
+  const { code, err } = await createTestCli(t).type("run", "./mine.mjs");
   t.deepEqual([code, err], [254, "quorate: cannot read ./mine.mjs: there is no such file\n"]);
 });
 
-test("a path that cannot be a scenario's is told so", async (t) => {
-  const { code, err } = await desk(t).type("run", "./mine.mj");
+test("a path with an unsupported extension is rejected", async (t) => {
+  const { code, err } = await createTestCli(t).type("run", "./mine.mj");
   const expected = "expected a name that ends in .mjs, .js or .ts";
   t.deepEqual([code, err], [254, `quorate: the file is "./mine.mj": ${expected}\n`]);
 });

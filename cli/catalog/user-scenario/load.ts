@@ -1,4 +1,4 @@
-/** Scenarios in files of the user's own: `quorate run ./mine.mjs`. */
+/** Loads scenarios from the user's own files, as in `quorate run ./mine.mjs`. */
 
 import { readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -7,62 +7,74 @@ import { pathToFileURL } from "node:url";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import { type Scenario, scenario } from "../../../scenarios/engine/scenario.ts";
 import { UsageError } from "../../usage-error.ts";
-import { mistakeIn, ownMistake } from "./mistake.ts";
-import { whyNoScenario } from "./why-no-scenario.ts";
+import { findScenarioShapeError } from "./scenario-shape.ts";
+import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
 
 /**
- * The scenario that a file exports by default. It goes by the path that was given, so that commands which
- * name it find it again.
+ * Loads the scenario that a file exports by default. The scenario is named after the given path, so
+ * that printed commands can find it again.
  *
- * @throws UsageError that says what is wrong in the file, and on which line
+ * @throws UsageError that describes the problem in the file and gives its line
  */
-export async function loadOwn(directory: string, path: string): Promise<Scenario> {
-  const module = await importOwn(directory, path);
-  const exported = scenario(exportedBy(module) as Scenario);
-  const reason = whyNoScenario(exported, module);
+export async function loadUserScenario(directory: string, path: string): Promise<Scenario> {
+  const module = await importUserModule(directory, path);
+  const exported = scenario(getDefaultExport(module) as Scenario);
+  const reason = findScenarioShapeError(exported, module);
   if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
-  return { ...validateOwn(directory, path, () => exported), name: path };
+  return { ...validateUserScenario(directory, path, () => exported), name: path };
 }
 
 /** Builds and deploys a scenario, and reports any error as an error in the user's file. */
-export function validateOwn(directory: string, path: string, build: () => Scenario): Scenario {
+export function validateUserScenario(
+  directory: string,
+  path: string,
+  build: () => Scenario,
+): Scenario {
   try {
     const built = build();
     prepare(built, { seed: built.seeds.first, changes: {} });
     return built;
   } catch (error) {
-    throw new UsageError(ownMistake(error, directory) ?? `${path}: ${(error as Error).message}`);
+    throw new UsageError(
+      describeUserCodeError(error, directory) ?? `${path}: ${(error as Error).message}`,
+    );
   }
 }
 
-export async function importOwn(
+export async function importUserModule(
   directory: string,
   path: string,
 ): Promise<{ readonly default?: unknown }> {
   const file = resolve(directory, path);
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) {
-    throw new UsageError(`cannot read ${path}: there is no such file`);
+    throw new UsageError(`cannot read ${path}: no such file`);
   }
-  await learnTypeScript(file, path);
+  await enableTypeScript(file, path);
   try {
     return await import(pathToFileURL(file).href);
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === "ERR_REQUIRE_CYCLE_MODULE") {
-      const instead = 'name it .mts, or write "type": "module" into package.json';
-      throw new UsageError(`${path} is taken for CommonJS: ${instead}`);
+      const hint = 'rename it to .mts, or add "type": "module" to package.json';
+      throw new UsageError(`${path} was loaded as CommonJS, but it must be an ES module: ${hint}`);
     }
-    throw new UsageError(mistakeIn(file, directory, error) ?? `${path}: ${String(error)}`);
+    throw new UsageError(describeLoadError(file, directory, error) ?? `${path}: ${String(error)}`);
   }
 }
 
-/** TypeScript that was compiled to CommonJS has its default export within the module's. */
-export function exportedBy({ default: exported }: { readonly default?: unknown }): unknown {
+/**
+ * Returns a module's default export. TypeScript that was compiled to CommonJS nests it one level
+ * deeper.
+ */
+export function getDefaultExport({ default: exported }: { readonly default?: unknown }): unknown {
   const inner = exported as { readonly default?: unknown } | undefined;
   return inner?.default ?? exported;
 }
 
-/** Node reads TypeScript from 22.18 on; an older one does if `tsx` is installed beside the file. */
-async function learnTypeScript(file: string, path: string): Promise<void> {
+/**
+ * Node.js 22.18 and later load TypeScript natively. Older versions need `tsx` to be installed in
+ * the user's project.
+ */
+async function enableTypeScript(file: string, path: string): Promise<void> {
   const canRead = (process.features as { readonly typescript?: unknown }).typescript;
   const isCompiled = extname(import.meta.url) === ".js";
   if (!/\.[cm]?ts$/.test(file) || canRead || !isCompiled) return;
@@ -75,7 +87,7 @@ async function learnTypeScript(file: string, path: string): Promise<void> {
     register();
   } catch {
     throw new UsageError(
-      `${path} is TypeScript, which Node ${process.versions.node} cannot read alone: expected Node 22.18 or later, or \`npm install tsx\``,
+      `cannot load ${path}, because Node ${process.versions.node} has no TypeScript support: use Node 22.18 or later, or run \`npm install tsx\``,
     );
   }
 }

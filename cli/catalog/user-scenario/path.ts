@@ -1,15 +1,17 @@
 import { basename, extname } from "node:path";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 
-/** Whether a scenario is named by its file: no scenario of ours has a dot in its name. */
+/** True if the name is a file path. The names of built-in scenarios never contain a dot. */
 export const isFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(name);
 
-/** The path in the name of a user's scenario or fuzz target. */
+/** Extracts the file path from the name of a user's scenario or fuzz target. */
 export const filePath = (name: string): string =>
   name.startsWith(fuzzPrefix) ? name.slice(fuzzPrefix.length) : name;
 
-/** A scenario's name as part of a file's or folder's: "mine" for "../lab/mine.mjs". */
-export function inFileNames(name: string): string {
-  if (name.startsWith(fuzzPrefix)) return `fuzz-${inFileNames(filePath(name))}`;
+/**
+ * Converts a scenario's name for use in a file or folder name: "../lab/mine.mjs" becomes "mine".
+ */
+export function toFileNamePart(name: string): string {
+  if (name.startsWith(fuzzPrefix)) return `fuzz-${toFileNamePart(filePath(name))}`;
   return isFile(name) ? basename(name, extname(name)) : name;
 }

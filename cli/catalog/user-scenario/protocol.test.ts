@@ -1,30 +1,32 @@
-/** Whoever writes a protocol by the manual sees what it says; what `quorate new` writes runs. */
+/**
+ * The manual's protocol tutorial works as documented, and the files that `quorate new` creates run.
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
-import { typeAll } from "../../examples.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { runExamples } from "../../examples.test-helper.ts";
 
 function lab(t: ExecutionContext) {
   const { directory, run } = consumer(t);
-  return { directory, run, at: desk(t).with({ directory }) };
+  return { directory, run, at: createTestCli(t).with({ directory }) };
 }
 
-test("the manual's protocol loses a write, is mended, and conforms [long]", async (t) => {
+test("the manual's protocol loses a write, and passes the conformance tests once fixed [long]", async (t) => {
   const { directory, run, at } = lab(t);
   const page = readFileSync(new URL("../../../docs/your-own-protocol.md", import.meta.url), "utf8");
   const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
   writeFileSync(join(directory, "primary-backup.mjs"), blocks.slice(0, -1).join("\n"));
   writeFileSync(join(directory, "conforms.test.mjs"), blocks.at(-1)!);
-  t.is(await typeAll(t, at, page, 0), 7);
+  t.is(await runExamples(t, at, page, 0), 7);
   const { status, printed } = run("conforms.test.mjs");
   t.is(status, 0, printed);
   t.regex(printed, /# pass 1\n/);
 });
 
-test("a new protocol runs, conforms, and is never written over [long]", async (t) => {
+test("a new protocol runs, passes the conformance tests, and is never overwritten [long]", async (t) => {
   const { directory, run, at } = lab(t);
   const file = join(directory, "mine.mjs");
   t.is((await at.type("new", "protocol", "mine.mjs")).code, 0);
@@ -41,7 +43,7 @@ test("a new protocol runs, conforms, and is never written over [long]", async (t
   t.is(readFileSync(file, "utf8"), "// my work\n");
 });
 
-test("a protocol that answers too early is told so [long]", async (t) => {
+test("a protocol that responds too early is reported [long]", async (t) => {
   const { directory, run, at } = lab(t);
   await at.type("new", "protocol", "mine.mjs");
   const file = join(directory, "mine.mjs");
@@ -57,8 +59,8 @@ for (const [words, sentence] of [
   ["new protocol x", 'the file is "x": expected a name that ends in .mjs'],
   ["new protocol none/x.mjs", "cannot write none/x.mjs: there is no such file or folder"],
 ] as const) {
-  test(`quorate ${words} is refused in a sentence`, async (t) => {
-    const { code, err } = await desk(t).type(...words.split(" "));
+  test(`quorate ${words} is rejected with a one-sentence error`, async (t) => {
+    const { code, err } = await createTestCli(t).type(...words.split(" "));
     t.deepEqual([code, err], [254, `quorate: ${sentence}\n`]);
   });
 }

@@ -1,14 +1,14 @@
 import test from "ava";
-import { curesFor, type Told } from "../../../scenarios/capacity/cures.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { type FixContext, listFixes } from "../../../scenarios/capacity/fixes.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import type { Advice } from "./advice.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
 const load = ["--seed", "1", "--wcu", "5", "--rate", "30/s", "--writes", "1", "--length", "6s"];
 
-test("each cure was tried on the same load, and its line runs it again", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("each fix is tried on the same workload, and its command reproduces the trial", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const { code, out } = await type("advise", ...load, "--json");
   t.is(code, 0);
   const { asItIs, cures } = JSON.parse(out) as Advice;
@@ -23,8 +23,8 @@ test("each cure was tried on the same load, and its line runs it again", async (
   t.is(requests.value * requestsServed.value, onDemand.served);
 });
 
-test("a run can be asked for advice at its end, and afterwards [long]", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("advice is available at the end of a run and for a stored run [long]", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const during = await type("run", "my-table", ...load, "--out", "here", "--advise");
   t.regex(during.out, /\nwhat would help\n[\s\S]+--on-demand[\s\S]+\nverdict: holds — /);
   const afterwards = await type("advise", "here");
@@ -32,8 +32,8 @@ test("a run can be asked for advice at its end, and afterwards [long]", async (t
   t.true(during.out.includes(afterwards.out));
 });
 
-test("who cannot be advised is told why", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a run that advise does not support is rejected with the reason", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const other = await type("run", "leader-crash", "--seed", "1", "--advise");
   t.deepEqual(
     [other.code, other.err],
@@ -44,13 +44,13 @@ test("who cannot be advised is told why", async (t) => {
   t.regex(none.err, /nowhere\.csv: there is no such file/);
 });
 
-const told = (about: Partial<Told["table"]>, flags: Told["load"] = {}): Told => ({
+const told = (about: Partial<FixContext["table"]>, flags: FixContext["load"] = {}): FixContext => ({
   table: { name: "t", capacity: { mode: "on-demand" }, indexes: [], ...about },
   load: flags,
   isDrawn: true,
 });
 
-/** By what DynamoDB says to those it refuses. */
+/** The reasons are the throttling reasons that DynamoDB reports. */
 for (const [reason, asked, expected] of [
   [
     "TableWriteProvisionedThroughputExceeded",
@@ -82,9 +82,9 @@ for (const [reason, asked, expected] of [
     "indexWcu",
   ],
 ] as const) {
-  test(`against ${reason} ${expected} is tried`, (t) => {
+  test(`${expected} is tried as a fix for ${reason}`, (t) => {
     const needs = new Map([["t", { read: 20_000, write: 6_000 }]]);
-    const cures = curesFor({ refused: new Map([[reason, 1]]), needs }, asked);
+    const cures = listFixes({ refused: new Map([[reason, 1]]), needs }, asked);
     t.true(cures.some(({ flags }) => expected in flags));
   });
 }

@@ -1,109 +1,129 @@
 /** Runs capacity advice for a command line, and formats it for the terminal. */
 
-import { usualPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { countText, dollarText, measureText, shareText } from "../../../properties/number-text.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import {
   type CapacityAdvice,
-  type Outcome,
   type TestedFix,
+  type TrialOutcome,
   testFixes,
 } from "../../../scenarios/capacity/advice.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import type { LoadTexts } from "../../../scenarios/inputs/workload/told-load.ts";
-import { scenarioAsked } from "../../options/scenario-asked.ts";
-import { loadWords } from "../../options/workload/load-flags.ts";
-import { type Asked, quoted, replayCommand } from "../../run-store/replay-command.ts";
-import { type Cell, drawn, indented, type Paint, table, widest } from "../../terminal/terminal.ts";
+import type { WorkloadFlagValues } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
+import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
+import { type RunParameters, replayCommand, shellQuote } from "../../run-store/replay-command.ts";
+import {
+  type Cell,
+  indented,
+  type Paint,
+  renderColumns,
+  table,
+  widestCell,
+} from "../../terminal/terminal.ts";
 import { UsageError, withUsageErrors } from "../../usage-error.ts";
 import type { RunRequest } from "../run/run-request.ts";
 import { runSeed } from "../run/run-seed.ts";
 
-export interface Tried extends Outcome {
+export interface FixResult extends TrialOutcome {
   readonly what: string;
-  /** As they are typed. */
+  /** The flags that apply the fix, as typed on a command line. */
   readonly flags: string;
-  /** The whole line that runs it. */
+  /** The complete command that runs this trial. */
   readonly replay: string;
 }
 
-export type Advice = CapacityAdvice<Tried>;
+export type Advice = CapacityAdvice<FixResult>;
 
 /**
- * @param base the scenario as it is without the run's flags
- * @param before the run, if it is over already and was billed
+ * Tries each applicable fix and ranks the results.
+ *
+ * @param base the scenario before the run's flags are applied
+ * @param before the original run, if it has already finished with billing enabled
  */
-export function adviceOn(
+export function computeAdvice(
   base: Scenario,
   request: RunRequest,
   before?: CaseRecording,
   onTrial?: (what: string) => void,
 ): Advice {
   if (base.about === undefined) {
-    throw new UsageError(`${base.name} has tables of its own: expected a run of my-table`);
+    throw new UsageError(
+      `cannot advise on ${base.name}, because it defines its own tables: expected a run of my-table`,
+    );
   }
   const { asked, prices, input } = request;
-  const withLoad = (load: LoadTexts): Asked =>
+  const withLoad = (load: WorkloadFlagValues): RunParameters =>
     Object.keys(load).length === 0 ? asked : { ...asked, load };
-  const { asItIs, cures, others } = withUsageErrors(() =>
+  const {
+    asItIs,
+    cures: fixes,
+    others,
+  } = withUsageErrors(() =>
     testFixes(
       { table: asked.table?.described, load: asked.load, prices, onTrial },
       { isDrawn: input === undefined, before, run: (load) => run(base, request, withLoad(load)) },
     ),
   );
-  const addCommand = ({ what, flags, load, ...outcome }: TestedFix): Tried => ({
+  const addCommand = ({ what, flags, load, ...outcome }: TestedFix): FixResult => ({
     what,
-    flags: loadWords(flags).map(quoted).join(" "),
+    flags: formatWorkloadArgs(flags).map(shellQuote).join(" "),
     replay: replayCommand(withLoad(load)),
     ...outcome,
   });
-  return { asItIs, cures: cures.map(addCommand), others: others.map(addCommand) };
+  return { asItIs, cures: fixes.map(addCommand), others: others.map(addCommand) };
 }
 
-function run(base: Scenario, request: RunRequest, asked: Asked): CaseRecording {
-  const scenario = scenarioAsked(base, asked);
-  const billed = { ...request, scenario, asked, prices: request.prices ?? usualPrices };
+function run(base: Scenario, request: RunRequest, asked: RunParameters): CaseRecording {
+  const scenario = applyScenarioOptions(base, asked);
+  const billed = { ...request, scenario, asked, prices: request.prices ?? defaultPrices };
   const { output } = runSeed(billed, { seed: asked.seed, record: false });
   return output.recording.cases[0]!;
 }
 
-/** A table of what was tried, in the order of what it brings. */
-export function adviceBlock(
-  { asItIs, cures, others }: Advice,
+/** Renders the trials as a table, with the most effective fix first. */
+export function renderAdvice(
+  { asItIs, cures: fixes, others }: Advice,
   paint: Paint,
   width: number,
 ): string {
-  const said = (sentence: string): string => indented(table([[{ text: sentence }]], width - 2));
-  const head = `\n${paint.bold("what would help")}\n`;
-  if (cures.length + others.length === 0) {
+  const paragraph = (sentence: string): string =>
+    indented(table([[{ text: sentence }]], width - 2));
+  const head = `\n${paint.bold("possible fixes")}\n`;
+  if (fixes.length + others.length === 0) {
     const why =
       asItIs.served === asItIs.requests
-        ? "Everything was served, and nothing that could be tried would cost less."
-        : "None of the limits that refused requests can be moved by a setting of the table.";
-    return head + said(why);
+        ? "All requests were served, and no cheaper configuration is available to try."
+        : "No table setting can raise the limits that throttled these requests.";
+    return head + paragraph(why);
   }
   const rows: readonly (readonly string[])[] = [
-    ["as it is", ...figuresOf(asItIs), ""],
-    ...cures.map((one) => [one.what, ...figuresOf(one), one.flags]),
-    ...others.map((one) => [`no better: ${one.what}`, ...figuresOf(one), one.flags]),
+    ["current configuration", ...formatOutcome(asItIs), ""],
+    ...fixes.map((one) => [one.what, ...formatOutcome(one), one.flags]),
+    ...others.map((one) => [`no improvement: ${one.what}`, ...formatOutcome(one), one.flags]),
   ];
-  const heads = ["", "served", "99 % waited", "a month", "flags"];
+  const heads = ["", "served", "p99 latency", "per month", "flags"];
   const cells: readonly (readonly Cell[])[] = [
     heads.map((text) => ({ text, paint: paint.dim })),
     ...rows.map((row) => row.map((text) => ({ text }))),
   ];
-  const widths = heads.map((_, column) => widest(cells, column) + 2);
+  const widths = heads.map((_, column) => widestCell(cells, column) + 2);
   return (
     head +
-    indented(drawn(cells, widths)) +
-    said("Each was tried on the same load with the same seed. A month goes on like this run.") +
+    indented(renderColumns(cells, widths)) +
+    paragraph(
+      "Each fix ran with the same workload and seed. Monthly costs are extrapolated from this run.",
+    ) +
     (others.some(({ what }) => what.startsWith("auto scaling"))
-      ? said("Auto scaling takes minutes: a longer load shows more of it.")
+      ? paragraph(
+          "Auto scaling takes minutes to react, so a longer workload would show more of its effect.",
+        )
       : "")
   );
 }
 
-const figuresOf = ({ requests, served, waited, month }: Outcome): readonly string[] => [
+const formatOutcome = ({ requests, served, waited, month }: TrialOutcome): readonly string[] => [
   requests === served ? `all ${countText(requests)}` : shareText(served / requests),
   waited === undefined ? "–" : measureText({ value: waited, unit: "ms" }),
   month === undefined ? "–" : dollarText(month),

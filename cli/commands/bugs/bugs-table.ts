@@ -1,12 +1,12 @@
 import { countText, lengthText } from "../../../properties/number-text.ts";
-import type { Effort } from "../../../scenarios/engine/bug-search/bug-report.ts";
+import type { SearchCost } from "../../../scenarios/engine/bug-search/bug-report.ts";
 import { type Cell, type Paint, table } from "../../terminal/terminal.ts";
 import type { NamedReport } from "./bugs-verdict.ts";
 
-/** A line for each bug. `most`: how many seeds a search had. */
-export function bugsTable(
+/** Renders one row per bug. `maxSeeds` is the seed limit of each search. */
+export function renderBugsTable(
   reports: readonly NamedReport[],
-  most: number,
+  maxSeeds: number,
   paint: Paint,
   width: number,
 ): string {
@@ -19,7 +19,7 @@ export function bugsTable(
     "guided",
     "states",
     "events",
-    "asked",
+    "requests",
     "faults",
     "within",
     "caught by",
@@ -27,37 +27,44 @@ export function bugsTable(
   return table(
     [
       head.map((text) => ({ text, paint: paint.dim })),
-      ...reports.map((each) => rowOf(each, most, paint)),
+      ...reports.map((each) => createRow(each, maxSeeds, paint)),
     ],
     width,
   );
 }
 
-function rowOf(report: NamedReport, most: number, paint: Paint): readonly Cell[] {
+function createRow(report: NamedReport, maxSeeds: number, paint: Paint): readonly Cell[] {
   const { bug, reproduction, everyOrder, shrunk, falseAlarms } = report;
-  const isWell = reproduction.seeds !== null && falseAlarms.length === 0;
+  const isCaughtCleanly = reproduction.seeds !== null && falseAlarms.length === 0;
   return [
-    { text: bug, ...(isWell ? {} : { paint: paint.verdict.broken }) },
-    { text: seedsText(reproduction, most) },
+    { text: bug, ...(isCaughtCleanly ? {} : { paint: paint.verdict.broken }) },
+    { text: formatSeeds(reproduction, maxSeeds) },
     ...[report.randomFaults, report.priorities, report.guided].map((effort) => ({
-      text: effort === null ? "–" : seedsText(effort, most),
+      text: effort === null ? "–" : formatSeeds(effort, maxSeeds),
     })),
     { text: everyOrder?.states == null ? "–" : countText(everyOrder.states) },
     { text: reproduction.events === null ? "–" : countText(reproduction.events) },
     { text: shrunk === null ? "–" : countText(shrunk.operations) },
     { text: shrunk === null ? "–" : countText(shrunk.faults) },
     { text: shrunk === null ? "–" : lengthText(shrunk.length) },
-    { text: caughtText(report) },
+    { text: listFailedChecks(report) },
   ];
 }
 
-/** "3", or "> 20" for what was not found. */
-const seedsText = ({ seeds }: Effort, most: number): string =>
-  seeds === null ? `> ${countText(most)}` : countText(seeds);
+/** Formats the seeds needed to find a bug: "3", or "> 20" if it was not found. */
+const formatSeeds = ({ seeds }: SearchCost, maxSeeds: number): string =>
+  seeds === null ? `> ${countText(maxSeeds)}` : countText(seeds);
 
-/** The check that must catch it, others that do so too, and what breaks without the bug. */
-const caughtText = ({ caughtBy, alsoBroken, falseAlarms }: NamedReport): readonly string[] => [
+/**
+ * Lists the check that must catch the bug, other checks that catch it, and checks that fail without
+ * it.
+ */
+const listFailedChecks = ({
+  caughtBy,
+  alsoBroken,
+  falseAlarms,
+}: NamedReport): readonly string[] => [
   caughtBy,
   ...alsoBroken,
-  ...falseAlarms.map((name) => `${name} (without the bug!)`),
+  ...falseAlarms.map((name) => `${name} (fails without the bug!)`),
 ];

@@ -1,9 +1,9 @@
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import { exitCode } from "../../exit-code.ts";
 
-test("a bug is caught, in its reproduction scenario and under random faults, and shrunk [long]", async (t) => {
-  const { code, out } = await desk(t).type("bugs", "--bug", "ack-before-quorum", "--json");
+test("a bug is caught in its reproduction scenario and under random faults, and is shrunk [long]", async (t) => {
+  const { code, out } = await createTestCli(t).type("bugs", "--bug", "ack-before-quorum", "--json");
   t.is(code, exitCode.holds);
   const document = JSON.parse(out);
   t.deepEqual(document.canary, {
@@ -18,8 +18,8 @@ test("a bug is caught, in its reproduction scenario and under random faults, and
   t.true(row.shrunk.operations <= 3 && row.shrunk.faults === 0 && row.shrunk.length < 1_000_000);
 });
 
-test("what a search does not find in its seeds is unknown, and shown as such", async (t) => {
-  const { code, out } = await desk(t).type(
+test("a bug that is not found within the seed limit is reported as unknown", async (t) => {
+  const { code, out } = await createTestCli(t).type(
     ...["bugs", "--bug", "ballot-forgotten-in-a-crash", "--seeds", "1", "--no-swarm"],
   );
   t.is(code, exitCode.unknown);
@@ -27,17 +27,22 @@ test("what a search does not find in its seeds is unknown, and shown as such", a
   t.regex(out, /verdict: unknown — 0 of 1 bug was caught, and no check broke without a bug\.$/m);
 });
 
-test("a bug that there is not is refused, with the nearest name", async (t) => {
-  const { code, err } = await desk(t).type("bugs", "--bug", "ack-before-quorun");
+test("an unknown bug is rejected with the nearest name", async (t) => {
+  const { code, err } = await createTestCli(t).type("bugs", "--bug", "ack-before-quorun");
   t.is(code, exitCode.usage);
   t.is(err, 'quorate: unknown bug "ack-before-quorun": did you mean ack-before-quorum?\n');
-  const other = await desk(t).type("bugs", "--main", "--bug", "dns-2025/references-read-too-early");
+  const other = await createTestCli(t).type(
+    "bugs",
+    "--main",
+    "--bug",
+    "dns-2025/references-read-too-early",
+  );
   t.is(other.code, exitCode.usage);
-  t.is((await desk(t).type("bugs", "--seeds", "0")).code, exitCode.usage);
+  t.is((await createTestCli(t).type("bugs", "--seeds", "0")).code, exitCode.usage);
 });
 
-test("bugs of one system are found by the system's name, or by their own within it", async (t) => {
-  const { type } = desk(t);
+test("bugs can be selected by system, or by name within a system", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type("bugs", "--system", "single-copy", "--no-shrink", "--json");
   t.is(code, exitCode.holds);
   const { canary, bugs } = JSON.parse(out);

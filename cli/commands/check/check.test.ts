@@ -4,13 +4,13 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import test from "ava";
 import { dbcopBytes } from "../../../properties/stored/dbcop.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const samples = new URL("../../../properties/stored/samples/", import.meta.url);
 
-/** A desk with a sample on it. */
-function deskWith(t: Parameters<typeof desk>[0], ...names: readonly string[]) {
-  const at = desk(t);
+/** Creates a test CLI whose directory contains the named sample files. */
+function createCliWithSamples(t: Parameters<typeof createTestCli>[0], ...names: readonly string[]) {
+  const at = createTestCli(t);
   for (const name of names) {
     const file = fileURLToPath(new URL(name, samples));
     copyFileSync(file, join(at.directory, name.replace("/", "-")));
@@ -18,8 +18,8 @@ function deskWith(t: Parameters<typeof desk>[0], ...names: readonly string[]) {
   return at;
 }
 
-test("a history that holds is a line and exit code 0", async (t) => {
-  const { type } = deskWith(t, "holds/queue.edn");
+test("a valid history prints one line and exits with code 0", async (t) => {
+  const { type } = createCliWithSamples(t, "holds/queue.edn");
   t.deepEqual(await type("check", "holds-queue.edn", "--model", "queue"), {
     code: 0,
     err: "",
@@ -29,8 +29,8 @@ test("a history that holds is a line and exit code 0", async (t) => {
   });
 });
 
-test("a broken one says which operation cannot go next and what it contradicts", async (t) => {
-  const { type } = deskWith(t, "broken/cas-register.log");
+test("an invalid history names the operation that cannot be linearized and what it contradicts", async (t) => {
+  const { type } = createCliWithSamples(t, "broken/cas-register.log");
   const { code, out } = await type("check", "broken-cas-register.log");
   t.is(code, 1);
   t.regex(out, /^✖ broken {2}broken-cas-register\.log {2}cas-register: not linearizable/);
@@ -38,22 +38,22 @@ test("a broken one says which operation cannot go next and what it contradicts",
   t.regex(out, /contradiction +process 2 write 3 \(lines 1 to 2\)\n/);
 });
 
-test("transactions show the levels that hold, and each anomaly with its proof", async (t) => {
-  const { type } = deskWith(t, "broken/list-append.jsonl");
+test("a transaction history shows the isolation levels that hold and each anomaly with its proof", async (t) => {
+  const { type } = createCliWithSamples(t, "broken/list-append.jsonl");
   const { code, out } = await type("check", "broken-list-append.jsonl");
   t.is(code, 1);
   t.regex(out, /✔ read committed, ✔ read atomic, ✔ causal, ✔ snapshot isolation, ✖ serializable/);
   t.regex(out, /anomaly +G2-item \(write skew\): line 1 read x = \[\]/);
 });
 
-test("a lower level may be asked for", async (t) => {
-  const { type } = deskWith(t, "broken/list-append.jsonl");
+test("a weaker isolation level can be requested", async (t) => {
+  const { type } = createCliWithSamples(t, "broken/list-append.jsonl");
   const { code } = await type("check", "broken-list-append.jsonl", "--level", "snapshot-isolation");
   t.is(code, 0);
 });
 
-test("many files are judged in one go, and the worst decides", async (t) => {
-  const { type, directory } = deskWith(t, "holds/mutex.edn", "broken/bank-sum.edn");
+test("several files are checked in one command, and the worst verdict wins", async (t) => {
+  const { type, directory } = createCliWithSamples(t, "holds/mutex.edn", "broken/bank-sum.edn");
   writeFileSync(join(directory, "empty.edn"), "");
   const files = ["holds-mutex.edn", "empty.edn", "broken-bank-sum.edn"];
   const { code, out } = await type("check", ...files);
@@ -62,8 +62,12 @@ test("many files are judged in one go, and the worst decides", async (t) => {
   t.is((await type("check", "holds-mutex.edn", "empty.edn")).code, 2);
 });
 
-test("--json is one document with the verdict of each file", async (t) => {
-  const { type } = deskWith(t, "holds/transactions.plume.txt", "broken/counter-sum.edn");
+test("--json prints one document with the verdict of each file", async (t) => {
+  const { type } = createCliWithSamples(
+    t,
+    "holds/transactions.plume.txt",
+    "broken/counter-sum.edn",
+  );
   const files = ["holds-transactions.plume.txt", "broken-counter-sum.edn"];
   const { code, out } = await type("check", ...files, "--json");
   t.is(code, 1);
@@ -93,20 +97,20 @@ test("--json is one document with the verdict of each file", async (t) => {
   );
 });
 
-test("a run's folder stands for its history, case by case", async (t) => {
-  const { type } = desk(t);
+test("a run's folder is checked through its history, case by case", async (t) => {
+  const { type } = createTestCli(t);
   await type("run", "all-well", "--seed", "3", "--out", "kept", "--quiet");
   const { code, out } = await type("check", "kept");
   t.is(code, 0);
   t.regex(out, /^✔ holds {2}kept\/history\.jsonl, .* {2}kv: linearizable: a legal order/);
 });
 
-test("our own history is the same history however it was saved again", async (t) => {
-  const { type, directory } = desk(t);
+test("a Quorate history gives the same result after being saved in another form", async (t) => {
+  const { type, directory } = createTestCli(t);
   const events = [
     { type: "invoke", process: 0, f: "put", value: 1, request: 1 },
     { type: "ok", process: 0, f: "put", value: 1, request: 1, version: 1, units: 1 },
-    // Stale, which a strong read may not be.
+    // This read is stale, which is not allowed for a strong read.
     { type: "invoke", process: 1, f: "get", value: null, request: 2, consistency: "eventual" },
     { type: "ok", process: 1, f: "get", value: null, request: 2, version: 0, units: 0.5 },
     { type: "invoke", process: 1, f: "get", value: null, request: 3, consistency: "strong" },
@@ -135,8 +139,8 @@ test("our own history is the same history however it was saved again", async (t)
   }
 });
 
-test("what cannot be read is a sentence with file and line, and exit code 254", async (t) => {
-  const { type, directory } = desk(t);
+test("an unreadable file is reported with its name and line, and exit code 254", async (t) => {
+  const { type, directory } = createTestCli(t);
   writeFileSync(join(directory, "bad.edn"), "{:type :invoke, :f :read}\n{:type :maybe}\n");
   mkdirSync(join(directory, "folder"));
   const said = [
@@ -161,8 +165,8 @@ test("what cannot be read is a sentence with file and line, and exit code 254", 
   }
 });
 
-test("a file that cannot be read does not keep the others from being judged", async (t) => {
-  const { type, directory } = deskWith(t, "holds/mutex.edn", "broken/bank-sum.edn");
+test("an unreadable file does not prevent the other files from being checked", async (t) => {
+  const { type, directory } = createCliWithSamples(t, "holds/mutex.edn", "broken/bank-sum.edn");
   writeFileSync(join(directory, "bad.edn"), "{:type :maybe}\n");
   const one = await type("check", "holds-mutex.edn", "bad.edn");
   t.is(one.code, 2);
@@ -177,8 +181,8 @@ test("a file that cannot be read does not keep the others from being judged", as
   t.is((await type("check", "gone.edn", "bad.edn")).code, 254);
 });
 
-test("the folder of a Jepsen test stands for its history", async (t) => {
-  const { type, directory } = deskWith(t, "broken/mutex.edn");
+test("a Jepsen test folder is checked through its history", async (t) => {
+  const { type, directory } = createCliWithSamples(t, "broken/mutex.edn");
   mkdirSync(join(directory, "latest"));
   renameSync(join(directory, "broken-mutex.edn"), join(directory, "latest", "history.edn"));
   writeFileSync(join(directory, "latest", "jepsen.log"), "");
@@ -187,8 +191,8 @@ test("the folder of a Jepsen test stands for its history", async (t) => {
   t.regex(out, /^✖ broken {2}latest\/history\.edn {2}mutex/);
 });
 
-test("the clients of an etcd report are judged together, and not without one another", async (t) => {
-  const { type, directory } = deskWith(t);
+test("the clients of an etcd report are checked together, never separately", async (t) => {
+  const { type, directory } = createCliWithSamples(t);
   const sample = readFileSync(new URL("broken/etcd.operations.json", samples), "utf8");
   const operations: { readonly ClientId: number }[] = JSON.parse(sample);
   for (const client of [1, 2]) {
@@ -207,8 +211,8 @@ test("the clients of an etcd report are judged together, and not without one ano
   t.regex(part.out, /expected the operations\.json of every client/);
 });
 
-test("binary histories of dbcop are read, packed or not", async (t) => {
-  const { type, directory } = deskWith(t);
+test("binary dbcop histories are read whether or not they are compressed", async (t) => {
+  const { type, directory } = createCliWithSamples(t);
   const bytes = dbcopBytes([[[["w", 1, 5]]], [[["r", 1, 5]]]]);
   writeFileSync(join(directory, "history.bincode"), bytes);
   writeFileSync(join(directory, "history.bincode.gz"), gzipSync(bytes));
@@ -219,8 +223,8 @@ test("binary histories of dbcop are read, packed or not", async (t) => {
   }
 });
 
-test("a level means nothing for a register", async (t) => {
-  const { type } = deskWith(t, "holds/cas-register.edn");
+test("--level is rejected for a register history", async (t) => {
+  const { type } = createCliWithSamples(t, "holds/cas-register.edn");
   const { code, err } = await type("check", "holds-cas-register.edn", "--level", "causal");
   t.is(code, 254);
   t.regex(err, /--level causal says nothing of holds-cas-register\.edn, a cas-register/);

@@ -1,19 +1,22 @@
 import type { Verdict } from "../../../properties/property.ts";
-import type { Asked } from "../../../properties/stored/check-text.ts";
-import { type ModelName, models } from "../../../properties/stored/chosen-model.ts";
-import { type Level, levels } from "../../../properties/stored/judged-transactions.ts";
-import { type Format, formats } from "../../../properties/stored/recognised.ts";
-import { worst } from "../../../scenarios/engine/runner/judge.ts";
-import { nearest } from "../../../sim/parts/nearest.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import type { HistoryCheckOptions } from "../../../properties/stored/check-text.ts";
+import { type HistoryFormat, historyFormats } from "../../../properties/stored/format-detection.ts";
+import { historyModels, type ModelName } from "../../../properties/stored/model-detection.ts";
+import {
+  type ReportedIsolationLevel,
+  reportedIsolationLevels,
+} from "../../../properties/stored/transaction-verdict.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
+import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { type Paint, paintFor, widthOf } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth, type Paint } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
+import { renderCheckedFile, summarizeVerdicts } from "./check-output.ts";
+import { checkPaths, isRejectedFile, type RejectedFile } from "./check-paths.ts";
 import type { CheckedFile } from "./checked-file.ts";
-import { checkedLines, countedSentence } from "./checked-lines.ts";
-import { checkedPaths, isRefused, type Refused } from "./checked-paths.ts";
 
 interface Flags {
   readonly model?: string;
@@ -24,27 +27,27 @@ interface Flags {
   readonly color: boolean;
 }
 
-/** `quorate check`: judges histories that lie in files, our own and those of other tools. */
-export const checkCommand: CommandFile = (io, done) =>
-  command(io, "check", "check stored histories, ours or other tools'")
-    .argument("<file...>", "histories, or folders of runs")
+/** `quorate check`: checks history files from Quorate or other tools. */
+export const checkCommand: CommandFactory = (io, done) =>
+  createCommand(io, "check", "check stored histories from Quorate or other tools")
+    .argument("<file...>", "history files or run folders")
     .optionsGroup("Options:")
-    .option("--model <name>", `what they are about; default what fits: ${models.join(", ")}`)
+    .option("--model <name>", `the data model; detected by default: ${historyModels.join(", ")}`)
     .option(
       "--level <name>",
-      `transactions: what must hold; default the strongest: ${levels.join(", ")}`,
+      `the isolation level that transactions must meet; default the strongest: ${reportedIsolationLevels.join(", ")}`,
     )
-    .option("--json", "one JSON document on standard output and nothing else")
+    .option("--json", "print only one JSON document on standard output")
     .optionsGroup("Advanced options:")
     .option(
       "--format <name>",
-      `what they are written in; default what fits: ${Object.keys(formats).join(", ")}`,
+      `the file format; detected by default: ${Object.keys(historyFormats).join(", ")}`,
     )
-    .option("--quiet", "the verdict alone")
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
+    .option("--quiet", "print only the verdict")
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7 --out crash --quiet",
           get: ["verdict: holds — …"],
@@ -56,60 +59,73 @@ export const checkCommand: CommandFile = (io, done) =>
       ),
     )
     .action((paths: readonly string[], flags: Flags) => {
-      const asked = readAsked(flags);
-      const paint = paintFor(io.out, io, flags.color);
+      const options = parseCheckOptions(flags);
+      const paint = createPaint(io.out, io, flags.color);
       const checked: CheckedFile[] = [];
-      const refused: Refused[] = [];
-      for (const found of checkedPaths(io, paths, asked)) {
-        if (isRefused(found)) {
+      const refused: RejectedFile[] = [];
+      for (const found of checkPaths(io, paths, options)) {
+        if (isRejectedFile(found)) {
           refused.push(found);
           io.err.write(`quorate: ${found.error}\n`);
           continue;
         }
         checked.push(...found);
-        if (!flags.json && !flags.quiet) showAll(io, found, paint);
+        if (!flags.json && !flags.quiet) printResults(io, found, paint);
       }
-      const isAny = checked.length > 0 || refused.length === 0;
-      done(isAny ? exitCode[conclude(io, flags, { checked, refused }, paint)] : exitCode.usage);
+      const hasVerdict = checked.length > 0 || refused.length === 0;
+      done(
+        hasVerdict
+          ? exitCode[reportOverallVerdict(io, flags, { checked, refused }, paint)]
+          : exitCode.usage,
+      );
     });
 
-function readAsked({ model, format, level }: Flags): Asked {
+function parseCheckOptions({ model, format, level }: Flags): HistoryCheckOptions {
   return {
-    model: oneOf<ModelName>("--model", model, models),
-    format: oneOf<Format>("--format", format, Object.keys(formats) as Format[]),
-    level: oneOf<Level>("--level", level, levels),
+    model: parseChoice<ModelName>("--model", model, historyModels),
+    format: parseChoice<HistoryFormat>(
+      "--format",
+      format,
+      Object.keys(historyFormats) as HistoryFormat[],
+    ),
+    level: parseChoice<ReportedIsolationLevel>("--level", level, reportedIsolationLevels),
   };
 }
 
-function oneOf<Name extends string>(
+function parseChoice<Name extends string>(
   flag: string,
-  given: string | undefined,
+  input: string | undefined,
   valid: readonly Name[],
 ): Name | undefined {
-  if (given === undefined) return undefined;
-  const found = valid.find((name) => name === given);
+  if (input === undefined) return undefined;
+  const found = valid.find((name) => name === input);
   if (found !== undefined) return found;
-  const near = nearest(given, valid);
+  const near = findNearestName(input, valid);
   const all = `expected ${valid.slice(0, -1).join(", ")} or ${valid.at(-1)}`;
   const hint = near === undefined ? all : `did you mean ${near}? ${all}`;
-  throw new UsageError(`${flag} is "${given}": ${hint}`);
+  throw new UsageError(`invalid ${flag} "${input}": ${hint}`);
 }
 
-function showAll(io: Io, found: readonly CheckedFile[], paint: Paint): void {
-  for (const each of found) io.out.write(checkedLines(each, paint, widthOf(io.out)));
+function printResults(io: Io, found: readonly CheckedFile[], paint: Paint): void {
+  for (const each of found) io.out.write(renderCheckedFile(each, paint, getOutputWidth(io.out)));
 }
 
-interface Judged {
+interface CheckResults {
   readonly checked: readonly CheckedFile[];
-  readonly refused: readonly Refused[];
+  readonly refused: readonly RejectedFile[];
 }
 
-/** Says what all of them came to, and returns it: the worst of all. */
-function conclude(io: Io, flags: Flags, { checked, refused }: Judged, paint: Paint): Verdict {
+/** Prints and returns the overall verdict, which is the worst verdict of any file. */
+function reportOverallVerdict(
+  io: Io,
+  flags: Flags,
+  { checked, refused }: CheckResults,
+  paint: Paint,
+): Verdict {
   const verdicts = checked.map(({ outcome }) => outcome.verdict);
-  // Nobody knows what a file says that could not be read.
-  const verdict = worst([...verdicts, ...refused.map(() => "unknown" as const)]);
-  const sentence = countedSentence(checked, refused.length);
+  // An unreadable file counts as unknown.
+  const verdict = worstVerdict([...verdicts, ...refused.map(() => "unknown" as const)]);
+  const sentence = summarizeVerdicts(checked, refused.length);
   if (flags.json) {
     const files = checked.map(({ outcome, case: of = null, ...rest }) => {
       return { ...rest, case: of, ...outcome };

@@ -1,7 +1,7 @@
-import type { Checked } from "../../../properties/stored/check-text.ts";
+import type { HistoryCheckResult } from "../../../properties/stored/check-text.ts";
 
-/** What one file came to, or one case of it. */
-export interface CheckedFile extends Checked {
-  /** As the user would type it. */
+/** The check result for one file, or for one case in a file. */
+export interface CheckedFile extends HistoryCheckResult {
+  /** The path as it is shown to the user. */
   readonly file: string;
 }

@@ -2,35 +2,54 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { isDbcop } from "../../../properties/stored/dbcop-binary.ts";
 import { FormatError } from "../../../properties/stored/format-error.ts";
-import { isOwnByLine } from "../../../properties/stored/own-history.ts";
+import { isLineDelimitedQuorateHistory } from "../../../properties/stored/quorate-history.ts";
 import type { Io } from "../../io.ts";
-import { readAsSuits } from "../../reading/text-file.ts";
-import { shown } from "../../run-store/store.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { readInDetectedMode } from "../../reading/text-file.ts";
+import { displayPath } from "../../run-store/store.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 
-/** A file with a history in it. */
+/** A file that contains a history. */
 export interface HistoryFile<Content = string> {
-  /** As the user would type it. */
+  /** The path as it is shown to the user. */
   readonly name: string;
-  /** The whole path. */
+  /** The absolute path. */
   readonly path: string;
   readonly text: Content;
 }
 
-/** Reads a history, or of a run's folder its `history.jsonl`. @throws UsageError if it cannot */
-export const readHistoryFile = (io: Io, given: string): HistoryFile<string | Iterable<string>> =>
-  read(io, historyPaths(io, given)[0]!, (path) => {
-    return readAsSuits(path, { isForPieces: isOwnByLine }) as string | Iterable<string>;
+/**
+ * Reads a history file, or the `history.jsonl` in a run's folder.
+ *
+ * @throws UsageError if the file cannot be read
+ */
+export const readHistoryFile = (
+  io: Io,
+  inputPath: string,
+): HistoryFile<string | Iterable<string>> =>
+  read(io, findHistoryPaths(io, inputPath)[0]!, (path) => {
+    return readInDetectedMode(path, { isForPieces: isLineDelimitedQuorateHistory }) as
+      | string
+      | Iterable<string>;
   });
 
-/** Reads one of `historyPaths`; what is binary is bytes, ours is in pieces. @throws UsageError if it cannot */
+/**
+ * Reads a path returned by `findHistoryPaths`. A binary history is returned as bytes and a Quorate
+ * history as chunks.
+ *
+ * @throws UsageError if the file cannot be read
+ */
 export const readAnyHistory = (
   io: Io,
   path: string,
 ): HistoryFile<string | Uint8Array | Iterable<string>> =>
   read(io, path, () => {
-    const onRemark = (sentence: string): void => io.err.write(`${shown(io, path)}: ${sentence}\n`);
-    return readAsSuits(path, { isBinary: isDbcop, isForPieces: isOwnByLine }, { onRemark });
+    const onRemark = (sentence: string): void =>
+      io.err.write(`${displayPath(io, path)}: ${sentence}\n`);
+    return readInDetectedMode(
+      path,
+      { isBinary: isDbcop, isForPieces: isLineDelimitedQuorateHistory },
+      { onRemark },
+    );
   });
 
 function read<Content extends string | Uint8Array | Iterable<string>>(
@@ -38,19 +57,19 @@ function read<Content extends string | Uint8Array | Iterable<string>>(
   path: string,
   read: (path: string) => Content,
 ): HistoryFile<Content> {
-  const name = shown(io, path);
-  const refusal = (error: unknown): UsageError =>
+  const name = displayPath(io, path);
+  const toUsageError = (error: unknown): UsageError =>
     new UsageError(
-      `cannot read ${name}: ${systemReason(error)}; expected a history, or the folder of a run`,
+      `cannot read ${name}: ${describeSystemError(error)}; expected a history file or the folder of a run`,
     );
-  const guarded = function* (pieces: Iterable<string>): Generator<string> {
-    const texts = pieces[Symbol.iterator]();
+  const guarded = function* (chunks: Iterable<string>): Generator<string> {
+    const texts = chunks[Symbol.iterator]();
     for (;;) {
       let next: IteratorResult<string>;
       try {
         next = texts.next();
       } catch (error) {
-        throw refusal(error);
+        throw toUsageError(error);
       }
       if (next.done) return;
       yield next.value;
@@ -61,28 +80,37 @@ function read<Content extends string | Uint8Array | Iterable<string>>(
     const isWhole = typeof text === "string" || text instanceof Uint8Array;
     return { name, path, text: isWhole ? text : (guarded(text as Iterable<string>) as never) };
   } catch (error) {
-    throw refusal(error);
+    throw toUsageError(error);
   }
 }
 
-/** What folders keep their history in: ours, and those of Jepsen, which say the same three times. */
+/** History file names to look for in a folder: Quorate's, then Jepsen's three equivalent files. */
 const historyNames = ["history.jsonl", "history.edn", "history.txt", "jepsen.log"];
 
-/** The files meant: of a run's folder its history, of a report of etcd those of all clients. */
-export function historyPaths(io: Io, given: string): readonly string[] {
-  const whole = resolve(io.directory, given);
-  if (!existsSync(whole) || !statSync(whole).isDirectory()) return [whole];
-  const found = historyNames.map((name) => join(whole, name)).find((path) => existsSync(path));
+/**
+ * Resolves a path to history files: the file itself, the history in a run's folder, or the files of
+ * all clients in an etcd report.
+ */
+export function findHistoryPaths(io: Io, inputPath: string): readonly string[] {
+  const absolutePath = resolve(io.directory, inputPath);
+  if (!existsSync(absolutePath) || !statSync(absolutePath).isDirectory()) return [absolutePath];
+  const found = historyNames
+    .map((name) => join(absolutePath, name))
+    .find((path) => existsSync(path));
   if (found !== undefined) return [found];
-  const clients = namesIn(whole)
+  const clients = listFolder(absolutePath)
     .filter((name) => /^client-\d+$/.test(name))
-    .flatMap((name) => ["operations.json", "watch.json"].map((file) => join(whole, name, file)))
+    .flatMap((name) =>
+      ["operations.json", "watch.json"].map((file) => join(absolutePath, name, file)),
+    )
     .filter((path) => existsSync(path));
-  return clients.length > 0 ? clients : [join(whole, historyNames[0]!)];
+  return clients.length > 0 ? clients : [join(absolutePath, historyNames[0]!)];
 }
 
-/** Of a folder that cannot be read none: its history cannot be either, and that says why. */
-function namesIn(folder: string): readonly string[] {
+/**
+ * Returns no names for an unreadable folder. Reading its history then fails and reports the cause.
+ */
+function listFolder(folder: string): readonly string[] {
   try {
     return readdirSync(folder);
   } catch {
@@ -90,8 +118,8 @@ function namesIn(folder: string): readonly string[] {
   }
 }
 
-/** Does it; a FormatError becomes the sentence "FILE, line 7: …". @throws UsageError */
-export function sayingWhere<Result>(file: string, work: () => Result): Result {
+/** Runs `work` and converts a FormatError into a UsageError of the form "FILE, line 7: …". */
+export function withErrorLocation<Result>(file: string, work: () => Result): Result {
   try {
     return work();
   } catch (error) {

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const real = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("in a cut DynamoDB refuses the minority, Dynamo and Cassandra at ONE diverge, Cassandra at QUORUM does neither [long]", async (t) => {
-  const { code, out, err } = await desk(t)
+test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cassandra at ONE diverge, and Cassandra at QUORUM does neither [long]", async (t) => {
+  const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
       "compare",
@@ -44,8 +44,8 @@ test("in a cut DynamoDB refuses the minority, Dynamo and Cassandra at ONE diverg
   t.is(quorum.divergentKeys, 0);
 });
 
-test("a system or level that does not exist is told with the nearest name", async (t) => {
-  const here = desk(t).with({ scenarios: real });
+test("an unknown system or level is rejected with the nearest name", async (t) => {
+  const here = createTestCli(t).with({ scenarios: real });
   const typed = async (systems: string) =>
     here.type("compare", "network-partition", "--systems", systems, "--seed", "7");
   const cases = [
@@ -65,8 +65,8 @@ test("a system or level that does not exist is told with the nearest name", asyn
   }
 });
 
-test("a scenario about one database alone is refused, and the others are shown", async (t) => {
-  const here = desk(t).with({ scenarios: real });
+test("a scenario specific to one database is rejected, and comparable scenarios are listed", async (t) => {
+  const here = createTestCli(t).with({ scenarios: real });
   const { code, err } = await here.type("compare", "hot-partition", "--seed", "7");
   t.is(code, 254);
   t.regex(
@@ -78,8 +78,8 @@ test("a scenario about one database alone is refused, and the others are shown",
   t.notRegex(out, /^(hot-partition|dns-outage-of-2025) /m);
 });
 
-test("an index is behind its table, changes with its row, or is none [long]", async (t) => {
-  const { out } = await desk(t)
+test("depending on the system, an index lags its table, is updated with its row, or is unsupported [long]", async (t) => {
+  const { out } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
       "compare",
@@ -98,8 +98,8 @@ test("an index is behind its table, changes with its row, or is none [long]", as
   t.false("queryLatencyP50" in dynamo);
 });
 
-test("a page, the same figures and how to see them again are left in a folder", async (t) => {
-  const here = desk(t).with({ scenarios: real });
+test("the output folder contains a report, the same metrics as JSON, and the replay command", async (t) => {
+  const here = createTestCli(t).with({ scenarios: real });
   const words = ["compare", "leader-crash", "--systems", "dynamo", "--seed", "7"];
   const { out } = await here.type(...words, "--out", "it");
   t.regex(out, /report: it\/report\.html\n/);
@@ -114,8 +114,8 @@ test("a page, the same figures and how to see them again are left in a folder", 
   );
 });
 
-test("several seeds give means with intervals, and differences seed by seed", async (t) => {
-  const { out } = await desk(t)
+test("several seeds give means with confidence intervals and per-seed differences", async (t) => {
+  const { out } = await createTestCli(t)
     .with({ scenarios: real })
     .type("compare", "leader-crash", "--systems", "dynamodb,dynamo", "--seeds", "1..3", "--json");
   const { seeds, systems } = JSON.parse(out);
@@ -128,7 +128,7 @@ test("several seeds give means with intervals, and differences seed by seed", as
 });
 
 test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them", async (t) => {
-  const { code, out, err } = await desk(t)
+  const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
       "compare",

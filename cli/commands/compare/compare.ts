@@ -1,49 +1,58 @@
 import { Option } from "commander";
-import { listedScenarios } from "../../catalog/scenario-index.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { readScenarioIndex } from "../../catalog/scenario-index.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
-import { table, widthOf } from "../../terminal/terminal.ts";
-import { compareOnce } from "./once.ts";
-import { compareSeeds } from "./over-seeds.ts";
+import { getOutputWidth, table } from "../../terminal/terminal.ts";
 import { comparePacelc } from "./pacelc.ts";
 import { type CompareFlags, readComparison } from "./request.ts";
+import { compareSeeds } from "./seed-range.ts";
+import { compareOnce } from "./single-seed.ts";
 
-/** `quorate compare`: the same requests and faults on several databases. */
-export const compareCommand: CommandFile = (io, done) =>
+/** `quorate compare`: runs the same requests and faults on several databases. */
+export const compareCommand: CommandFactory = (io, done) =>
   withLoadFlags(
-    command(io, "compare", "send the same requests and faults to several databases, side by side")
-      .argument("[scenario]", "a name, or a file of yours; without it, which scenarios there are")
+    createCommand(
+      io,
+      "compare",
+      "send the same requests and faults to several databases and compare them",
+    )
+      .argument("[scenario]", "a scenario name or file; omit it to list the comparable scenarios")
       .usage("[options] [scenario]")
       .option(
         "--systems <names>",
-        "which databases, such as dynamodb,dynamo; default all; NAME:LEVEL chooses a consistency level",
+        "databases to compare, such as dynamodb,dynamo; default all; NAME:LEVEL selects a consistency level",
       )
       .option(
         "--seed <n>",
-        "what all randomness comes from: a number or a commit hash; default $QUORATE_SEED, else random",
+        "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
       )
       .addOption(
         new Option(
           "--seeds <a..b>",
-          "every seed from a to b: means, and how sure they are",
+          "run every seed from a to b, and report means with confidence intervals",
         ).conflicts(["seed", "out"]),
       )
       .addOption(
         new Option(
           "--pacelc",
-          "what each gives up in a network partition, and what else, at each consistency level",
+          "show each consistency level's trade-offs during a network partition and in normal operation",
         ).conflicts(["seeds", "out"]),
       )
-      .option("--json", "one JSON document on standard output and nothing else")
-      .option("--out <dir>", "write the page there; default store/compare-<scenario>/<instant>")
-      .addOption(new Option("--no-report", "write no page and no folder").conflicts("out"))
-      .option("--no-color", "no colours, as with NO_COLOR in the environment"),
+      .option("--json", "print only one JSON document on standard output")
+      .option(
+        "--out <dir>",
+        "write the report to this folder; default store/compare-<scenario>/<instant>",
+      )
+      .addOption(
+        new Option("--no-report", "do not write a report or create a folder").conflicts("out"),
+      )
+      .option("--no-color", "disable colors, like the NO_COLOR environment variable"),
   )
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate compare network-partition --systems dynamodb,dynamo --seed 7",
           get: ["…", "linearizable … yes … no", "…", "report: store/compare-minority-cut/…", "…"],
@@ -55,8 +64,12 @@ export const compareCommand: CommandFile = (io, done) =>
       ),
     )
     .action(async (name: string | undefined, flags: CompareFlags) => {
-      const asked = name ?? (flags.pacelc ? "latency-or-consistency" : undefined);
-      done(asked === undefined ? await showComparable(io) : await compareNamed(io, asked, flags));
+      const scenarioName = name ?? (flags.pacelc ? "latency-or-consistency" : undefined);
+      done(
+        scenarioName === undefined
+          ? await showComparable(io)
+          : await compareNamed(io, scenarioName, flags),
+      );
     });
 
 async function compareNamed(io: Io, name: string, flags: CompareFlags): Promise<ExitCode> {
@@ -67,8 +80,8 @@ async function compareNamed(io: Io, name: string, flags: CompareFlags): Promise<
 }
 
 async function showComparable(io: Io): Promise<ExitCode> {
-  const scenarios = (await listedScenarios(io)).filter(({ comparable }) => comparable);
+  const scenarios = (await readScenarioIndex(io)).filter(({ comparable }) => comparable);
   const rows = scenarios.map(({ name, question }) => [{ text: name }, { text: question }]);
-  if (rows.length > 0) io.out.write(table(rows, widthOf(io.out)));
+  if (rows.length > 0) io.out.write(table(rows, getOutputWidth(io.out)));
   return exitCode.holds;
 }

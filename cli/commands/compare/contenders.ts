@@ -1,81 +1,94 @@
-import { driverOf, type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
-import { levelNamed, levelsOf } from "../../../scenarios/comparison/at-level.ts";
+import {
+  getSystemDriver,
+  type SystemUnderTest,
+  underTest,
+} from "../../../properties/system-checks.ts";
 import type { Contender } from "../../../scenarios/comparison/compare.ts";
+import {
+  listConsistencyLevels,
+  parseConsistencyLevel,
+} from "../../../scenarios/comparison/consistency-level.ts";
 import { isSound } from "../../../scenarios/engine/overrides/under-random-faults.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import {
-  type AskedIndex,
   type ListedSystem,
   listedSystems,
+  type QueriedIndex,
 } from "../../../scenarios/systems/databases.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**
- * Loads the systems of `--systems dynamodb,cassandra:ONE`, or all that there are, and no other. One whose
- * requests have several consistency levels takes part at each of its usual ones, unless one is named. A
- * scenario of somebody's own may have a system that is nowhere else.
+ * Loads only the systems named in `--systems dynamodb,cassandra:ONE`, or all systems by default. A
+ * system with several consistency levels is compared at each of its default levels unless one is
+ * specified. A user's scenario may add a system of its own.
  *
- * @param usual at which levels a system takes part for which none is named
- * @throws UsageError with the nearest name for a system or a level that there is not
+ * @param defaultLevels returns the levels for a system that was named without one
+ * @throws UsageError with the nearest name for an unknown system or level
  */
 export async function loadContenders(
   scenario: Scenario,
-  given: string | undefined,
-  usual: (listed: ListedSystem) => readonly string[] | undefined = ({ levels }) => levels,
+  systemsFlag: string | undefined,
+  defaultLevels: (listed: ListedSystem) => readonly string[] | undefined = ({ levels }) => levels,
 ): Promise<readonly Contender[]> {
-  const known = [...ownSystems(scenario), ...listedSystems];
+  const known = [...listCustomSystems(scenario), ...listedSystems];
   const names = known.map(({ name }) => name);
   const contenders: Contender[] = [];
-  for (const word of given === undefined ? names : wordsOf(given, names)) {
+  for (const word of systemsFlag === undefined ? names : splitSystemNames(systemsFlag, names)) {
     const [name = "", level] = word.split(/:(.*)/s);
     const listed = known.find((each) => each.name.toLowerCase() === name.toLowerCase());
     if (listed === undefined)
       throw new UsageError(`unknown system "${name}"${didYouMean(name, names)}`);
     contenders.push(
-      ...contendersOf(
+      ...createContenders(
         listed,
-        await listed.load(indexesOf(scenario)),
-        level === undefined ? usual(listed) : [level],
+        await listed.load(listQueriedIndexes(scenario)),
+        level === undefined ? defaultLevels(listed) : [level],
       ),
     );
   }
-  const asked = contenders.map(({ name }) => name);
-  const twice = asked.find((name, index) => asked.indexOf(name) !== index);
-  if (twice === undefined) return contenders;
-  throw new UsageError(`--systems names ${twice} twice: expected each once`);
+  const contenderNames = contenders.map(({ name }) => name);
+  const duplicate = contenderNames.find((name, index) => contenderNames.indexOf(name) !== index);
+  if (duplicate === undefined) return contenders;
+  throw new UsageError(`--systems lists ${duplicate} twice: expected each system only once`);
 }
 
-/** Indexes by which the compared requests ask. */
-function indexesOf({ compared, workload }: Scenario): readonly AskedIndex[] {
-  const asking = compared?.workload ?? workload;
-  const index = asking !== undefined && "queries" in asking ? asking.queries?.index : undefined;
+/** Returns the indexes that the compared workload queries. */
+function listQueriedIndexes({ compared, workload }: Scenario): readonly QueriedIndex[] {
+  const comparedWorkload = compared?.workload ?? workload;
+  const index =
+    comparedWorkload !== undefined && "queries" in comparedWorkload
+      ? comparedWorkload.queries?.index
+      : undefined;
   if (index?.by === undefined) return [];
-  const { table } = asking!;
+  const { table } = comparedWorkload!;
   return [{ name: index.name, key: index.by, ...(table === undefined ? {} : { table }) }];
 }
 
-/** Systems that only this scenario has. */
-function ownSystems({ cases }: Scenario): readonly ListedSystem[] {
-  const own = new Map<string, ListedSystem>();
+/** Returns the systems that the scenario defines and that are not built in. */
+function listCustomSystems({ cases }: Scenario): readonly ListedSystem[] {
+  const custom = new Map<string, ListedSystem>();
   for (const { system } of cases.filter(isSound)) {
     const { name } = system;
-    if (listedSystems.some((listed) => listed.name === name) || own.has(name)) continue;
+    if (listedSystems.some((listed) => listed.name === name) || custom.has(name)) continue;
     const { checks = { invariants: [] } } = system as Partial<SystemUnderTest>;
-    own.set(name, { name, load: async () => underTest(system, checks, driverOf(system)) });
+    custom.set(name, {
+      name,
+      load: async () => underTest(system, checks, getSystemDriver(system)),
+    });
   }
-  return [...own.values()];
+  return [...custom.values()];
 }
 
-function wordsOf(given: string, names: readonly string[]): readonly string[] {
-  const words = given.split(",").map((word) => word.trim());
+function splitSystemNames(systemsFlag: string, names: readonly string[]): readonly string[] {
+  const words = systemsFlag.split(",").map((word) => word.trim());
   if (words.every((word) => word !== "")) return words;
   throw new UsageError(
-    `--systems is "${given}": expected names with commas between them, such as ${names.join(",")}`,
+    `invalid --systems "${systemsFlag}": expected comma-separated names, such as ${names.join(",")}`,
   );
 }
 
-function contendersOf(
+function createContenders(
   listed: ListedSystem,
   system: SystemUnderTest,
   levels: readonly string[] | undefined,
@@ -83,10 +96,10 @@ function contendersOf(
   const { name } = listed;
   return levels === undefined
     ? [{ name, system }]
-    : levels.map((text) => contenderAt(listed, system, text));
+    : levels.map((text) => createContenderAtLevel(listed, system, text));
 }
 
-function contenderAt(
+function createContenderAtLevel(
   { name, settings = {} }: ListedSystem,
   system: SystemUnderTest,
   text: string,
@@ -94,9 +107,9 @@ function contenderAt(
   const setting = Object.keys(settings).find((each) => each.toLowerCase() === text.toLowerCase());
   if (setting !== undefined)
     return { name: `${name}:${setting}`, system, changes: settings[setting]! };
-  const driver = driverOf(system);
-  const level = levelNamed(text, driver);
+  const driver = getSystemDriver(system);
+  const level = parseConsistencyLevel(text, driver);
   if (typeof level !== "string") return { name: `${name}:${text}`, system, level };
-  const known = [...Object.keys(settings), ...levelsOf(driver)];
+  const known = [...Object.keys(settings), ...listConsistencyLevels(driver)];
   throw new UsageError(`${name} has no consistency level "${level}"${didYouMean(level, known)}`);
 }

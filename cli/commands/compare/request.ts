@@ -1,17 +1,21 @@
-import { whyNotCompared } from "../../../scenarios/comparison/comparable.ts";
+import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { Contender } from "../../../scenarios/comparison/compare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { listedScenarios } from "../../catalog/scenario-index.ts";
+import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import type { Io } from "../../io.ts";
-import { scenarioAsked } from "../../options/scenario-asked.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
-import { type LoadFlags, loadIn, loadWords } from "../../options/workload/load-flags.ts";
-import { quoted } from "../../run-store/replay-command.ts";
+import {
+  formatWorkloadArgs,
+  type LoadFlags,
+  readWorkloadFlags,
+} from "../../options/workload/load-flags.ts";
+import { shellQuote } from "../../run-store/replay-command.ts";
 import { UsageError } from "../../usage-error.ts";
 import { loadContenders } from "./contenders.ts";
 
-/** The flags of `quorate compare`, as commander hands them over. */
+/** The flags of `quorate compare`, as parsed by Commander. */
 export interface CompareFlags extends LoadFlags {
   readonly systems?: string;
   readonly seed?: string;
@@ -23,31 +27,37 @@ export interface CompareFlags extends LoadFlags {
   readonly color: boolean;
 }
 
-/** A comparison that was asked for, with every word of it checked. */
+/** A validated request for a comparison. */
 export interface CompareRequest extends ChosenSeed {
   readonly scenario: Scenario;
   readonly contenders: readonly Contender[];
   readonly seeds: SeedRange | undefined;
   readonly flags: CompareFlags;
-  /** The one line that compares again, but for the seed. */
+  /** The words of the replay command, without the seed. */
   readonly words: readonly string[];
 }
 
-/** Throws a UsageError for whatever cannot be. */
+/**
+ * Validates the flags and loads the scenario and systems.
+ *
+ * @throws UsageError for invalid input
+ */
 export async function readComparison(
   io: Io,
   name: string,
   flags: CompareFlags,
 ): Promise<CompareRequest> {
   const seeds = flags.seeds === undefined ? undefined : parseSeedRange(flags.seeds);
-  if (flags.out === "") throw new UsageError('--out is "": expected the path of a folder');
-  const load = loadIn(flags);
-  const scenario = scenarioAsked(await findScenario(io, name), load);
-  const reason = whyNotCompared(scenario);
+  if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
+  const load = readWorkloadFlags(flags);
+  const scenario = applyScenarioOptions(await findScenario(io, name), load);
+  const reason = explainNotComparable(scenario);
   if (reason !== undefined) {
-    const others = (await listedScenarios(io)).filter(({ comparable }) => comparable);
+    const comparableScenarios = (await readScenarioIndex(io)).filter(
+      ({ comparable }) => comparable,
+    );
     throw new UsageError(
-      `${name} ${reason}; expected one of the ${others.length} that \`quorate compare\` shows, such as network-partition`,
+      `${name} ${reason}; expected one of the ${comparableScenarios.length} scenarios that \`quorate compare\` lists, such as network-partition`,
     );
   }
   const contenders = await (flags.pacelc
@@ -56,7 +66,7 @@ export async function readComparison(
   const words = ["npx", "quorate", "compare", name];
   if (flags.pacelc) words.push("--pacelc");
   if (flags.systems !== undefined) words.push("--systems", flags.systems);
-  words.push(...loadWords(load.load));
+  words.push(...formatWorkloadArgs(load.load));
   const chosen =
     seeds === undefined
       ? chooseSeed(io, flags.seed)
@@ -64,5 +74,7 @@ export async function readComparison(
   return { scenario, contenders, seeds, flags, words, ...chosen };
 }
 
-export const replayOf = ({ words }: CompareRequest, ...seed: readonly string[]): string =>
-  [...words, ...seed].map(quoted).join(" ");
+export const formatCompareReplay = (
+  { words }: CompareRequest,
+  ...seed: readonly string[]
+): string => [...words, ...seed].map(shellQuote).join(" ");

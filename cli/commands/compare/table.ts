@@ -5,95 +5,113 @@ import type {
   SystemOverSeeds,
 } from "../../../properties/comparison-result.ts";
 import type { Verdict } from "../../../properties/property.ts";
-import { checkNames } from "../../../reports/comparison/check-names.ts";
+import { listCheckNames } from "../../../reports/comparison/check-names.ts";
 import {
-  differenceText,
-  figureNames,
-  figureText,
-} from "../../../reports/comparison/figure-names.ts";
-import { type Cell, drawn, type Paint, shape, widest } from "../../terminal/terminal.ts";
+  comparisonMetricLabels,
+  formatComparisonMetric,
+  formatMetricDifference,
+} from "../../../reports/comparison/metric-labels.ts";
+import {
+  type Cell,
+  type Paint,
+  renderColumns,
+  verdictSymbols,
+  widestCell,
+} from "../../terminal/terminal.ts";
 
 type Rows = readonly (readonly Cell[])[];
 
-/** A row for each figure that somebody has, a column for each system: as many side by side as fit. */
-export const comparisonTable = (
+/**
+ * Renders one row per metric and one column per system, with as many columns side by side as fit.
+ */
+export const renderComparisonTable = (
   systems: readonly ComparedSystem[],
   paint: Paint,
   width: number,
 ): string =>
-  inBlocks(
+  renderInBlocks(
     [
-      headOf(systems, paint),
+      createHeader(systems, paint),
       [
         { text: "linearizable" },
         ...systems.map((system) => verdictCell(system.linearizable.verdict, paint)),
       ],
-      ...checkRows(systems, paint),
-      ...figureRows(systems, ({ figures }, name) => {
+      ...createCheckRows(systems, paint),
+      ...createMetricRows(systems, ({ figures }, name) => {
         const measure = figures[name];
-        return measure && figureText(measure);
+        return measure && formatComparisonMetric(measure);
       }),
     ],
     width,
   );
 
-/** The same of many seeds: means, with their intervals. */
-export const seedsTable = ({ systems }: ComparisonOverSeeds, paint: Paint, width: number): string =>
-  inBlocks(
+/** Renders a comparison over many seeds, as means with confidence intervals. */
+export const renderSeedsTable = (
+  { systems }: ComparisonOverSeeds,
+  paint: Paint,
+  width: number,
+): string =>
+  renderInBlocks(
     [
-      headOf(systems, paint),
+      createHeader(systems, paint),
       [
         { text: "linearizable" },
-        ...systems.map(({ linearizable }) => ({ text: onSeeds(linearizable) })),
+        ...systems.map(({ linearizable }) => ({ text: formatSeedCount(linearizable) })),
       ],
-      ...figureRows(systems, ({ figures }, name) =>
-        intervalText(figures[name], (value, unit) => figureText({ value, unit })),
+      ...createMetricRows(systems, ({ figures }, name) =>
+        formatInterval(figures[name], (value, unit) => formatComparisonMetric({ value, unit })),
       ),
     ],
     width,
   );
 
-/** How the others differ from the first, seed by seed. */
-export const differencesTable = (
+/** Renders each system's difference from the first system, paired by seed. */
+export const renderDifferencesTable = (
   systems: readonly SystemOverSeeds[],
   paint: Paint,
   width: number,
 ): string =>
-  inBlocks(
+  renderInBlocks(
     [
-      headOf(systems, paint),
-      ...figureRows(systems, ({ differences = {} }, name) =>
-        intervalText(differences[name], differenceText),
+      createHeader(systems, paint),
+      ...createMetricRows(systems, ({ differences = {} }, name) =>
+        formatInterval(differences[name], formatMetricDifference),
       ),
     ],
     width,
   );
 
-const headOf = (systems: readonly { readonly name: string }[], paint: Paint): readonly Cell[] => [
+const createHeader = (
+  systems: readonly { readonly name: string }[],
+  paint: Paint,
+): readonly Cell[] => [
   { text: "" },
-  ...systems.map(({ name }) => ({ text: inLines(name), paint: paint.bold })),
+  ...systems.map(({ name }) => ({ text: splitSystemName(name), paint: paint.bold })),
 ];
 
-/** "mongodb:w:1+local" in three lines, so that more columns fit beside one another. */
-export function inLines(name: string): readonly string[] {
+/** Splits a name such as "mongodb:w:1+local" into three lines, so that more columns fit. */
+export function splitSystemName(name: string): readonly string[] {
   const [system = "", level] = name.split(/:(.*)/s);
   return level === undefined ? [system] : [system, ...level.split(/(?<=\+)/)];
 }
 
-/** What a system does not have is a dash, never 0; what nobody has is left out. */
-const figureRows = <System>(
+/**
+ * A metric that a system lacks is shown as a dash, never as 0. A metric that all systems lack is
+ * omitted.
+ */
+const createMetricRows = <System>(
   systems: readonly System[],
-  textOf: (system: System, name: string) => string | undefined,
+  format: (system: System, name: string) => string | undefined,
 ): Rows =>
-  Object.entries(figureNames).flatMap(([name, words]) => {
-    const texts = systems.map((system) => textOf(system, name));
+  Object.entries(comparisonMetricLabels).flatMap(([name, words]) => {
+    const texts = systems.map((system) => format(system, name));
     if (texts.every((text) => text === undefined)) return [];
     return [[{ text: words }, ...texts.map((text = "–") => ({ text }))]];
   });
 
-/** What the scenario expects of clients' histories, by its names. */
-const checkRows = (systems: readonly ComparedSystem[], paint: Paint): Rows =>
-  checkNames(systems).map((name) => [
+/** Creates one row for each check that the scenario applies to the client history. */
+const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows =>
+  listCheckNames(systems).map((name) => [
     { text: name.replaceAll("-", " ") },
     ...systems.map(({ checks }): Cell => {
       const check = checks.find((each) => each.name === name);
@@ -102,32 +120,35 @@ const checkRows = (systems: readonly ComparedSystem[], paint: Paint): Rows =>
   ]);
 
 const verdictCell = (verdict: Verdict, paint: Paint): Cell => ({
-  text: `${shape[verdict]} ${wordOf[verdict]}`,
+  text: `${verdictSymbols[verdict]} ${verdictLabels[verdict]}`,
   paint: paint.verdict[verdict],
 });
 
-const wordOf: Readonly<Record<Verdict, string>> = {
+const verdictLabels: Readonly<Record<Verdict, string>> = {
   holds: "yes",
   broken: "no",
   unknown: "unknown",
 };
 
-const onSeeds = ({ holds, broken, unknown }: Readonly<Record<Verdict, number>>): string =>
+const formatSeedCount = ({ holds, broken, unknown }: Readonly<Record<Verdict, number>>): string =>
   `on ${holds} of ${holds + broken + unknown} seeds`;
 
-function intervalText(
+function formatInterval(
   interval: Interval | undefined,
-  textOf: (value: number, unit: string) => string,
+  format: (value: number, unit: string) => string,
 ): string | undefined {
   if (interval === undefined) return undefined;
   const { mean, low, high, unit } = interval;
-  if (low === undefined || high === undefined || low === high) return textOf(mean, unit);
-  return `${textOf(mean, unit)} (${textOf(low, unit)} to ${textOf(high, unit)})`;
+  if (low === undefined || high === undefined || low === high) return format(mean, unit);
+  return `${format(mean, unit)} (${format(low, unit)} to ${format(high, unit)})`;
 }
 
-/** Columns that do not fit beside the others stand below them, with the names of the rows again. */
-function inBlocks(rows: Rows, width: number): string {
-  const first = widest(rows, 0) + 2;
+/**
+ * Columns that do not fit in the width continue in another block below, which repeats the row
+ * labels.
+ */
+function renderInBlocks(rows: Rows, width: number): string {
+  const first = widestCell(rows, 0) + 2;
   const columns = rows[0]!.length;
   const blocks: string[] = [];
   for (let from = 1; from < columns; ) {
@@ -135,7 +156,7 @@ function inBlocks(rows: Rows, width: number): string {
     let used = first;
     let until = from;
     while (until < columns) {
-      const needed = widest(rows, until) + 2;
+      const needed = widestCell(rows, until) + 2;
       if (until > from && used + needed > width) break;
       widths.push(needed);
       used += needed;
@@ -143,7 +164,7 @@ function inBlocks(rows: Rows, width: number): string {
     }
     const [start, end] = [from, until];
     blocks.push(
-      drawn(
+      renderColumns(
         rows.map((row) => [row[0]!, ...row.slice(start, end)]),
         widths,
       ),

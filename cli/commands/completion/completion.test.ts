@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 test("bash completes commands, scenarios and the options of a command [needs bash]", async (t) => {
-  const { code, out } = await desk(t).type("completion", "bash");
+  const { code, out } = await createTestCli(t).type("completion", "bash");
   t.is(code, 0);
   const complete = (...line: readonly string[]): readonly string[] => {
     const words = line.map((word) => `'${word}'`).join(" ");
@@ -21,8 +21,8 @@ test("bash completes commands, scenarios and the options of a command [needs bas
   t.deepEqual(complete("quorate", "all-well", "--see"), ["--seed", "--seeds"]);
 });
 
-test("zsh and fish have the same words; another shell is refused", async (t) => {
-  const { type } = desk(t);
+test("zsh and fish complete the same words, and other shells are rejected", async (t) => {
+  const { type } = createTestCli(t);
   t.regex((await type("completion", "zsh")).out, /bashcompinit\n_quorate\(\) \{\n/);
   const fish = (await type("completion", "fish")).out;
   t.regex(fish, /^complete -c quorate -f -n __fish_use_subcommand -a ".* sweep .* two-cases"$/m);

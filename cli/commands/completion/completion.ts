@@ -1,22 +1,22 @@
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { listedScenarios } from "../../catalog/scenario-index.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { readScenarioIndex } from "../../catalog/scenario-index.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../../usage-error.ts";
 
 interface Command {
   readonly name: string;
-  load(): Promise<CommandFile>;
+  load(): Promise<CommandFactory>;
 }
 
-/** What can stand on a command line. */
-interface Words {
+/** The words that the shell can complete. */
+interface Completions {
   readonly commands: readonly string[];
   readonly scenarios: readonly string[];
   /** Long options by command. */
   readonly options: Readonly<Record<string, readonly string[]>>;
-  /** Of options that take words from a list. */
+  /** The allowed values of options that have a fixed set of choices. */
   readonly lists: readonly WordList[];
 }
 
@@ -26,17 +26,19 @@ interface WordList {
   readonly words: readonly string[];
 }
 
-const shells: Readonly<Record<string, (words: Words) => string>> = { bash, zsh, fish };
+const shells: Readonly<Record<string, (words: Completions) => string>> = { bash, zsh, fish };
 
-/** `quorate completion`: a script that lets the tab key complete commands, options and scenarios. */
-export const completionOf =
-  (commands: readonly Command[]): CommandFile =>
+/**
+ * `quorate completion`: prints a shell script that completes commands, options and scenario names.
+ */
+export const createCompletionCommand =
+  (commands: readonly Command[]): CommandFactory =>
   (io, done) =>
-    command(io, "completion", "print a script that completes command lines with the tab key")
+    createCommand(io, "completion", "print a shell script for tab completion")
       .argument("<shell>", "bash, zsh or fish")
       .addHelpText(
         "after",
-        examples({
+        formatExamples({
           type: "npx quorate completion bash",
           get: ["# bash: quorate completion bash >> ~/.bashrc", "…"],
         }),
@@ -45,15 +47,15 @@ export const completionOf =
         const script = Object.hasOwn(shells, shell) ? shells[shell] : undefined;
         if (script === undefined) {
           throw new UsageError(
-            `no completion for "${shell}"${didYouMean(shell, Object.keys(shells))}`,
+            `unsupported shell "${shell}"${didYouMean(shell, Object.keys(shells))}`,
           );
         }
-        io.out.write(script(await wordsOf(io, commands)));
+        io.out.write(script(await collectCompletions(io, commands)));
         done(exitCode.holds);
       });
 
-async function wordsOf(io: Io, commands: readonly Command[]): Promise<Words> {
-  const made = await Promise.all(
+async function collectCompletions(io: Io, commands: readonly Command[]): Promise<Completions> {
+  const loaded = await Promise.all(
     commands.map(async ({ name, load }) => ({
       name,
       options: (await load())(io, () => {}).options,
@@ -61,14 +63,14 @@ async function wordsOf(io: Io, commands: readonly Command[]): Promise<Words> {
   );
   return {
     commands: commands.map(({ name }) => name),
-    scenarios: (await listedScenarios(io)).map(({ name }) => name),
+    scenarios: (await readScenarioIndex(io)).map(({ name }) => name),
     options: Object.fromEntries(
-      made.map(({ name, options }) => [
+      loaded.map(({ name, options }) => [
         name,
         [...options.flatMap(({ long }) => long ?? []), "--help"],
       ]),
     ),
-    lists: made.flatMap(({ name, options }) =>
+    lists: loaded.flatMap(({ name, options }) =>
       options.flatMap(({ long, argChoices: words }) =>
         long == null || words === undefined ? [] : [{ command: name, option: long, words }],
       ),
@@ -76,8 +78,8 @@ async function wordsOf(io: Io, commands: readonly Command[]): Promise<Words> {
   };
 }
 
-/** The first word is a command or a scenario; later ones are options, scenarios or files. */
-function bash({ commands: names, scenarios, options, lists }: Words): string {
+/** The first word is a command or a scenario. Later words are options, scenarios or files. */
+function bash({ commands: names, scenarios, options, lists }: Completions): string {
   const cases = Object.entries(options).map(
     ([name, long]) => `    ${name}) words="${long.join(" ")}" ;;`,
   );
@@ -111,8 +113,8 @@ complete -F _quorate quorate
 `;
 }
 
-/** zsh runs bash's function. */
-function zsh(words: Words): string {
+/** zsh reuses the bash function through bashcompinit. */
+function zsh(words: Completions): string {
   const [, ...script] = bash(words).split("\n");
   return [
     "# zsh: quorate completion zsh >> ~/.zshrc",
@@ -121,7 +123,7 @@ function zsh(words: Words): string {
   ].join("\n");
 }
 
-function fish({ commands: names, scenarios, options, lists }: Words): string {
+function fish({ commands: names, scenarios, options, lists }: Completions): string {
   const first = [...names, "help", ...scenarios].join(" ");
   return [
     "# fish: quorate completion fish > ~/.config/fish/completions/quorate.fish",

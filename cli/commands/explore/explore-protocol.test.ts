@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
-import { typeAll } from "../../examples.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { runExamples } from "../../examples.test-helper.ts";
 
 const readDoc = (name: string): string =>
   readFileSync(new URL(`../../../docs/${name}`, import.meta.url), "utf8");
@@ -15,7 +15,7 @@ function createProject(t: ExecutionContext, before = "", after = "") {
   const source = readDoc("example/quorum-register.mjs");
   t.true(source.includes(before));
   writeFileSync(join(directory, "quorum-register.mjs"), source.replace(before, after));
-  const place = desk(t).with({
+  const place = createTestCli(t).with({
     directory,
     scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
   });
@@ -25,7 +25,7 @@ function createProject(t: ExecutionContext, before = "", after = "") {
 }
 
 test("the examples of docs/model-checking.md print what the page shows [long]", async (t) => {
-  t.is(await typeAll(t, createProject(t).place, page, 0), 4);
+  t.is(await runExamples(t, createProject(t).place, page, 0), 4);
 });
 
 test("the default bounds find a missing write-back, and one delay does not", async (t) => {

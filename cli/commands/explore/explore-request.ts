@@ -1,15 +1,15 @@
 import { countOf } from "../../../properties/number-text.ts";
 import type { ExploreOptions } from "../../../scenarios/engine/model-checker/explore.ts";
 import {
-  type LaidOutGroup,
-  smallGroupOf,
+  buildSmallGroup,
+  type ExplorableGroup,
 } from "../../../scenarios/engine/model-checker/small-group.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";
-import { quoted } from "../../run-store/replay-command.ts";
+import { shellQuote } from "../../run-store/replay-command.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** The flags of `quorate explore`, as commander hands them over. */
+/** The flags of `quorate explore`, as parsed by Commander. */
 export interface ExploreFlags {
   readonly machines?: string;
   readonly operations?: string;
@@ -28,27 +28,31 @@ export interface ExploreFlags {
   readonly color: boolean;
 }
 
-/** An exploration that was asked for, with every word of it checked. */
+/** A validated request for an exploration. */
 export interface ExploreRequest {
   readonly scenario: string;
-  readonly group: LaidOutGroup;
+  readonly group: ExplorableGroup;
   readonly options: ExploreOptions;
   readonly changes: Changes;
   readonly flags: ExploreFlags;
-  /** The one line that explores the same again. */
+  /** The command that repeats this exploration. */
   readonly replay: string;
 }
 
-/** Room for more would take more than 2 GB. */
-const mostStates = 20_000_000;
+/** More states would need over 2 GB of memory. */
+const defaultMaxStates = 20_000_000;
 
-/** Throws a UsageError for whatever cannot be. */
+/**
+ * Validates the flags and builds the replica group.
+ *
+ * @throws UsageError for invalid input
+ */
 export function readExploration(scenario: Scenario, flags: ExploreFlags): ExploreRequest {
   const { set = [], bug, order } = flags;
   const changes = parseChanges([...set, ...(bug === undefined ? [] : [`bug=${bug}`])]);
   checkChanges(scenario, changes);
   const machines = parseCount("--machines", flags.machines, { least: 2, most: 7, usual: 3 });
-  const group = laidOut(scenario, flags.machines === undefined ? undefined : machines, changes);
+  const group = buildGroup(scenario, flags.machines === undefined ? undefined : machines, changes);
   const usual = group.deployment === undefined ? 2 : 3;
   const operations = parseCount("--operations", flags.operations, { least: 0, most: 16, usual });
   const options: ExploreOptions = {
@@ -62,7 +66,11 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
     },
     limit: {
       depth: parseCount("--depth", flags.depth, { least: 0, most: 1e6, usual: 1e6 }),
-      states: parseCount("--states", flags.states, { least: 1, most: 1e8, usual: mostStates }),
+      states: parseCount("--states", flags.states, {
+        least: 1,
+        most: 1e8,
+        usual: defaultMaxStates,
+      }),
     },
     order,
   };
@@ -71,16 +79,21 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
       `--crashes needs one role per machine, but roles of ${scenario.name} share a machine`,
     );
   }
-  refuseOtherSize(scenario, group, flags.machines);
-  const asked = { scenario: scenario.name, group, changes };
-  return { ...asked, options, flags, replay: replayOf({ ...asked, options, flags }) };
+  validateMachineCount(scenario, group, flags.machines);
+  const requested = { scenario: scenario.name, group, changes };
+  return {
+    ...requested,
+    options,
+    flags,
+    replay: formatReplayCommand({ ...requested, options, flags }),
+  };
 }
 
-export const countMachines = ({ deployment, players }: LaidOutGroup): number =>
+export const countMachines = ({ deployment, players }: ExplorableGroup): number =>
   deployment?.machines ?? players.length;
 
 function readWrites(
-  { deployment }: LaidOutGroup,
+  { deployment }: ExplorableGroup,
   operations: number,
   text: string | undefined,
 ): { writes?: number } {
@@ -99,34 +112,47 @@ function readWrites(
   );
 }
 
-/** Without a delay bound, three operations of a quorum protocol have too many orders to complete. */
-function readDelays({ deployment }: LaidOutGroup, text: string | undefined): { delays?: number } {
+/**
+ * Without a delay bound, three operations of a quorum protocol have too many orderings to explore
+ * completely.
+ */
+function readDelays(
+  { deployment }: ExplorableGroup,
+  text: string | undefined,
+): { delays?: number } {
   if (text === "any" || (text === undefined && deployment === undefined)) return {};
   return { delays: parseCount("--delays", text, { least: 0, most: 100, usual: 2 }) };
 }
 
-/** Else a verdict on one machine would be taken for one on five. */
-function refuseOtherSize({ name }: Scenario, group: LaidOutGroup, asked: string | undefined): void {
-  if (asked === undefined || Number(asked) === countMachines(group)) return;
+/**
+ * Rejects a `--machines` value that the system ignores. Otherwise the user could mistake a verdict
+ * on one machine for a verdict on five.
+ */
+function validateMachineCount(
+  { name }: Scenario,
+  group: ExplorableGroup,
+  requested: string | undefined,
+): void {
+  if (requested === undefined || Number(requested) === countMachines(group)) return;
   const size = countOf(countMachines(group), "machine");
   throw new UsageError(
-    `--machines is "${asked}": the system of ${name} always has ${size}; leave --machines out`,
+    `invalid --machines "${requested}": the system in ${name} always has ${size}; omit --machines`,
   );
 }
 
-function laidOut(
+function buildGroup(
   scenario: Scenario,
   machines: number | undefined,
   changes: Changes,
 ): ExploreRequest["group"] {
   try {
-    return smallGroupOf(scenario, machines, changes);
+    return buildSmallGroup(scenario, machines, changes);
   } catch (error) {
     throw error instanceof RangeError ? new UsageError(error.message) : error;
   }
 }
 
-function replayOf({
+function formatReplayCommand({
   scenario,
   group,
   flags,
@@ -144,10 +170,10 @@ function replayOf({
   if (bounds.crashes > 0) words.push("--crashes", `${bounds.crashes}`);
   if (bounds.losses > 0) words.push("--drops", `${bounds.losses}`);
   if (limit.depth < 1e6) words.push("--depth", `${limit.depth}`);
-  if (limit.states !== mostStates) words.push("--states", `${limit.states}`);
+  if (limit.states !== defaultMaxStates) words.push("--states", `${limit.states}`);
   if (order !== "sent") words.push("--order", order);
   for (const [name, value] of Object.entries(changes)) words.push("--set", `${name}=${value}`);
-  return words.map(quoted).join(" ");
+  return words.map(shellQuote).join(" ");
 }
 
 function parseCount(
@@ -158,5 +184,5 @@ function parseCount(
   if (text === undefined) return usual;
   const count = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
   if (count >= least && count <= most) return count;
-  throw new UsageError(`${flag} is "${text}": expected a whole number from ${least} to ${most}`);
+  throw new UsageError(`invalid ${flag} "${text}": expected an integer from ${least} to ${most}`);
 }

@@ -1,14 +1,14 @@
 import test from "ava";
 import leaderCrash from "../../../scenarios/catalog/failover/leader-crash.ts";
 import { singleCopy } from "../../../scenarios/systems/single-copy.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import { readExploration } from "./explore-request.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 const words = ["explore", "leader-crash", "--firings", "0"];
 
-test("a bound that is completed holds, with its number of states", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a completed search holds and reports its number of states", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const { code, out } = await type(...words, "--machines", "3", "--operations", "2");
   t.is(code, 0);
   t.regex(out, /bound +completed\n/);
@@ -17,8 +17,8 @@ test("a bound that is completed holds, with its number of states", async (t) => 
   t.regex(out, /verdict: holds — no check fails in any of 106 states/);
 });
 
-test("a broken check is told step by step, with the line that finds it again", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a failed check is shown step by step, with the command that reproduces it", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const { code, out } = await type(...words, "--bug", "ack-before-persist");
   t.is(code, 1);
   t.regex(out, / 1 +0\.000 +storage-a +put r0 x=0 from writer\n/);
@@ -28,8 +28,8 @@ test("a broken check is told step by step, with the line that finds it again", a
   t.is((await type(...replay.split(" "))).out, out);
 });
 
-test("a search that was cut short proves nothing", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a search that stops at a limit has the verdict unknown", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   for (const [flag, most] of [
     ["--states", "50"],
     ["--depth", "3"],
@@ -40,8 +40,8 @@ test("a search that was cut short proves nothing", async (t) => {
   }
 });
 
-test("the same is told as one document", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("--json reports the same result as one document", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const { out } = await type(...words, "--json");
   t.like(JSON.parse(out), { verdict: "holds", completed: true, states: 106, broken: null });
   const broken = JSON.parse((await type(...words, "--json", "--bug", "ack-before-quorum")).out);
@@ -49,8 +49,8 @@ test("the same is told as one document", async (t) => {
   t.is(broken.broken.steps.length, 2);
 });
 
-test("what cannot be explored is wrong usage", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a request that cannot be explored is a usage error", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const wrong = [
     [["explore", "leader-crash", "--machines", "1"], /--machines is "1": expected a whole number/],
     [["explore", "leader-crash", "--order", "none"], /--order/],
@@ -64,7 +64,7 @@ test("what cannot be explored is wrong usage", async (t) => {
   }
 });
 
-test("a system that always has as many machines is not explored with others", (t) => {
+test("a system with a fixed number of machines rejects a different --machines", (t) => {
   const alone = { ...leaderCrash, faults: [], cases: [{ system: singleCopy(), expect: [] }] };
   const flags = { order: "sent", color: false } as const;
   const { group, replay } = readExploration(alone, flags);

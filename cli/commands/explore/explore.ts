@@ -2,14 +2,14 @@ import { Option } from "commander";
 import { countOf, countText } from "../../../properties/number-text.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { collect } from "../../options/settings.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { progressOn } from "../../terminal/progress.ts";
-import { fields, paintFor, widthOf } from "../../terminal/terminal.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import {
   countMachines,
   type ExploreFlags,
@@ -17,48 +17,54 @@ import {
   readExploration,
 } from "./explore-request.ts";
 
-/** `quorate explore`: every order of events in a small group, and the shortest that goes wrong. */
-export const exploreCommand: CommandFile = (io, done) =>
-  command(io, "explore", "try every order of events in a small group, within a bound")
-    .argument("<scenario>", "a scenario of one DynamoDB replication group, or a protocol file")
+/**
+ * `quorate explore`: model-checks a small replica group by trying every event ordering, and reports
+ * the shortest one that fails.
+ */
+export const exploreCommand: CommandFactory = (io, done) =>
+  createCommand(io, "explore", "try every event ordering in a small replica group, up to a bound")
+    .argument("<scenario>", "a scenario with one DynamoDB replication group, or a protocol file")
     .optionsGroup("Options:")
     .option("--machines <n>", "replicas, one per machine; default 3, or your protocol's topology")
     .option(
       "--operations <n>",
-      "puts and strong gets of one key; default 2, or 3 for your protocol",
+      "number of puts and strong gets on one key; default 2, or 3 for your protocol",
     )
-    .option("--writes <n>", "your protocol: how many of them are puts; default half, rounded down")
+    .option(
+      "--writes <n>",
+      "for your protocol, how many operations are puts; default half, rounded down",
+    )
     .option(
       "--delays <n|any>",
-      "how often a link or disk may stall; default any, or 2 for your protocol",
+      "maximum number of link or disk stalls; default any, or 2 for your protocol",
     )
-    .option("--firings <n>", "how often a timer may fire, in all; default 1")
-    .option("--crashes <n>", "how often a machine may crash, in all; default 0")
-    .option("--drops <n>", "how many messages may get lost; default 0")
-    .option("--bug <name>", "switch an injected bug on, as with --set bug=<name>")
+    .option("--firings <n>", "maximum total number of timer firings; default 1")
+    .option("--crashes <n>", "maximum total number of machine crashes; default 0")
+    .option("--drops <n>", "maximum number of lost messages; default 0")
+    .option("--bug <name>", "enable an injected bug; same as --set bug=<name>")
     .option("--set <name=value>", "change a setting; may be repeated", collect)
-    .option("--json", "one JSON document on standard output and nothing else")
-    .option("--quiet", "the verdict alone")
+    .option("--json", "print only one JSON document on standard output")
+    .option("--quiet", "print only the verdict")
     .optionsGroup("Advanced options:")
-    .option("--depth <n>", "no more steps than this from the first state; default: no limit")
-    .option("--states <n>", "stop beyond so many states; default 20000000")
+    .option("--depth <n>", "maximum number of steps from the initial state; default no limit")
+    .option("--states <n>", "stop after this many states; default 20000000")
     .addOption(
-      new Option("--order <word>", "how messages between two machines arrive")
+      new Option("--order <word>", "the delivery order of messages between two machines")
         .choices(["sent", "any"])
         .default("sent"),
     )
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
-    .addHelpText("after", about)
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
+    .addHelpText("after", searchDescription)
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate explore leader-crash --operations 2 --firings 0 --crashes 1",
           get: ["…", "bound     completed", "…", "verdict: holds — …"],
         },
         {
           type: "npx quorate explore leader-crash --bug ack-before-persist --quiet",
-          get: ["verdict: broken — acknowledged-is-durable breaks after 4 steps: …"],
+          get: ["verdict: broken — acknowledged-is-durable is violated after 4 steps: …"],
         },
       ),
     )
@@ -67,23 +73,23 @@ export const exploreCommand: CommandFile = (io, done) =>
       done(exploreOne(io, readExploration(scenario, flags)));
     });
 
-const about = `
-It begins with the roles started and at rest (in DynamoDB, with a leader). From then on messages
-arrive, disks finish writes, timers fire, machines crash and come back, and two clients ask, in
-every order. There is one clock, which moves when a timer fires: to the earliest instant at which
-it may. So timers are never early and may be late, and clocks do not drift. Answers reach clients,
-and pages their readers, at once.`;
+const searchDescription = `
+The search starts from an idle system (for DynamoDB, one with a leader). It then tries every order
+of message deliveries, disk writes, timers, crashes, restarts and requests from two clients. All
+machines share one clock. When a timer fires, the clock advances to that timer's earliest allowed
+time, so timers may fire late but never early, and clocks do not drift. Responses to clients and
+disk page reads complete immediately.`;
 
 function exploreOne(io: Io, request: ExploreRequest): ExitCode {
   const { group, options, flags } = request;
-  const progress = progressOn(io, !flags.quiet && !flags.json);
-  const begun = io.now().getTime();
-  let found: Exploration;
+  const progress = createProgress(io, !flags.quiet && !flags.json);
+  const startTime = io.now().getTime();
+  let exploration: Exploration;
   try {
-    found = explore(group, options, ({ states, depth, left }) => {
+    exploration = explore(group, options, ({ states, depth, left }) => {
       progress.show(() => {
-        const pace = (states / Math.max(1, io.now().getTime() - begun)) * 1_000;
-        return `${countText(states)} states, ${depth} steps deep, ${countText(left)} to go at this depth, ${countText(pace)} states/s`;
+        const statesPerSecond = (states / Math.max(1, io.now().getTime() - startTime)) * 1_000;
+        return `${countText(states)} states, depth ${depth}, ${countText(left)} left at this depth, ${countText(statesPerSecond)} states/s`;
       });
     });
   } catch (error) {
@@ -92,12 +98,14 @@ function exploreOne(io: Io, request: ExploreRequest): ExitCode {
     progress.done();
   }
   io.out.write(
-    flags.json ? `${printableJson(asDocument(request, found), 2)}\n` : asText(io, request, found),
+    flags.json
+      ? `${printableJson(explorationToJson(request, exploration), 2)}\n`
+      : renderText(io, request, exploration),
   );
-  return exitCode[verdictOf(found)];
+  return exitCode[computeVerdict(exploration)];
 }
 
-const verdictOf = ({
+const computeVerdict = ({
   broken,
   stoppedBy,
   unchecked,
@@ -106,13 +114,13 @@ const verdictOf = ({
   return stoppedBy === undefined && unchecked === undefined ? "holds" : "unknown";
 };
 
-function asDocument(request: ExploreRequest, found: Exploration) {
+function explorationToJson(request: ExploreRequest, exploration: Exploration) {
   const { scenario, group, options, changes, replay } = request;
   const { operations, bounds, order } = options;
-  const { states, transitions, depth, stoppedBy, localStates, marks, broken } = found;
+  const { states, transitions, depth, stoppedBy, localStates, marks, broken } = exploration;
   return {
-    verdict: verdictOf(found),
-    sentence: sentenceOf(found, request),
+    verdict: computeVerdict(exploration),
+    sentence: describeVerdict(exploration, request),
     scenario,
     machines: countMachines(group),
     operations,
@@ -133,22 +141,23 @@ function asDocument(request: ExploreRequest, found: Exploration) {
   };
 }
 
-function asText(io: Io, request: ExploreRequest, found: Exploration): string {
-  const paint = paintFor(io.out, io, request.flags.color);
-  const verdict = verdictOf(found);
-  const last = `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentenceOf(found, request))}\n`;
-  if (request.flags.quiet) return last;
-  const counts = fields(linesOf(request, found), widthOf(io.out));
-  const path = found.broken === undefined ? "" : `\n${pathOf(found.broken.steps)}\n`;
-  return `${counts}${path}replay: ${request.replay}\n${last}`;
+function renderText(io: Io, request: ExploreRequest, exploration: Exploration): string {
+  const paint = createPaint(io.out, io, request.flags.color);
+  const verdict = computeVerdict(exploration);
+  const verdictLine = `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(describeVerdict(exploration, request))}\n`;
+  if (request.flags.quiet) return verdictLine;
+  const counts = renderFields(listSummaryFields(request, exploration), getOutputWidth(io.out));
+  const path =
+    exploration.broken === undefined ? "" : `\n${formatSteps(exploration.broken.steps)}\n`;
+  return `${counts}${path}replay: ${request.replay}\n${verdictLine}`;
 }
 
-function linesOf(
+function listSummaryFields(
   { scenario, group, options }: ExploreRequest,
-  found: Exploration,
+  exploration: Exploration,
 ): readonly (readonly [string, string])[] {
   const { operations, bounds, order } = options;
-  const { states, transitions, depth, localStates, marks } = found;
+  const { states, transitions, depth, localStates, marks } = exploration;
   const writes = options.writes === undefined ? "" : ` (${countOf(options.writes, "write")})`;
   const delays = bounds.delays === undefined ? "" : `, ${countOf(bounds.delays, "delay")}`;
   return [
@@ -160,24 +169,24 @@ function linesOf(
       "within",
       `${countOf(bounds.firings, "timer firing")}, ${countOf(bounds.crashes, "crash", "crashes")}, ${countOf(bounds.losses, "lost message")}${delays}; messages in ${order === "sent" ? "the order sent" : "any order"}`,
     ],
-    ["bound", boundOf(found)],
+    ["bound", describeBound(exploration)],
     [
       "states",
-      `${countText(states)} distinct, of ${countText(localStates)} states of single replicas`,
+      `${countText(states)} distinct, combining ${countText(localStates)} single-replica states`,
     ],
     ...(marks.length === 0 ? [] : [["reached", marks.join(", ")] as const]),
-    ["steps", `${countText(transitions)} tried, ${countText(depth)} to the furthest state`],
+    ["steps", `${countText(transitions)} tried, maximum depth ${countText(depth)}`],
   ];
 }
 
-function boundOf({ broken, stoppedBy }: Exploration): string {
+function describeBound({ broken, stoppedBy }: Exploration): string {
   if (broken !== undefined) return "not completed: a check failed";
   if (stoppedBy === undefined) return "completed";
   return `not completed: stopped by --${stoppedBy}`;
 }
 
-/** Each step with its number, and what it caused below it. */
-function pathOf(steps: readonly (readonly string[])[]): string {
+/** Formats the numbered steps, each followed by its effects. */
+function formatSteps(steps: readonly (readonly string[])[]): string {
   const indent = " ".repeat(32);
   return steps
     .flatMap(([head = "", ...below], index) => [
@@ -188,19 +197,19 @@ function pathOf(steps: readonly (readonly string[])[]): string {
     .join("");
 }
 
-function sentenceOf(
+function describeVerdict(
   { broken, stoppedBy, states, unchecked }: Exploration,
   { group }: ExploreRequest,
 ): string {
   if (broken !== undefined) {
     const { property, reason, steps } = broken;
-    return `${property} breaks after ${countOf(steps.length, "step")}: ${reason}.`;
+    return `${property} is violated after ${countOf(steps.length, "step")}: ${reason}.`;
   }
-  const seen = `no check fails in any of ${countOf(states, "state")}`;
+  const noFailureText = `no check fails in any of ${countOf(states, "state")}`;
   if (stoppedBy !== undefined)
-    return `${seen}, but there are more: the search stopped by --${stoppedBy}.`;
-  if (unchecked !== undefined) return `${seen}, but ${unchecked}.`;
+    return `${noFailureText}, but the search is incomplete: it reached the --${stoppedBy} limit.`;
+  if (unchecked !== undefined) return `${noFailureText}, but ${unchecked}.`;
   const skipped = group.deployment?.skippedInvariants.map((name) => `, not ${name}`).join("");
   const scope = skipped === undefined ? "" : ` Only linearizability was checked${skipped}.`;
-  return `${seen}, which are all there are within the bound.${scope}`;
+  return `${noFailureText}, which are all the states within the bound.${scope}`;
 }

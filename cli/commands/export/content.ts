@@ -1,21 +1,26 @@
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** What an export writes. */
-export interface Content {
+/** The output of an export. */
+export interface ExportContent {
   readonly lines: Iterable<string>;
-  /** What is in it and what is not, in a clause. */
+  /** A clause that describes what was exported and what was omitted. */
   readonly note: string;
 }
 
-/** The case of this name, or the first. @throws UsageError if there is none */
-export function chosenCase<Named extends { readonly name: string }>(
+/**
+ * Returns the case with the given name, or the first case by default.
+ *
+ * @throws UsageError if there is no such case
+ */
+export function selectCase<Named extends { readonly name: string }>(
   cases: readonly Named[],
-  wanted: string | undefined,
+  caseName: string | undefined,
 ): Named {
-  const found = wanted === undefined ? cases[0] : cases.find(({ name }) => name === wanted);
+  const found = caseName === undefined ? cases[0] : cases.find(({ name }) => name === caseName);
   if (found !== undefined) return found;
   const names = cases.map(({ name }) => name);
-  if (wanted === undefined) throw new UsageError("the history is empty: expected a run's");
-  throw new UsageError(`unknown case "${wanted}"${didYouMean(wanted, names)}`);
+  if (caseName === undefined)
+    throw new UsageError("the history is empty: expected the history of a run");
+  throw new UsageError(`unknown case "${caseName}"${didYouMean(caseName, names)}`);
 }

@@ -1,19 +1,22 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { type Desk, desk } from "../../commands.test-helper.ts";
+import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-/** A desk with a kept run of a scenario. */
-async function deskWithRun(t: Parameters<typeof desk>[0], scenario: string): Promise<Desk> {
-  const at = desk(t).with({ scenarios });
+/** Creates a test CLI whose directory contains a stored run of the scenario. */
+async function createCliWithRun(
+  t: Parameters<typeof createTestCli>[0],
+  scenario: string,
+): Promise<TestCli> {
+  const at = createTestCli(t).with({ scenarios });
   await at.type("run", scenario, "--seed", "7", "--out", "kept", "--quiet");
   return at;
 }
 
-test("what is written for other tools is judged as the history itself", async (t) => {
-  const { type } = await deskWithRun(t, "leader-crash");
+test("an exported history gets the same verdict as the original", async (t) => {
+  const { type } = await createCliWithRun(t, "leader-crash");
   for (const [format, model] of [
     ["jepsen-edn", "cas-register"],
     ["porcupine", "kv"],
@@ -29,8 +32,8 @@ test("what is written for other tools is judged as the history itself", async (t
   }
 });
 
-test("a broken history is broken in every format [long]", async (t) => {
-  const { type } = await deskWithRun(t, "strong-reads-through-failover");
+test("an invalid history stays invalid in every format [long]", async (t) => {
+  const { type } = await createCliWithRun(t, "strong-reads-through-failover");
   const checked = await type("check", "kept", "--json");
   t.is(checked.code, 1);
   const cases: readonly { readonly case: string; readonly verdict: string }[] = JSON.parse(
@@ -46,15 +49,15 @@ test("a broken history is broken in every format [long]", async (t) => {
   t.deepEqual(new Set(cases.map(({ verdict }) => verdict)), new Set(["holds", "broken"]));
 });
 
-test("conditions are told as comparisons, and what cannot be told is counted [long]", async (t) => {
-  const { type } = await deskWithRun(t, "conditional-writes");
+test("conditions are exported as compare-and-set, and omitted items are counted [long]", async (t) => {
+  const { type } = await createCliWithRun(t, "conditional-writes");
   const { out, err } = await type("export", "kept", "--to", "jepsen-edn");
   t.regex(out, /:f :cas, :value \["[^"]+" \[\d+ \d+\]\]/);
   t.regex(err, /^has \d+ operations of dynamodb/);
 });
 
-test("ShiViz's clocks count a role's own events, and know what came before a message", async (t) => {
-  const { type, directory } = await deskWithRun(t, "leader-crash");
+test("ShiViz vector clocks count a role's own events and include the events that precede a message", async (t) => {
+  const { type, directory } = await createCliWithRun(t, "leader-crash");
   const bounds = ["--from", "1s", "--until", "1100ms"];
   const { code } = await type("export", "kept", "--to", "shiviz", "--out", "log", ...bounds);
   t.is(code, 0);
@@ -72,8 +75,8 @@ test("ShiViz's clocks count a role's own events, and know what came before a mes
   t.true(own.size > 5 && merged > lines.length / 10);
 });
 
-test("what cannot be exported is a sentence and exit code 254", async (t) => {
-  const { type, directory } = desk(t);
+test("an impossible export prints one sentence and exits with code 254", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type("run", "all-well", "--seed", "3", "--out", "kept", "--quiet");
   await type("export", "kept", "--to", "porcupine", "--out", "told");
   rmSync(join(directory, "kept", "trace.bin"));

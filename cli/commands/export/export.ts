@@ -1,24 +1,24 @@
 import { resolve } from "node:path";
 import { elle } from "../../../properties/export/elle.ts";
 import type { ExportFormat } from "../../../properties/export/export-format.ts";
-import { exported } from "../../../properties/export/exported-lines.ts";
+import { exportHistory } from "../../../properties/export/exported-lines.ts";
 import { jepsenEdn } from "../../../properties/export/jepsen-edn.ts";
 import { porcupine } from "../../../properties/export/porcupine.ts";
 import { countOf } from "../../../properties/number-text.ts";
-import { readOwnHistory } from "../../../properties/stored/own-history.ts";
-import { recognised } from "../../../properties/stored/recognised.ts";
+import { detectHistoryFormat } from "../../../properties/stored/format-detection.ts";
+import { readQuorateHistory } from "../../../properties/stored/quorate-history.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
-import { shown } from "../../run-store/store.ts";
+import { displayPath } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
-import { readHistoryFile, sayingWhere } from "../check/history-file.ts";
-import { type Content, chosenCase } from "./content.ts";
-import { drawing } from "./drawing.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { readHistoryFile, withErrorLocation } from "../check/history-file.ts";
+import { type ExportContent, selectCase } from "./content.ts";
+import { exportTrace } from "./trace-export.ts";
 
 interface Flags {
   readonly to?: string;
@@ -36,20 +36,23 @@ const historyFormats: Readonly<Record<string, ExportFormat>> = {
 
 const targets = [...Object.keys(historyFormats), "shiviz"];
 
-/** `quorate export`: writes a stored run down for somebody else's checker. */
-export const exportCommand: CommandFile = (io, done) =>
-  command(io, "export", "convert a stored run for other tools to check or to draw")
+/** `quorate export`: converts a stored run for an external checker or visualizer. */
+export const exportCommand: CommandFactory = (io, done) =>
+  createCommand(io, "export", "convert a stored run for other checkers and visualizers")
     .argument("<run>", "the folder of a run, or its history.jsonl")
     .optionsGroup("Options:")
-    .option("--to <format>", `needed: ${targets.slice(0, -1).join(", ")} or ${targets.at(-1)}`)
-    .option("--out <file>", "write there; default standard output")
-    .option("--case <name>", "which case of the run; default the first")
+    .option(
+      "--to <format>",
+      `the output format (required): ${targets.slice(0, -1).join(", ")} or ${targets.at(-1)}`,
+    )
+    .option("--out <file>", "write to this file; default standard output")
+    .option("--case <name>", "the case to export; default the first")
     .optionsGroup("Advanced options:")
-    .option("--from <time>", "shiviz: only from this virtual time on, such as 9.9s")
-    .option("--until <time>", "shiviz: only up to this virtual time")
+    .option("--from <time>", "shiviz only: start at this simulated time, such as 9.9s")
+    .option("--until <time>", "shiviz only: end at this simulated time")
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7 --out crash --quiet",
           get: ["verdict: holds — …"],
@@ -65,45 +68,45 @@ export const exportCommand: CommandFile = (io, done) =>
       ),
     )
     .action((path: string, flags: Flags) => {
-      const { lines, note } = linesFor(io, path, flags);
+      const { lines, note } = createExport(io, path, flags);
       if (flags.out === undefined) for (const line of lines) io.out.write(line);
-      else io.out.write(`${written(io, flags.out, lines)} ${note}\n`);
+      else io.out.write(`${writeExport(io, flags.out, lines)} ${note}\n`);
       if (flags.out === undefined) io.err.write(`${note}\n`);
       done(exitCode.holds);
     });
 
-function linesFor(io: Io, path: string, flags: Flags): Content {
+function createExport(io: Io, path: string, flags: Flags): ExportContent {
   if (flags.to === undefined) {
-    throw new UsageError(`export needs --to <format>: expected ${targets.join(", ")}`);
+    throw new UsageError(`export requires --to <format>: expected ${targets.join(", ")}`);
   }
   if (!targets.includes(flags.to)) {
-    throw new UsageError(`--to is "${flags.to}"${didYouMean(flags.to, targets)}`);
+    throw new UsageError(`invalid --to "${flags.to}"${didYouMean(flags.to, targets)}`);
   }
   const { name, path: file, text } = readHistoryFile(io, path);
   const format = historyFormats[flags.to];
-  if (format === undefined) return drawing(io, file, flags);
-  const cases = sayingWhere(name, () => {
-    if (typeof text === "string" && recognised(text) !== "quorate") {
-      throw new UsageError(`${name} is no history of quorate: expected the folder of a run`);
+  if (format === undefined) return exportTrace(io, file, flags);
+  const cases = withErrorLocation(name, () => {
+    if (typeof text === "string" && detectHistoryFormat(text) !== "quorate") {
+      throw new UsageError(`${name} is not a Quorate history: expected the folder of a run`);
     }
-    return readOwnHistory(text, scratchFile());
+    return readQuorateHistory(text, scratchFile());
   });
-  const { name: of, operations } = chosenCase(cases, flags.case);
-  const { lines, told, leftOut } = exported(operations, format);
+  const { name: caseName, operations } = selectCase(cases, flags.case);
+  const { lines, told, leftOut } = exportHistory(operations, format);
   const [first] = leftOut;
   const missing =
     first === undefined
       ? ""
-      : `; left out: ${countOf(leftOut.size, "item")}, such as ${first[0]}: ${first[1]}`;
-  return { lines, note: printable(`has ${told} operations of ${of}${missing}`) };
+      : `; omitted ${countOf(leftOut.size, "item")}, such as ${first[0]}: ${first[1]}`;
+  return { lines, note: printable(`has ${told} operations of ${caseName}${missing}`) };
 }
 
-function written(io: Io, out: string, lines: Iterable<string>): string {
+function writeExport(io: Io, out: string, lines: Iterable<string>): string {
   const file = resolve(io.directory, out);
   try {
     replaceFile(file, lines);
   } catch (error) {
-    throw new UsageError(`cannot write ${shown(io, file)}: ${systemReason(error)}`);
+    throw new UsageError(`cannot write ${displayPath(io, file)}: ${describeSystemError(error)}`);
   }
-  return shown(io, file);
+  return displayPath(io, file);
 }

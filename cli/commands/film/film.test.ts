@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-test("a film is a page of its own, and its steps are told in the terminal", async (t) => {
-  const { type, directory } = desk(t);
+test("an animation is written as a standalone page, and its steps are printed", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, out } = await type("film", "all-well", "--seed", "7");
   t.is(code, 0);
   t.regex(
@@ -18,8 +18,8 @@ test("a film is a page of its own, and its steps are told in the terminal", asyn
   t.is(readFileSync(join(directory, "again.html"), "utf8"), page);
 });
 
-test("a case that there is not is refused, and nothing is written", async (t) => {
-  const { type, directory } = desk(t);
+test("an unknown case is rejected, and no file is written", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, err } = await type("film", "all-well", "--seed", "7", "--case", "dynamo");
   t.is(code, 254);
   t.is(err, 'quorate: no case "dynamo" in all-well: did you mean dynamodb?\n');

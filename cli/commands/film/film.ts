@@ -1,22 +1,22 @@
 import { resolve } from "node:path";
 import { lengthText } from "../../../properties/number-text.ts";
-import { filmPage } from "../../../reports/film/film-page.ts";
-import { mostTelling, type ToFilm } from "../../../reports/film/film-section.ts";
+import { renderAnimationPage } from "../../../reports/film/film-page.ts";
+import { type AnimationInput, chooseBestAnimation } from "../../../reports/film/film-section.ts";
 import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { checkChanges, collect, parseChanges } from "../../options/settings.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
-import { shown } from "../../run-store/store.ts";
+import { displayPath } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
-import { progressOn } from "../../terminal/progress.ts";
+import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
 
 interface Flags {
@@ -26,17 +26,20 @@ interface Flags {
   readonly out?: string;
 }
 
-/** `quorate film`: the steps that matter most in a run, for a class or a meeting. */
-export const filmCommand: CommandFile = (io, done) =>
-  command(io, "film", "write a film of a run, step by step, to be shown full screen")
-    .argument("<scenario>", "a name that `quorate list` shows, or a file of yours")
-    .option("--seed <n>", "a number or a commit hash; default $QUORATE_SEED, else random")
-    .option("--case <name>", "the case to film; default the one with most to tell")
+/** `quorate film`: writes an animation of the key steps of a run, for a class or a presentation. */
+export const filmCommand: CommandFactory = (io, done) =>
+  createCommand(io, "film", "write a step-by-step, full-screen animation of a run")
+    .argument("<scenario>", "a scenario name from `quorate list`, or a scenario file")
+    .option(
+      "--seed <n>",
+      "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
+    )
+    .option("--case <name>", "the case to animate; default the most eventful one")
     .option("--set <name=value>", "change a setting; may be repeated", collect)
-    .option("--out <file>", "write the page there; default <scenario>-film.html")
+    .option("--out <file>", "write the page to this file; default <scenario>-film.html")
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate film leader-crash --seed 7",
         get: [
           "How storage-c took over from storage-a",
@@ -52,14 +55,14 @@ export const filmCommand: CommandFile = (io, done) =>
       checkChanges(scenario, changes);
       const { seed } = chooseSeed(io, flags.seed);
       const output = run(io, scenario, { seed, changes });
-      const chosen = filmIn(output, scenario, flags.case);
+      const chosen = selectAnimation(output, scenario, flags.case);
       const file = resolve(io.directory, flags.out ?? `${scenario.name}-film.html`);
-      replaceFile(file, [filmPage(output.recording, chosen)]);
+      replaceFile(file, [renderAnimationPage(output.recording, chosen)]);
       const { title, steps } = chosen.film;
       const lines = [
         title,
         ...steps.map((step, index) => `${index + 1}  ${step.name}: ${step.text}`),
-        `film: ${shown(io, file)}`,
+        `film: ${displayPath(io, file)}`,
       ];
       io.out.write(lines.map((line) => `${printable(line)}\n`).join(""));
       done(exitCode.holds);
@@ -68,12 +71,12 @@ export const filmCommand: CommandFile = (io, done) =>
 function run(
   io: Io,
   scenario: Scenario,
-  asked: { readonly seed: number; readonly changes: Readonly<Record<string, string>> },
+  options: { readonly seed: number; readonly changes: Readonly<Record<string, string>> },
 ): RunOutput {
-  const progress = progressOn(io, true);
+  const progress = createProgress(io, true);
   try {
     return runScenario(scenario, {
-      ...asked,
+      ...options,
       mode: "fast",
       record: true,
       scratch: scratchFile(),
@@ -81,21 +84,27 @@ function run(
         progress.show(() => `${lengthText(virtualTime)} of ${lengthText(until)}`),
     });
   } catch (error) {
-    throw new OwnCrash(error, `npx quorate film ${scenario.name} --seed ${asked.seed}`);
+    throw new OwnCrash(error, `npx quorate film ${scenario.name} --seed ${options.seed}`);
   } finally {
     progress.done();
   }
 }
 
-function filmIn({ recording }: RunOutput, { name }: Scenario, wanted: string | undefined): ToFilm {
+function selectAnimation(
+  { recording }: RunOutput,
+  { name }: Scenario,
+  caseName: string | undefined,
+): AnimationInput {
   const { cases } = recording;
   const names = cases.map(({ result }) => result.name);
-  if (wanted !== undefined && !names.includes(wanted)) {
-    throw new UsageError(`no case "${wanted}" in ${name}${didYouMean(wanted, names)}`);
+  if (caseName !== undefined && !names.includes(caseName)) {
+    throw new UsageError(`unknown case "${caseName}" in ${name}${didYouMean(caseName, names)}`);
   }
-  const film = mostTelling(cases.filter(({ result }) => [undefined, result.name].includes(wanted)));
+  const film = chooseBestAnimation(
+    cases.filter(({ result }) => [undefined, result.name].includes(caseName)),
+  );
   if (film !== undefined) return film;
   throw new UsageError(
-    `nothing in ${name} makes a film: expected a scenario whose clients ask for items`,
+    `${name} has nothing to animate: expected a scenario in which clients read or write items`,
   );
 }

@@ -5,8 +5,13 @@ import {
 import { fuzzGenerators } from "../../../scenarios/engine/fuzz/databases.ts";
 import { fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { nearest } from "../../../sim/parts/nearest.ts";
-import { exportedBy, importOwn, loadOwn, validateOwn } from "../../catalog/user-scenario/load.ts";
+import { findNearestName } from "../../../sim/parts/nearest.ts";
+import {
+  getDefaultExport,
+  importUserModule,
+  loadUserScenario,
+  validateUserScenario,
+} from "../../catalog/user-scenario/load.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { UsageError } from "../../usage-error.ts";
 
@@ -21,12 +26,14 @@ export async function findFuzzScenario(
 ): Promise<Scenario> {
   if (isFile(target) && directory !== undefined) {
     const custom = await loadTarget(directory, target);
-    return validateOwn(directory, target, () => fuzzScenario(target, customGenerator(custom)));
+    return validateUserScenario(directory, target, () =>
+      fuzzScenario(target, customGenerator(custom)),
+    );
   }
   const generator = fuzzGenerators.get(target);
   if (generator !== undefined) return fuzzScenario(target, generator);
   const names = [...fuzzGenerators.keys()];
-  const near = nearest(target, names);
+  const near = findNearestName(target, names);
   const hint =
     near === undefined
       ? `expected ${names.join(", ")} or a protocol file (.mjs, .js or .ts)`
@@ -36,17 +43,17 @@ export async function findFuzzScenario(
 
 /** The default export, or else the only protocol that the file exports by name. */
 async function loadTarget(directory: string, path: string): Promise<CustomTarget> {
-  const module = await importOwn(directory, path);
+  const module = await importUserModule(directory, path);
   const protocols = Object.values(module).filter(isProtocol);
-  const exported = exportedBy(module) ?? (protocols.length === 1 ? protocols[0] : undefined);
+  const exported = getDefaultExport(module) ?? (protocols.length === 1 ? protocols[0] : undefined);
   if (exported === undefined) {
     throw new UsageError(
-      `${path} has no default export: expected a protocol, a scenario or a function that draws runs`,
+      `${path} has no default export: expected a protocol, a scenario or a function that generates runs`,
     );
   }
   return typeof exported === "function" || isProtocol(exported)
     ? (exported as CustomTarget)
-    : loadOwn(directory, path);
+    : loadUserScenario(directory, path);
 }
 
 const isProtocol = (value: unknown): boolean =>

@@ -2,15 +2,15 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
-import { protocolStart } from "../new/protocol-template.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { protocolTemplate } from "../new/protocol-template.ts";
 
-const starter = protocolStart("store");
+const starter = protocolTemplate("store");
 
 function project(t: ExecutionContext, code: string) {
   const { directory } = consumer(t);
   writeFileSync(join(directory, "store.mjs"), code);
-  return desk(t).with({ directory });
+  return createTestCli(t).with({ directory });
 }
 
 const fuzzStore = ["fuzz", "./store.mjs", "--jobs", "1"];
@@ -87,7 +87,7 @@ test("bad input is rejected with its cause", async (t) => {
     ["run fuzz:dynamo --for 1s", /draws its own machines/],
   ];
   for (const [line, message] of cases) {
-    const { code, err } = await desk(t).type(...line.split(" "));
+    const { code, err } = await createTestCli(t).type(...line.split(" "));
     t.is(code, 254, line);
     t.regex(err, message);
   }
@@ -141,7 +141,7 @@ test("a response that is sent before the flush is found", async (t) => {
 });
 
 test("the header of a generated run shows the settings of its own seed", async (t) => {
-  const { type } = desk(t);
+  const { type } = createTestCli(t);
   const readSettings = async (...flags: readonly string[]) => {
     const { out } = await type("run", "fuzz:mongodb", "--max-events", "10", ...flags);
     return out.split("\n\n")[0]!.match(/\S+=\S+/g);

@@ -1,6 +1,6 @@
 import { Option } from "commander";
 import { databaseNames } from "../../../scenarios/systems/databases.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runSweep } from "../sweep/run-sweep.ts";
@@ -16,8 +16,8 @@ interface FuzzFlags extends SweepFlags {
 }
 
 /** `quorate fuzz`: a sweep of a scenario that is generated anew for each seed. */
-export const fuzzCommand: CommandFile = (io, done) => {
-  const fuzz = command(
+export const fuzzCommand: CommandFactory = (io, done) => {
+  const fuzz = createCommand(
     io,
     "fuzz",
     "search for bugs with random configurations, workloads and faults",
@@ -43,7 +43,7 @@ export const fuzzCommand: CommandFile = (io, done) => {
   return withAdvancedSearchFlags(withSearchFlags(fuzz))
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate fuzz cassandra --seeds 1..5 --jobs 1",
         get: ["…", "verdict: holds — no check failed in any of 5 runs."],
       }),

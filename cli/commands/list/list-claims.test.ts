@@ -1,12 +1,12 @@
 import test from "ava";
 import { claims } from "../../../scenarios/catalog/claims.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import type { ListedClaim } from "./list-claims.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("claims are listed under their groups, with the scenarios that show them", async (t) => {
-  const { code, out, err } = await desk(t).type("list", "--claims");
+test("claims are listed by group, with the scenarios that demonstrate them", async (t) => {
+  const { code, out, err } = await createTestCli(t).type("list", "--claims");
   t.is(code, 0);
   t.is(err, "");
   t.true(out.startsWith("W   write path\nW1  "));
@@ -19,8 +19,8 @@ test("claims are listed under their groups, with the scenarios that show them", 
   for (const line of out.split("\n")) t.true(line.length <= 100, line);
 });
 
-test("JSON lists the same claims", async (t) => {
-  const { out } = await desk(t).type("list", "--claims", "--json");
+test("--json lists the same claims", async (t) => {
+  const { out } = await createTestCli(t).type("list", "--claims", "--json");
   const listed: readonly ListedClaim[] = JSON.parse(out);
   t.deepEqual(
     listed.map(({ id }) => id),
@@ -37,8 +37,8 @@ test("JSON lists the same claims", async (t) => {
   );
 });
 
-test("every claim that a scenario names is in the table, and every figure is for one of them", async (t) => {
-  const { out } = await desk(t).with({ scenarios }).type("list", "--json");
+test("every claim that a scenario names is in the table, and every metric belongs to one of its claims", async (t) => {
+  const { out } = await createTestCli(t).with({ scenarios }).type("list", "--json");
   const listed: readonly {
     readonly name: string;
     readonly claims: readonly string[];

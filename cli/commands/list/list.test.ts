@@ -1,9 +1,9 @@
 import test from "ava";
 import { scenarioNames } from "../../../scenarios/baselines/scenario-names.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-test("every scenario is listed with its question, a line each where there is room", async (t) => {
-  const { code, out, err } = await desk(t).type("list");
+test("every scenario is listed with its question, on one line if it fits", async (t) => {
+  const { code, out, err } = await createTestCli(t).type("list");
   t.is(code, 0);
   t.is(err, "");
   const lines = out.split("\n");
@@ -12,8 +12,8 @@ test("every scenario is listed with its question, a line each where there is roo
   t.regex(out, /\n7 scenarios; .*`quorate run NAME` runs one\n$/);
 });
 
-test("a word finds the scenarios that have it, with their cases and all that must break", async (t) => {
-  const { out } = await desk(t).type("list", "Heartbeat");
+test("a search shows the matching scenarios with their cases and expected failures", async (t) => {
+  const { out } = await createTestCli(t).type("list", "Heartbeat");
   t.is(
     out,
     [
@@ -31,15 +31,15 @@ test("a word finds the scenarios that have it, with their cases and all that mus
   );
 });
 
-test("a word that no scenario has is refused", async (t) => {
-  const { code, out, err } = await desk(t).type("list", "two-cases", "cassandra");
+test("a search with no matches is rejected", async (t) => {
+  const { code, out, err } = await createTestCli(t).type("list", "two-cases", "cassandra");
   t.is(code, 254);
   t.is(out, "");
   t.regex(err, /^quorate: no scenario has "two-cases cassandra": expected words such as .*\n$/);
 });
 
-test("JSON lists the same", async (t) => {
-  const { out } = await desk(t).type("list", "--json");
+test("--json lists the same scenarios", async (t) => {
+  const { out } = await createTestCli(t).type("list", "--json");
   const listed = JSON.parse(out) as readonly { readonly name: string }[];
   t.deepEqual(
     listed.map(({ name }) => name),
@@ -72,9 +72,9 @@ test("JSON lists the same", async (t) => {
   } as object as (typeof listed)[number]);
 });
 
-test("every file of a scenario is found in the folder of scenarios", async (t) => {
+test("every scenario file in the catalog folder is found", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
-  const { out } = await desk(t).with({ scenarios }).type("list", "--json");
+  const { out } = await createTestCli(t).with({ scenarios }).type("list", "--json");
   t.deepEqual(
     (JSON.parse(out) as readonly { readonly name: string }[]).map(({ name }) => name),
     scenarioNames,

@@ -3,15 +3,22 @@ import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { claims as allClaims } from "../../../scenarios/catalog/claims.ts";
 import { type Topic, topics } from "../../../scenarios/catalog/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
-import { listedScenarios } from "../../catalog/scenario-index.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { readScenarioIndex } from "../../catalog/scenario-index.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { printableJson } from "../../terminal/printable.ts";
-import { type Cell, drawn, indented, paintFor, table, widthOf } from "../../terminal/terminal.ts";
+import {
+  type Cell,
+  createPaint,
+  getOutputWidth,
+  indented,
+  renderColumns,
+  table,
+} from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
-import { claimsList, listedClaims } from "./list-claims.ts";
-import { speaksOf } from "./search-words.ts";
+import { listClaims, renderClaimsList } from "./list-claims.ts";
+import { matchesSearchWord } from "./search-words.ts";
 
 interface Flags {
   readonly claims?: true;
@@ -19,17 +26,20 @@ interface Flags {
   readonly color: boolean;
 }
 
-/** `quorate list`: every scenario with the question it answers, or all about a few of them. */
-export const listCommand: CommandFile = (io, done) =>
-  command(io, "list", "show every scenario and the question it answers")
-    .argument("[words...]", "show all about the scenarios that have these words")
+/**
+ * `quorate list`: lists every scenario with the question it answers, or shows details of the
+ * scenarios that match a search.
+ */
+export const listCommand: CommandFactory = (io, done) =>
+  createCommand(io, "list", "list every scenario and the question it answers")
+    .argument("[words...]", "show details of the scenarios that match these words")
     .usage("[options] [words...]")
-    .option("--claims", "show every claim and the scenarios that show it")
-    .option("--json", "one JSON document in place of the text")
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
+    .option("--claims", "list every claim and the scenarios that demonstrate it")
+    .option("--json", "print one JSON document instead of text")
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate list",
           get: ["…", "leader-crash …  The leader's machine dies: who takes over, when, …", "…"],
@@ -49,34 +59,41 @@ export const listCommand: CommandFile = (io, done) =>
       ),
     )
     .action(async (words: readonly string[], flags: Flags) => {
-      const scenarios = await listedScenarios(io);
+      const scenarios = await readScenarioIndex(io);
       if (flags.claims && words.length > 0) {
-        throw new UsageError(`--claims lists all claims: expected no "${words[0]}" beside it`);
+        throw new UsageError(
+          `unexpected argument "${words[0]}": --claims lists all claims and takes no search words`,
+        );
       }
       io.out.write(
-        flags.claims ? claimsAs(io, flags, scenarios) : scenariosAs(io, flags, scenarios, words),
+        flags.claims
+          ? formatClaims(io, flags, scenarios)
+          : formatScenarios(io, flags, scenarios, words),
       );
       done(exitCode.holds);
     });
 
-function claimsAs(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
-  if (flags.json) return `${printableJson(listedClaims(scenarios), 2)}\n`;
-  return claimsList(scenarios, paintFor(io.out, io, flags.color), widthOf(io.out));
+function formatClaims(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
+  if (flags.json) return `${printableJson(listClaims(scenarios), 2)}\n`;
+  return renderClaimsList(scenarios, createPaint(io.out, io, flags.color), getOutputWidth(io.out));
 }
 
-function scenariosAs(
+function formatScenarios(
   io: Io,
   flags: Flags,
   scenarios: readonly ListedScenario[],
   words: readonly string[],
 ): string {
-  const found = about(scenarios, words);
+  const found = searchScenarios(scenarios, words);
   if (flags.json) return `${printableJson(found, 2)}\n`;
-  return words.length === 0 ? questions(io, flags, found) : inFull(io, flags, found);
+  return words.length === 0 ? renderOverview(io, flags, found) : renderDetails(io, flags, found);
 }
 
-/** Those that speak of every word, or of all of them as one term; a whole name stands for itself. */
-function about(
+/**
+ * Returns the scenarios that match every word, or all the words as one phrase. An exact name
+ * matches only that scenario.
+ */
+function searchScenarios(
   scenarios: readonly ListedScenario[],
   words: readonly string[],
 ): readonly ListedScenario[] {
@@ -85,16 +102,19 @@ function about(
   );
   if (named.length > 0) return named;
   const found = scenarios.filter((scenario) => {
-    const text = textOf(scenario);
-    return words.every((word) => speaksOf(text, word)) || speaksOf(text, words.join(" "));
+    const text = buildSearchText(scenario);
+    return (
+      words.every((word) => matchesSearchWord(text, word)) ||
+      matchesSearchWord(text, words.join(" "))
+    );
   });
   if (found.length > 0) return found;
   throw new UsageError(
-    `no scenario has "${words.join(" ")}": expected words such as index or zone, or none to see all ${scenarios.length}`,
+    `no scenario matches "${words.join(" ")}": try a word such as index or zone, or omit the words to list all ${scenarios.length}`,
   );
 }
 
-const textOf = ({ name, topic, question, claims, cases }: ListedScenario): string =>
+const buildSearchText = ({ name, topic, question, claims, cases }: ListedScenario): string =>
   [
     name,
     topic === null ? "" : topics[topic],
@@ -103,26 +123,29 @@ const textOf = ({ name, topic, question, claims, cases }: ListedScenario): strin
     ...cases,
   ].join("\n");
 
-/** A line or two each, under what they are about: what there is to choose from. */
-function questions(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
-  const paint = paintFor(io.out, io, flags.color);
+/** Renders each scenario's name and question, grouped by topic. */
+function renderOverview(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
+  const paint = createPaint(io.out, io, flags.color);
   const rows = ([...Object.keys(topics), null] as readonly (Topic | null)[]).flatMap((topic) => {
-    const under = scenarios.filter((each) => each.topic === topic);
-    const lines: readonly (readonly Cell[])[] = under.map(({ name, question }) => [
+    const topicScenarios = scenarios.filter((each) => each.topic === topic);
+    const lines: readonly (readonly Cell[])[] = topicScenarios.map(({ name, question }) => [
       { text: name, paint: paint.bold },
       { text: question },
     ]);
-    if (topic === null || under.length === 0) return lines;
+    if (topic === null || topicScenarios.length === 0) return lines;
     return [[{ text: "" }], [{ text: topics[topic], paint: paint.dim }], ...lines];
   });
-  const first = Math.max(...scenarios.map(({ name }) => name.length)) + 2;
-  const drawnRows = drawn(rows, [first, Math.max(20, widthOf(io.out) - first)]).trimStart();
-  const more = `${countOf(scenarios.length, "scenario")}; \`quorate list WORD\` says more of some, \`quorate run NAME\` runs one`;
-  return `${drawnRows}\n${table([[{ text: more }]], widthOf(io.out))}`;
+  const nameWidth = Math.max(...scenarios.map(({ name }) => name.length)) + 2;
+  const drawnRows = renderColumns(rows, [
+    nameWidth,
+    Math.max(20, getOutputWidth(io.out) - nameWidth),
+  ]).trimStart();
+  const footer = `${countOf(scenarios.length, "scenario")}; \`quorate list WORD\` searches and shows details, \`quorate run NAME\` runs one`;
+  return `${drawnRows}\n${table([[{ text: footer }]], getOutputWidth(io.out))}`;
 }
 
-function inFull(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
-  const paint = paintFor(io.out, io, flags.color);
+function renderDetails(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
+  const paint = createPaint(io.out, io, flags.color);
   const blocks = scenarios.map((scenario) => {
     const { name, question, claims, cases, counterRuns, source } = scenario;
     const broken = new Set(counterRuns.map((each) => `${each.case}: ${each.property}`));
@@ -130,12 +153,12 @@ function inFull(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): str
       ["question", question],
       ["cases", cases],
       ["claims", claims.join(", ")],
-      ["must break", [...broken]],
+      ["expected to fail", [...broken]],
       ["source", source],
     ];
-    const said = rows.filter(([, value]) => value.length > 0);
-    const cells = said.map(([head, text]) => [{ text: head }, { text }]);
-    return `${paint.bold(name)}\n${indented(table(cells, widthOf(io.out) - 2))}`;
+    const nonEmptyRows = rows.filter(([, value]) => value.length > 0);
+    const cells = nonEmptyRows.map(([head, text]) => [{ text: head }, { text }]);
+    return `${paint.bold(name)}\n${indented(table(cells, getOutputWidth(io.out) - 2))}`;
   });
   return `${blocks.join("\n")}\n\`quorate run ${scenarios[0]!.name}\` runs ${scenarios.length === 1 ? "it" : "the first"}\n`;
 }

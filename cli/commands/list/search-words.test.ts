@@ -1,12 +1,12 @@
 import test from "ava";
 import { topics } from "../../../scenarios/catalog/topics.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import { commands } from "../../commands.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-/** What people type, and a scenario that must be among those found. */
-const typed: readonly (readonly [words: string, scenario: string])[] = [
+/** Typical searches, each with a scenario that must be among the results. */
+const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["GSI", "index-lag"],
   ["global secondary index", "index-lag"],
   ["throttling", "hot-partition"],
@@ -33,26 +33,26 @@ const typed: readonly (readonly [words: string, scenario: string])[] = [
   ["minority-cut", "network-partition"],
 ];
 
-test("scenarios are found by the words that people type [long]", async (t) => {
+test("typical search terms find the expected scenarios [long]", async (t) => {
   const names = async (...words: readonly string[]) => {
-    const { out } = await desk(t)
+    const { out } = await createTestCli(t)
       .with({ scenarios })
       .type("list", "--json", ...words);
     return (JSON.parse(out) as readonly { readonly name: string }[]).map(({ name }) => name);
   };
   const all = await names();
-  for (const [words, scenario] of typed) {
+  for (const [words, scenario] of searches) {
     const found = await names(...words.split(" "));
     t.true(found.includes(scenario), `${words} finds ${found.join(", ")}`);
     t.true(found.length < all.length / 2, `${words} finds nearly all: ${found.length}`);
   }
 });
 
-test("every shipped scenario has a topic, and stands under it [long]", async (t) => {
-  const { out } = await desk(t).with({ scenarios }).type("list");
+test("every built-in scenario has a topic and is listed under it [long]", async (t) => {
+  const { out } = await createTestCli(t).with({ scenarios }).type("list");
   for (const title of Object.values(topics))
     t.true(out.includes(`\n${title}\n`) || out.startsWith(title));
-  const { out: json } = await desk(t).with({ scenarios }).type("list", "--json");
+  const { out: json } = await createTestCli(t).with({ scenarios }).type("list", "--json");
   const listed = JSON.parse(json) as readonly { readonly name: string; readonly topic: unknown }[];
   t.deepEqual(
     listed.filter(({ topic }) => topic === null),
@@ -60,8 +60,8 @@ test("every shipped scenario has a topic, and stands under it [long]", async (t)
   );
 });
 
-test("the help of the program says of each command what its own help says", async (t) => {
-  const { out } = await desk(t).type("--help");
+test("each command has the same summary in the main help and in its own help", async (t) => {
+  const { out } = await createTestCli(t).type("--help");
   for (const { name, summary, load } of commands) {
     const own = (await load())(undefined as never, () => {});
     t.is(own.name(), name);

@@ -1,5 +1,8 @@
-/** Words that mean the same to those who look for a scenario: who types one finds the others. */
-const sameWords: readonly (readonly string[])[] = [
+/**
+ * Synonym groups for the scenario search. A search for one term also matches the others in its
+ * group.
+ */
+const synonymGroups: readonly (readonly string[])[] = [
   ["gsi", "global index", "global secondary index", "secondary index"],
   ["lsi", "local index", "local secondary index", "index in the table's own partitions"],
   ["throttl", "refused", "limit of", "partition's limit", "than was bought", "its previous peak"],
@@ -27,19 +30,22 @@ const sameWords: readonly (readonly string[])[] = [
   ["lost update", "optimistic locking", "increment lost", "conditional"],
 ];
 
-/** Whether a text speaks of a word, in its own spelling or another; case, "-" and spaces do not matter. */
-export function speaksOf(text: string, word: string): boolean {
-  const [asked, said] = [plain(word), plain(text)];
-  if (said.includes(asked)) return true;
-  return sameWords.some(
+/** True if the text contains the word or a synonym. Ignores case, hyphens and spaces. */
+export function matchesSearchWord(text: string, word: string): boolean {
+  const [query, normalizedText] = [normalize(word), normalize(text)];
+  if (normalizedText.includes(query)) return true;
+  return synonymGroups.some(
     (group) =>
-      group.some((each) => isForm(asked, plain(each))) &&
-      group.some((each) => said.includes(plain(each))),
+      group.some((each) => isForm(query, normalize(each))) &&
+      group.some((each) => normalizedText.includes(normalize(each))),
   );
 }
 
-/** "throttling" and "throttled" are forms of "throttl"; of short words only the word itself, or its plural. */
-const isForm = (asked: string, stem: string): boolean =>
-  asked === stem || asked === `${stem}s` || (stem.length > 4 && asked.startsWith(stem));
+/**
+ * True if the word is a form of the stem, as "throttling" and "throttled" are of "throttl". A short
+ * stem matches only itself and its plural.
+ */
+const isForm = (query: string, stem: string): boolean =>
+  query === stem || query === `${stem}s` || (stem.length > 4 && query.startsWith(stem));
 
-const plain = (text: string): string => text.toLowerCase().replaceAll(/[\s-]+/g, "");
+const normalize = (text: string): string => text.toLowerCase().replaceAll(/[\s-]+/g, "");

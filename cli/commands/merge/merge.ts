@@ -1,12 +1,16 @@
 import { resolve } from "node:path";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { printableJson } from "../../terminal/printable.ts";
-import { paintFor, widthOf } from "../../terminal/terminal.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { mergeResults } from "../sweep/merge-results.ts";
 import { readResults, writeResults } from "../sweep/results-file.ts";
-import { closingLines, groupList, scenarioTable } from "../sweep/screen-text.ts";
-import { summaryOf, sweepExitCode } from "../sweep/summary.ts";
+import { summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
+import {
+  renderFailureGroups,
+  renderScenarioTable,
+  renderSweepVerdict,
+} from "../sweep/terminal-output.ts";
 
 interface Flags {
   readonly out?: string;
@@ -15,18 +19,18 @@ interface Flags {
   readonly color: boolean;
 }
 
-/** `quorate merge`: the parts of a sweep, judged apart, as one. */
-export const mergeCommand: CommandFile = (io, done) =>
-  command(io, "merge", "combine the results of a sweep that ran in shards")
-    .argument("<files...>", "results.jsonl of each shard")
+/** `quorate merge`: combines the results of a sweep's shards. */
+export const mergeCommand: CommandFactory = (io, done) =>
+  createCommand(io, "merge", "combine the results of a sweep that ran in shards")
+    .argument("<files...>", "the results.jsonl of each shard")
     .usage("[options] <file>...")
-    .option("--out <file>", "write the whole there: the file that one sweep would have written")
-    .option("--json", "one JSON document on standard output and nothing else")
-    .option("--quiet", "the verdict alone")
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
+    .option("--out <file>", "write the merged results to this file, as an unsharded sweep would")
+    .option("--json", "print only one JSON document on standard output")
+    .option("--quiet", "print only the verdict")
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate sweep leader-crash --seeds 1..4 --for 1s --jobs 1 --shard 1/2 --out one --quiet",
           get: ["…"],
@@ -49,17 +53,17 @@ export const mergeCommand: CommandFile = (io, done) =>
         try {
           writeResults(resolve(io.directory, flags.out), merged);
         } catch (error) {
-          throw new UsageError(`cannot write ${flags.out}: ${systemReason(error)}`);
+          throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }
       }
-      const summary = summaryOf(merged.head, merged.lines);
-      const paint = paintFor(io.out, io, flags.color);
+      const summary = summarizeSweep(merged.head, merged.lines);
+      const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
       if (!flags.json && !flags.quiet) {
         io.out.write(
-          `${scenarioTable(summary, paint, widthOf(io.out))}${groupList(summary, paint)}\n`,
+          `${renderScenarioTable(summary, paint, getOutputWidth(io.out))}${renderFailureGroups(summary, paint)}\n`,
         );
       }
-      if (!flags.json) io.out.write(closingLines(summary, paint));
+      if (!flags.json) io.out.write(renderSweepVerdict(summary, paint));
       done(sweepExitCode(summary));
     });

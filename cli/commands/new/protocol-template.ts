@@ -1,5 +1,8 @@
-/** The file that `quorate new protocol` writes: a whole protocol, as small as it can be, and a scenario. */
-export const protocolStart = (name: string): string => `import { pathToFileURL } from "node:url";
+/**
+ * Returns the file that `quorate new protocol` writes: a minimal but complete protocol, and a
+ * scenario for it.
+ */
+export const protocolTemplate = (name: string): string => `import { pathToFileURL } from "node:url";
 import {
   acknowledgedWritesSurvive,
   answer,
@@ -21,12 +24,12 @@ import { crash } from "quorate/sim/faults/crash";
 // The network may deliver a request twice. The second copy gets the first response.
 const applyOnce = (state, request) => (state.responses[request.request] ??= answer(state, request));
 
-// A role is what runs on a machine. It is told events, changes its state, and asks for effects: nothing
-// else reaches the network, the disk or a clock. State, messages and records are plain data.
+// A role runs on a machine. It handles events, updates its state and requests effects, which are its
+// only access to the network, the disk and timers. State, messages and records are plain data.
 const store = {
   name: "store",
 
-  // At the first start and after every crash: the state from what the disk kept.
+  // Rebuilds the state from the disk, at the first start and after every crash.
   start(_self, _setup, disk, _at, _effects) {
     const state = { ...emptyStore(), responses: {} };
     for (const { request } of disk.records) applyOnce(state, request);
@@ -42,14 +45,14 @@ const store = {
       if (isWrite) effects.persist({ client: event.from, request }, request.bytes);
       else effects.send(event.from, answer(state, request));
     } else if (event.kind === "persisted") {
-      // Only now: a crash could still have taken the write back.
+      // Respond only once the write is durable. Until then, a crash could lose it.
       const { client, request } = event.record;
       effects.send(client, applyOnce(state, request));
     }
   },
 };
 
-// Which role runs where, and whom the clients of each zone ask.
+// Places roles on machines, and sets the address that each zone's clients send requests to.
 export const system = protocol({
   name: ${JSON.stringify(name)},
   deploy: ({ zones }) => ({
@@ -59,7 +62,7 @@ export const system = protocol({
   }),
 });
 
-// Machines in zones, a load, what goes wrong, and what must hold all the same.
+// A scenario defines the topology, the workload, the faults and the properties that must hold.
 export default scenario({
   name: ${JSON.stringify(name)},
   question: "Does the store keep its writes when its machine crashes?",
@@ -77,7 +80,7 @@ export default scenario({
   cases: [{ system, expect: [holds(linearizable), holds(acknowledgedWritesSurvive)] }],
 });
 
-// \`node FILE\` asks of the protocol what is asked of every one.
+// \`node FILE\` runs the conformance tests that every protocol must pass.
 if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
   for (const { verdict, name, reason } of conformanceOf(system)) {
     console.log(\`\${verdict}: \${name}: \${reason}\`);

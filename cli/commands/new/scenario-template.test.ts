@@ -1,14 +1,14 @@
-/** What `quorate new scenario` writes is treated like the scenarios that come with the package. */
+/** A file from `quorate new scenario` works like a built-in scenario. */
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 async function begun(t: ExecutionContext, file: string) {
   const { directory } = consumer(t);
-  const { type } = desk(t).with({ directory });
+  const { type } = createTestCli(t).with({ directory });
   const made = await type("new", "scenario", file);
   t.is(made.code, 0, made.err);
   t.regex(made.out, new RegExp(`run it   npx quorate run \\./${file} --seed 1\n$`));
@@ -16,7 +16,7 @@ async function begun(t: ExecutionContext, file: string) {
 }
 
 for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
-  test(`a new scenario in ${file} runs, with a report`, async (t) => {
+  test(`a new scenario in ${file} runs and writes a report`, async (t) => {
     const { directory, type, path } = await begun(t, file);
     const { code, out, err } = await type("run", path, "--seed", "1", "--out", "here");
     t.is(code, 0, err + out);
@@ -25,7 +25,7 @@ for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
   });
 }
 
-test("it takes a log of the user's, flags of a load, and is swept and shrunk [long]", async (t) => {
+test("a new scenario accepts a request log and workload flags, and can be swept and shrunk [long]", async (t) => {
   const { directory, type, path } = await begun(t, "mine.mjs");
   const times = Array.from({ length: 60 }, (_, line) => `${line / 20},PutItem,key-${line % 7},500`);
   writeFileSync(join(directory, "log.csv"), ["time,operation,key,bytes", ...times, ""].join("\n"));
@@ -50,8 +50,8 @@ test("it takes a log of the user's, flags of a load, and is swept and shrunk [lo
   t.is(JSON.parse(readFileSync(join(directory, least), "utf8")).scenario, path, swept.out);
 });
 
-test("a name that Node would not read is refused", async (t) => {
-  const { code, err } = await desk(t).type("new", "scenario", "mine.txt");
+test("a file name that Node cannot load is rejected", async (t) => {
+  const { code, err } = await createTestCli(t).type("new", "scenario", "mine.txt");
   t.is(code, 254);
   t.is(
     err,

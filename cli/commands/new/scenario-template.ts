@@ -1,5 +1,8 @@
-/** The file that `quorate new scenario` writes: a table, a load, a failure, and what must hold, each explained. */
-export const scenarioStart = (name: string): string => `import {
+/**
+ * Returns the file that `quorate new scenario` writes: a commented scenario with a table, a
+ * workload, a fault and checks.
+ */
+export const scenarioTemplate = (name: string): string => `import {
   acknowledgedWritesSurvive,
   fleet,
   holds,
@@ -15,8 +18,8 @@ import { cut } from "quorate/sim/faults/cut";
 
 export default scenario({
   name: ${JSON.stringify(name)},
-  question: "Does the table keep its writes when a zone is cut off?",
-  // Where the question comes from, and claims of \`quorate list --claims\` that it tests.
+  question: "Does the table keep its writes when a network partition isolates a zone?",
+  // The source of the question, and the claims from \`quorate list --claims\` that it tests.
   source: "",
   claims: [],
 
@@ -26,8 +29,8 @@ export default scenario({
     ...region,
   },
 
-  // 100 requests a second of all clients together, at random times; three of ten write. The n-th most
-  // popular of 1,000 keys is asked for as often as n^-0.99 says.
+  // 100 requests per second in total, at random times; 30% are writes. The 1,000 keys follow a Zipf
+  // distribution: the nth most popular key is requested in proportion to n^-0.99.
   workload: openLoop({
     table: "orders",
     arrivals: poisson({ perSecond: 100 }),
@@ -37,20 +40,20 @@ export default scenario({
     attributes: [{ name: "state", values: zipf({ keys: 3, exponent: 0 }) }],
   }),
 
-  // Times count from the start. docs/faults.md has every fault; [] is a day on which nothing goes wrong.
+  // Times are relative to the start of the run. docs/faults.md lists every fault; use [] for none.
   faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(4) })],
   duration: seconds(6),
-  // What \`quorate sweep\` runs, unless it is told others.
+  // The default seeds for \`quorate sweep\`.
   seeds: { first: 1, count: 100 },
 
-  // Each case is a run of its own, on the same seed: other settings, or another system.
+  // Each case is a separate run with the same seed. Add cases to compare settings or systems.
   cases: [
     {
       system: fleet({
         tables: [
           {
             name: "orders",
-            // Or { mode: "provisioned", read: 100, write: 50 }: units a second.
+            // Or { mode: "provisioned", read: 100, write: 50 }, in RCU and WCU.
             capacity: { mode: "on-demand" },
             indexes: [{ name: "by-state", key: "state" }],
           },
@@ -58,7 +61,7 @@ export default scenario({
       }),
       expect: [
         holds(acknowledgedWritesSurvive),
-        // Without this a run in which nobody wrote would hold, too.
+        // Without this check, a run with no successful writes would also pass.
         reached("write-acknowledged", 50),
       ],
     },

@@ -2,11 +2,11 @@ import type { CaseRecording } from "../../../properties/result.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { CaseFingerprint } from "../../../scenarios/engine/runner/case-fingerprint.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";
-import type { CaseMark } from "../../run-store/run-file.ts";
+import type { StoredCase } from "../../run-store/run-file.ts";
 
 /** A stored case and its rerun. */
 export interface CasePair {
-  readonly stored: CaseMark;
+  readonly stored: StoredCase;
   readonly recording: CaseRecording;
   readonly trace: Trace;
   readonly fingerprint: CaseFingerprint;
@@ -21,7 +21,7 @@ export interface PairedCases {
 }
 
 /** Pairs cases by name. The remaining ones may have been renamed, and are paired in order. */
-export function pairCases(cases: readonly CaseMark[], output: RunOutput): PairedCases {
+export function pairCases(cases: readonly StoredCase[], output: RunOutput): PairedCases {
   const names = output.recording.cases.map(({ result }) => result.name);
   const unpaired = new Set(names.keys());
   const take = (matches: (index: number) => boolean): number | undefined => {

@@ -1,50 +1,54 @@
 import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
-import { firstDifference, recordInWords } from "../../../sim/kernel/trace/trace-text.ts";
+import { findFirstDifference, formatTraceRecord } from "../../../sim/kernel/trace/trace-text.ts";
 import { printable } from "../../terminal/printable.ts";
 
-/** Where two runs of one case part. */
-export interface Parting {
+/** The first point at which two runs of one case diverge. */
+export interface TraceDivergence {
   readonly case: string;
-  /** Number of the event, or of the event in whose handling it happened. */
+  /** The number of the event that differs, or of the event that was being handled. */
   readonly event: number | undefined;
-  /** Virtual, µs. */
+  /** Simulated time in microseconds. */
   readonly time: number | undefined;
-  /** What happened there, in words. */
+  /** A description of what happened at that point in each run. */
   readonly first: string;
   readonly second: string;
 }
 
-/** Undefined when both traces are the same. */
-export function partingOf(name: string, first: Trace, second: Trace): Parting | undefined {
-  const difference = firstDifference(first, second);
-  return difference && describeParting(name, difference.first, difference.second);
+/** Returns the first difference between two traces, or undefined if they are identical. */
+export function findDivergence(
+  name: string,
+  first: Trace,
+  second: Trace,
+): TraceDivergence | undefined {
+  const difference = findFirstDifference(first, second);
+  return difference && describeDivergence(name, difference.first, difference.second);
 }
 
 /** An undefined record means that its trace has ended. */
-export function describeParting(
+export function describeDivergence(
   name: string,
   first: TraceRecord | undefined,
   second: TraceRecord | undefined,
-): Parting {
-  const there = first ?? second;
+): TraceDivergence {
+  const record = first ?? second;
   return {
     case: name,
-    event: there?.event ?? there?.cause,
-    time: there?.time,
-    first: inWords(first),
-    second: inWords(second),
+    event: record?.event ?? record?.cause,
+    time: record?.time,
+    first: describeRecord(first),
+    second: describeRecord(second),
   };
 }
 
-/** "at event 17 of dynamodb (12.345 ms): recorded …, now …" */
-export function partingInWords(
-  { case: name, event, time, first, second }: Parting,
-  [one, other]: readonly [string, string],
+/** Formats a divergence, such as "at event 17 of dynamodb (12.345 ms): recorded …, now …". */
+export function formatDivergence(
+  { case: name, event, time, first, second }: TraceDivergence,
+  [firstLabel, secondLabel]: readonly [string, string],
 ): string {
   const number = event === undefined ? "before the first event" : `at event ${event}`;
   const when = time === undefined ? "" : ` (${(time / 1_000).toFixed(3)} ms)`;
-  return `${number} of ${name}${when}: ${one} "${first}", ${other} "${second}"`;
+  return `${number} of ${name}${when}: ${firstLabel} "${first}", ${secondLabel} "${second}"`;
 }
 
-const inWords = (record: TraceRecord | undefined): string =>
-  record === undefined ? "nothing: the run had ended" : printable(recordInWords(record));
+const describeRecord = (record: TraceRecord | undefined): string =>
+  record === undefined ? "the end of the run" : printable(formatTraceRecord(record));

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
-import { systemReason } from "../../usage-error.ts";
-import type { Parting } from "./difference.ts";
+import { describeSystemError } from "../../usage-error.ts";
+import type { TraceDivergence } from "./difference.ts";
 
 /** How a rerun compares with one file of a stored run. */
 export type FileComparison =
   | { readonly status: "same"; readonly remarks: readonly string[] }
-  | { readonly status: "different"; readonly difference: Parting }
+  | { readonly status: "different"; readonly difference: TraceDivergence }
   | { readonly status: "unavailable"; readonly reason: string };
 
 /** Calls `compare`, which throws if the file cannot be decoded. */
@@ -16,6 +16,6 @@ export function compareFile(path: string, compare: () => FileComparison): FileCo
   try {
     return compare();
   } catch (error) {
-    return { status: "unavailable", reason: `${name} is damaged (${systemReason(error)})` };
+    return { status: "unavailable", reason: `${name} is corrupt (${describeSystemError(error)})` };
   }
 }

@@ -1,7 +1,7 @@
 import { historyLines } from "../../../properties/export/history-lines.ts";
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
-import { linesIn } from "../../../sim/parts/lines.ts";
-import { textPieces } from "../../reading/text-file.ts";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { splitIntoLines } from "../../../sim/parts/lines.ts";
+import { readTextChunks } from "../../reading/text-file.ts";
 import type { CasePair } from "./case-pairs.ts";
 import { compareFile, type FileComparison } from "./file-comparison.ts";
 
@@ -41,11 +41,11 @@ export const compareHistories = (path: string, pairs: readonly CasePair[]): File
 
 function* readEntries(path: string): Generator<HistoryEntry> {
   let number = 0;
-  for (const lines of linesIn(textPieces(path))) {
+  for (const lines of splitIntoLines(readTextChunks(path))) {
     for (const line of lines) {
       number += 1;
       if (line.trim() === "") continue;
-      const entry = jsonIn(line);
+      const entry = tryParseJson(line);
       if (isObject(entry) && typeof entry.time === "number") yield entry;
       else throw new RangeError(`line ${number} is not a history entry`);
     }
@@ -81,9 +81,9 @@ function describeDifference(
       ? "the end of the history"
       : `r${entry.request} ${entry.type} ${entry.f} ${entry.key}, ${field} ${JSON.stringify(entry[field] ?? null)}`;
   const { case: name, time } = old;
-  const place = { case: String(name), event: undefined, time: Number(time) };
+  const location = { case: String(name), event: undefined, time: Number(time) };
   return {
     status: "different",
-    difference: { ...place, first: describe(old), second: describe(now) },
+    difference: { ...location, first: describe(old), second: describe(now) },
   };
 }

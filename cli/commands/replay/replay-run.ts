@@ -7,13 +7,13 @@ import { checkChanges } from "../../options/settings.ts";
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { replayCommand } from "../../run-store/replay-command.ts";
-import type { ReadRunFile, RunFile } from "../../run-store/run-file.ts";
-import { progressOn } from "../../terminal/progress.ts";
+import type { ParsedRunFile, RunFile } from "../../run-store/run-file.ts";
+import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
-import { optionsFor } from "../run/run-request.ts";
+import { createRunOptions } from "../run/run-request.ts";
 import { type PairedCases, pairCases } from "./case-pairs.ts";
-import type { Parting } from "./difference.ts";
+import type { TraceDivergence } from "./difference.ts";
 import { compareRun, type ReplayEvidence } from "./run-comparison.ts";
 import {
   describeVersionChange,
@@ -21,50 +21,58 @@ import {
   hasStateFingerprint,
 } from "./stored-version.ts";
 
-/** What a recorded run came to when it was run again. */
+/** The result of repeating a recorded run. */
 export interface Rerun {
   readonly output: RunOutput;
   readonly input: WorkloadInput | undefined;
 }
 
-/** How a run and its repetition compare: what `replay --json` prints. */
+/** The comparison of a recorded run with its rerun, as printed by `replay --json`. */
 export interface ReplayOutcome {
   readonly identical: boolean;
   readonly sentence: string;
   readonly scenario: string;
   readonly seed: number;
-  /** Fingerprints. */
+  /** The fingerprints of the recorded run (`recorded`) and the rerun (`now`). */
   readonly recorded: string;
   readonly now: string;
   readonly versions: { readonly recorded: string; readonly now: string };
   /** The evidence for `identical`. Event counts alone are weak evidence. */
   readonly compared: readonly ReplayEvidence[];
   /** The first event or response that differs, if the stored trace or history shows it. */
-  readonly difference: Parting | null;
-  /** What may explain it: an edited file, another version, a changed workload. */
+  readonly difference: TraceDivergence | null;
+  /**
+   * Possible explanations for a difference, such as an edited file, another version or a changed
+   * workload.
+   */
   readonly remarks: readonly string[];
 }
 
 /**
- * Runs what a run file says.
+ * Repeats the run that a run file describes.
  *
- * @param folder the run file's, where its workload may lie too
- * @throws UsageError for settings and workloads that do not exist
+ * @param folder the run file's folder, which may also contain its workload
+ * @throws UsageError if a setting or the workload does not exist
  */
 export function runAgain(
   io: Io,
   scenario: Scenario,
   run: RunFile,
   folder: string,
-  watched: boolean,
+  showProgress: boolean,
 ): Rerun {
-  if (run.cases.length === 0) throw new UsageError('the run is damaged: "cases" is empty');
+  if (run.cases.length === 0) throw new UsageError('the run file is corrupt: "cases" is empty');
   checkChanges(scenario, run.changes);
   const input =
     run.workload &&
-    chooseWorkload(io, pathOf(io, run.workload.from, folder), run.workload.scale, run.load);
-  const { options } = optionsFor({ asked: run, input }, run.seed, true);
-  const progress = progressOn(io, watched);
+    chooseWorkload(
+      io,
+      resolveWorkloadPath(io, run.workload.from, folder),
+      run.workload.scale,
+      run.load,
+    );
+  const { options } = createRunOptions({ asked: run, input }, run.seed, true);
+  const progress = createProgress(io, showProgress);
   try {
     const output = runScenario(scenario, {
       ...options,
@@ -79,16 +87,22 @@ export function runAgain(
   }
 }
 
-/** A workload's path is taken from where the user is, or else from where the run file is. */
-function pathOf(io: Io, from: string, folder: string): string {
+/**
+ * Resolves a workload path against the working directory, falling back to the run file's folder.
+ */
+function resolveWorkloadPath(io: Io, from: string, folder: string): string {
   const beside = resolve(folder, from);
   return !existsSync(resolve(io.directory, from)) && existsSync(beside) ? beside : from;
 }
 
-/** @param file path of the run file; the stored trace and history are in the same folder */
-export function compareWith(
+/**
+ * Compares a rerun with the recorded run.
+ *
+ * @param file the path of the run file; the stored trace and history are in the same folder
+ */
+export function compareWithRecording(
   file: string,
-  { run, edited }: ReadRunFile,
+  { run, edited }: ParsedRunFile,
   { output, input }: Rerun,
 ): ReplayOutcome {
   const { fingerprint, configHash } = output.recording.result;
@@ -97,7 +111,9 @@ export function compareWith(
     ...(edited ? ["the file has been edited since it was written"] : []),
     ...(sha256 === run.workload?.sha256
       ? []
-      : [`the workload ${run.workload?.from} has changed since: its SHA-256 is ${sha256}`]),
+      : [
+          `the workload ${run.workload?.from} has changed since the run was recorded: its SHA-256 is now ${sha256}`,
+        ]),
   ];
   const cases = pairCases(run.cases, output);
   const stored = { run, folder: dirname(file), hasChangedInput: inputChanges.length > 0 };
@@ -121,7 +137,7 @@ export function compareWith(
       ...(isVerified || run.configHash === configHash
         ? []
         : [
-            `the scenario has changed, or a setting was changed or added: their hash was ${run.configHash}, now ${configHash}`,
+            `the scenario or its settings have changed: the configuration hash was ${run.configHash} and is now ${configHash}`,
           ]),
     ],
   };

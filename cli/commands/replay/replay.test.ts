@@ -1,13 +1,17 @@
 import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { type Desk, desk, standingDesk } from "../../commands.test-helper.ts";
+import {
+  createPersistentTestCli,
+  createTestCli,
+  type TestCli,
+} from "../../commands.test-helper.ts";
 
 const words = ["run", "all-well", "--seed", "7", "--out", "run", "--quiet"];
 const recorded = new Map<string, Buffer>();
 
-test.before("one run is recorded for all", async (t) => {
-  const { directory, type } = standingDesk();
+test.before("record one run that all tests share", async (t) => {
+  const { directory, type } = createPersistentTestCli();
   t.is((await type(...words)).code, 0);
   for (const name of ["config.json", "trace.bin"]) {
     recorded.set(name, readFileSync(join(directory, "run", name)));
@@ -15,21 +19,24 @@ test.before("one run is recorded for all", async (t) => {
   rmSync(directory, { recursive: true });
 });
 
-/** A desk with what `replay` reads of a run of `all-well`, in the folder "run". */
-function recordedRun(t: Parameters<typeof desk>[0]): Desk {
-  const made = desk(t);
+/**
+ * Creates a test CLI whose folder "run" contains the files that `replay` reads from a run of
+ * `all-well`.
+ */
+function recordedRun(t: Parameters<typeof createTestCli>[0]): TestCli {
+  const made = createTestCli(t);
   mkdirSync(join(made.directory, "run"));
   for (const [name, bytes] of recorded) writeFileSync(join(made.directory, "run", name), bytes);
   return made;
 }
 
-function edit({ directory }: Desk, change: (text: string) => string): void {
+function edit({ directory }: TestCli, change: (text: string) => string): void {
   const file = join(directory, "run", "config.json");
   writeFileSync(file, change(readFileSync(file, "utf8")));
 }
 
-test("a run repeats exactly, from its file and from its folder", async (t) => {
-  const made = desk(t);
+test("a run replays exactly from its file and from its folder", async (t) => {
+  const made = createTestCli(t);
   await made.type(...words, "--set", "heartbeat=300ms");
   for (const path of ["run/config.json", "run"]) {
     const { code, out } = await made.type("replay", path);
@@ -39,7 +46,7 @@ test("a run repeats exactly, from its file and from its folder", async (t) => {
   }
 });
 
-test("a config.json that an editor has saved again is the same one", async (t) => {
+test("a config.json that an editor has re-saved replays identically", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`);
   const { code, out } = await made.type("replay", "run");
@@ -48,7 +55,7 @@ test("a config.json that an editor has saved again is the same one", async (t) =
   t.false(out.includes("note"));
 });
 
-test("JSON says the same", async (t) => {
+test("--json reports the same outcome", async (t) => {
   const made = recordedRun(t);
   const { out } = await made.type("replay", "run", "--json");
   const outcome = JSON.parse(out) as { readonly recorded: string; readonly now: string };
@@ -68,7 +75,7 @@ const edits: readonly (readonly [what: string, from: RegExp | string, to: string
 ];
 
 for (const [what, from, to] of edits) {
-  test(`an edited ${what} is found at the first event that differs`, async (t) => {
+  test(`an edited ${what} is detected at the first event that differs`, async (t) => {
     const made = recordedRun(t);
     edit(made, (text) => text.replace(from, to));
     const { code, out } = await made.type("replay", "run");
@@ -85,7 +92,7 @@ for (const [what, from, to] of edits) {
   });
 }
 
-test("an edited setting changes the hash of the configuration, and that is said", async (t) => {
+test("an edited setting is reported as a change of the configuration hash", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => text.replace('"changes": {}', '"changes": { "heartbeat": "300ms" }'));
   const { out } = await made.type("replay", "run");
@@ -95,7 +102,7 @@ test("an edited setting changes the hash of the configuration, and that is said"
   );
 });
 
-test("an edited fingerprint is told apart from a run that differs", async (t) => {
+test("an edited fingerprint is distinguished from a run that really differs", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => text.replaceAll(/"fingerprint": "[0-9a-f]{4}/g, '"fingerprint": "0000'));
   const { code, out } = await made.type("replay", "run");
@@ -103,7 +110,7 @@ test("an edited fingerprint is told apart from a run that differs", async (t) =>
   t.regex(out, /does not have the fingerprint in the file; no other difference was found\.\n$/);
 });
 
-test("an edited count of events is noticed", async (t) => {
+test("an edited event count is detected", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => text.replace(/"events": \d+/, '"events": 3'));
   const { code, out } = await made.type("replay", "run");
@@ -111,7 +118,7 @@ test("an edited count of events is noticed", async (t) => {
   t.regex(out, /The run had 3 events in dynamodb, and now has \d+\.\n$/);
 });
 
-test("another version repeats the run too, and says that it is another", async (t) => {
+test("a run from another version replays, with a note about the version", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => text.replace(/"version": "[^"]+"/, '"version": "0.0.1"'));
   const { code, out } = await made.type("replay", "run");
@@ -122,7 +129,7 @@ test("another version repeats the run too, and says that it is another", async (
   );
 });
 
-test("without the recorded trace a difference is known but not its place", async (t) => {
+test("without the recorded trace, a difference is detected but not located", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => text.replace('"seed": 7', '"seed": 8'));
   const trace = join(made.directory, "run", "trace.bin");
@@ -169,7 +176,7 @@ const refused: readonly (readonly [
 ];
 
 for (const [what, change, sentence] of refused) {
-  test(`refused with one sentence and 254: ${what}`, async (t) => {
+  test(`rejected with one sentence and exit code 254: ${what}`, async (t) => {
     const made = recordedRun(t);
     edit(made, change);
     const { code, out, err } = await made.type("replay", "run/config.json");
@@ -179,8 +186,8 @@ for (const [what, change, sentence] of refused) {
   });
 }
 
-test("a run of a recorded log finds the log where the user is, or beside the run", async (t) => {
-  const made = desk(t);
+test("a replay finds the request log in the working directory or next to the run", async (t) => {
+  const made = createTestCli(t);
   const log = join(made.directory, "requests.csv");
   writeFileSync(log, "time,operation,key,bytes\n0.1,put,k1,100\n0.2,get,k1,100\n");
   await made.type("run", "all-well", "--seed", "7", "--workload", "requests.csv", "--out", "run");
@@ -202,8 +209,8 @@ test("a run of a recorded log finds the log where the user is, or beside the run
   );
 });
 
-test("a log that has changed since is named, even if the trace does not show it", async (t) => {
-  const made = desk(t);
+test("a request log that has changed is reported even if the trace is identical", async (t) => {
+  const made = createTestCli(t);
   const log = join(made.directory, "requests.csv");
   writeFileSync(log, "time,operation,key,bytes\n0.1,put,k1,100\n");
   await made.type("run", "all-well", "--seed", "7", "--workload", "requests.csv", "--out", "run");

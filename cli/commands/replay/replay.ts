@@ -1,20 +1,20 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { findScenario } from "../../catalog/catalog.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { scenarioAsked } from "../../options/scenario-asked.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { readText } from "../../reading/text-file.ts";
-import { parseRunFile, type ReadRunFile } from "../../run-store/run-file.ts";
-import { shown } from "../../run-store/store.ts";
+import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
+import { displayPath } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { fields, paintFor, widthOf } from "../../terminal/terminal.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
 import { replayScenario } from "../shrink/replay-scenario.ts";
-import { shrunkText } from "../shrink/shrink-failure.ts";
-import { compareWith, type ReplayOutcome, runAgain } from "./replay-run.ts";
+import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
+import { compareWithRecording, type ReplayOutcome, runAgain } from "./replay-run.ts";
 
 interface Flags {
   readonly json?: true;
@@ -22,16 +22,16 @@ interface Flags {
   readonly color: boolean;
 }
 
-/** `quorate replay`: runs a recorded run again and says whether it came out the same. */
-export const replayCommand: CommandFile = (io, done) =>
-  command(io, "replay", "run a recorded run again and compare every event")
-    .argument("<file>", "config.json of a run, or its folder; or a scenario that was shrunk")
-    .option("--json", "one JSON document on standard output and nothing else")
-    .option("--quiet", "the outcome alone")
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
+/** `quorate replay`: repeats a recorded run and reports whether the result is identical. */
+export const replayCommand: CommandFactory = (io, done) =>
+  createCommand(io, "replay", "repeat a recorded run and verify that every event matches")
+    .argument("<file>", "a run's folder or config.json, or a shrunk scenario file")
+    .option("--json", "print only one JSON document on standard output")
+    .option("--quiet", "print only the outcome")
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7 --out crash --quiet",
           get: ["verdict: holds — …"],
@@ -43,61 +43,69 @@ export const replayCommand: CommandFile = (io, done) =>
       ),
     )
     .action(async (path: string, flags: Flags) => {
-      const given = readGiven(io, path);
-      if (isScenarioFile(given.text)) return done(await replayShrunk(io, given, flags));
+      const input = readInputFile(io, path);
+      if (isScenarioFile(input.text)) return done(await replayShrunk(io, input, flags));
       const { file, read } = {
-        file: given.file,
-        read: parseRunFile(given.text, shown(io, given.file)),
+        file: input.file,
+        read: parseRunFile(input.text, displayPath(io, input.file)),
       };
-      const scenario = scenarioAsked(await findScenario(io, read.run.scenario), read.run);
+      const scenario = applyScenarioOptions(await findScenario(io, read.run.scenario), read.run);
       const rerun = runAgain(io, scenario, read.run, dirname(file), !flags.quiet);
-      const outcome = compareWith(file, read, rerun);
+      const outcome = compareWithRecording(file, read, rerun);
       io.out.write(
-        flags.json ? `${printableJson(outcome, 2)}\n` : inWords(io, flags, read, outcome),
+        flags.json ? `${printableJson(outcome, 2)}\n` : renderOutcome(io, flags, read, outcome),
       );
       done(outcome.identical ? exitCode.holds : exitCode.broken);
     });
 
-interface Given {
-  /** The whole path of the config.json, or of a shrunk scenario. */
+interface InputFile {
+  /** The absolute path of the config.json or the shrunk scenario. */
   readonly file: string;
   readonly text: string;
 }
 
-function readGiven(io: Io, path: string): Given {
-  const given = resolve(io.directory, path);
-  const isFolder = existsSync(given) && statSync(given).isDirectory();
-  const file = isFolder ? join(given, "config.json") : given;
+function readInputFile(io: Io, path: string): InputFile {
+  const input = resolve(io.directory, path);
+  const isFolder = existsSync(input) && statSync(input).isDirectory();
+  const file = isFolder ? join(input, "config.json") : input;
   try {
     return { file, text: readText(file) };
   } catch (error) {
     throw new UsageError(
-      `cannot read ${shown(io, file)}: ${systemReason(error)}; expected the config.json of a run`,
+      `cannot read ${displayPath(io, file)}: ${describeSystemError(error)}; expected the config.json of a run`,
     );
   }
 }
 
-/** The check must break again; that the events are the same too is told beside it. */
-async function replayShrunk(io: Io, { file, text }: Given, flags: Flags): Promise<ExitCode> {
-  const shrunk = parseScenarioFile(text, shown(io, file));
+/**
+ * Replays a shrunk scenario. The replay succeeds if the check fails again. It also reports whether
+ * the events were identical.
+ */
+async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Promise<ExitCode> {
+  const shrunk = parseScenarioFile(text, displayPath(io, file));
   const outcome = replayScenario(await findScenario(io, shrunk.scenario), shrunk);
   const { reproduced, sentence } = outcome;
   if (flags.json) io.out.write(`${printableJson(outcome, 2)}\n`);
   else {
-    const paint = paintFor(io.out, io, flags.color);
+    const paint = createPaint(io.out, io, flags.color);
     const word = paint.bold(reproduced ? "reproduced" : "not reproduced");
-    const last = `${paint.verdict[reproduced ? "holds" : "broken"](word)} — ${printable(sentence)}\n`;
-    io.out.write(flags.quiet ? last : `${shrunkText(shrunk)}${last}`);
+    const outcomeLine = `${paint.verdict[reproduced ? "holds" : "broken"](word)} — ${printable(sentence)}\n`;
+    io.out.write(flags.quiet ? outcomeLine : `${formatShrunkScenario(shrunk)}${outcomeLine}`);
   }
   return reproduced ? exitCode.holds : exitCode.broken;
 }
 
-function inWords(io: Io, flags: Flags, { run }: ReadRunFile, outcome: ReplayOutcome): string {
-  const paint = paintFor(io.out, io, flags.color);
+function renderOutcome(
+  io: Io,
+  flags: Flags,
+  { run }: ParsedRunFile,
+  outcome: ReplayOutcome,
+): string {
+  const paint = createPaint(io.out, io, flags.color);
   const { identical, sentence, remarks } = outcome;
   const verdict = identical ? "holds" : "broken";
-  const last = `${paint.verdict[verdict](paint.bold(identical ? "identical" : "different"))} — ${printable(sentence)}\n`;
-  if (flags.quiet) return last;
+  const outcomeLine = `${paint.verdict[verdict](paint.bold(identical ? "identical" : "different"))} — ${printable(sentence)}\n`;
+  if (flags.quiet) return outcomeLine;
   const lines: readonly (readonly [string, string])[] = [
     ["scenario", run.scenario],
     ["seed", `${run.seed}`],
@@ -106,5 +114,5 @@ function inWords(io: Io, flags: Flags, { run }: ReadRunFile, outcome: ReplayOutc
     ["compared", outcome.compared.join(", ").replaceAll("-", " ") || "case names"],
     ...remarks.map((remark) => ["note", printable(remark)] as const),
   ];
-  return fields(lines, widthOf(io.out)) + last;
+  return renderFields(lines, getOutputWidth(io.out)) + outcomeLine;
 }

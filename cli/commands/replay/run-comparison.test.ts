@@ -4,12 +4,12 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
-import { type Desk, desk } from "../../commands.test-helper.ts";
+import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
 import {
-  type CaseMark,
   formatRunFile,
   parseRunFile,
   type RunFile,
+  type StoredCase,
 } from "../../run-store/run-file.ts";
 import type { ReplayOutcome } from "./replay-run.ts";
 
@@ -19,20 +19,20 @@ const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 const bothVersions = /recorded by quorate 0\.1\.0.* and replayed by quorate \d+\.\d+\.\d+/;
 const otherHash = "0123456789abcdef";
 
-async function replay({ type }: Desk, path = "."): Promise<ReplayOutcome & { code: number }> {
+async function replay({ type }: TestCli, path = "."): Promise<ReplayOutcome & { code: number }> {
   const { code, out } = await type("replay", path, "--json");
   return { code, ...JSON.parse(out) };
 }
 
-function editFile({ directory }: Desk, name: string, edit: (text: string) => string): void {
+function editFile({ directory }: TestCli, name: string, edit: (text: string) => string): void {
   writeFileSync(join(directory, name), edit(readFileSync(join(directory, name), "utf8")));
 }
 
 /** Rewrites a run of one case with a valid checksum, as if another program had stored it. */
 function rewriteRun(
-  made: Desk,
+  made: TestCli,
   changes: Partial<RunFile>,
-  caseChanges: Partial<CaseMark> = {},
+  caseChanges: Partial<StoredCase> = {},
 ): void {
   editFile(made, "config.json", (text) => {
     const { run } = parseRunFile(text, "config.json");
@@ -42,8 +42,8 @@ function rewriteRun(
 }
 
 /** A run of d9210d9 whose fingerprint no longer matches, as after a change to a private field. */
-function copyOldRun(t: ExecutionContext, ...missing: readonly string[]): Desk {
-  const made = desk(t);
+function copyOldRun(t: ExecutionContext, ...missing: readonly string[]): TestCli {
+  const made = createTestCli(t);
   cpSync(released("run"), made.directory, { recursive: true });
   for (const name of missing) rmSync(join(made.directory, name));
   rewriteRun(made, {});
@@ -52,8 +52,8 @@ function copyOldRun(t: ExecutionContext, ...missing: readonly string[]): Desk {
 
 test("a run of either release is identical by its trace and history", async (t) => {
   for (const outcome of [
-    await replay(desk(t), released("run")),
-    await replay(desk(t).with({ scenarios }), released("run-a6730c8")),
+    await replay(createTestCli(t), released("run")),
+    await replay(createTestCli(t).with({ scenarios }), released("run-a6730c8")),
   ]) {
     t.like(outcome, { code: 0, identical: true, versions: { recorded: "0.1.0" } });
     t.deepEqual(outcome.compared.slice(-2), ["trace", "history"]);
@@ -61,7 +61,10 @@ test("a run of either release is identical by its trace and history", async (t) 
 });
 
 test("a released config.json alone is identical although private fields have changed [long]", async (t) => {
-  const outcome = await replay(desk(t).with({ scenarios }), released("index-created-in-use.json"));
+  const outcome = await replay(
+    createTestCli(t).with({ scenarios }),
+    released("index-created-in-use.json"),
+  );
   t.like(outcome, { code: 0, identical: true });
   t.deepEqual(outcome.compared, ["event-counts"]);
 });
@@ -80,7 +83,7 @@ for (const [missing, compared, omitted] of [
   });
 }
 
-test("other events are reported with both versions and the first difference", async (t) => {
+test("different events are reported with both versions and the first difference", async (t) => {
   for (const [missing, expected] of [
     [[], /^The run first differs at event \d+ of dynamodb/],
     [["trace.bin"], /^The run's history first differs at/],
@@ -95,7 +98,7 @@ test("other events are reported with both versions and the first difference", as
   }
 });
 
-test("another returned value is a difference although the trace is the same", async (t) => {
+test("a different returned value is a difference even if the trace is the same", async (t) => {
   const made = copyOldRun(t);
   editFile(made, "history.jsonl", (text) =>
     text.replace(/("type":"ok".*?"value":)[^,]+/, '$1"other"'),
@@ -105,7 +108,7 @@ test("another returned value is a difference although the trace is the same", as
   t.regex(sentence, /recorded r\d+ ok .*, value "other"; now r\d+ ok /);
 });
 
-test("a damaged history is reported and does not count as compared", async (t) => {
+test("a corrupt history is reported and does not count as compared", async (t) => {
   const made = copyOldRun(t);
   editFile(made, "history.jsonl", (text) => text.slice(0, 20));
   const { compared, remarks } = await replay(made);
@@ -140,8 +143,8 @@ test("a run without cases is rejected", async (t) => {
   t.is((await made.type("replay", ".")).code, 254);
 });
 
-test("a run of this version differs if only its data on disk does", async (t) => {
-  const made = desk(t);
+test("a run of this version differs even if only its data on disk differs", async (t) => {
+  const made = createTestCli(t);
   await made.type("run", "all-well", "--seed", "7", "--for", "300ms", "--out", "run");
   cpSync(join(made.directory, "run"), made.directory, { recursive: true });
   const { parts } = JSON.parse(readFileSync(join(made.directory, "config.json"), "utf8")).cases[0];
@@ -153,7 +156,7 @@ test("a run of this version differs if only its data on disk does", async (t) =>
 });
 
 test("an old shrunk scenario is compared by its event count and the time of its failure", async (t) => {
-  const made = desk(t);
+  const made = createTestCli(t);
   const file = JSON.parse(readFileSync(released("least.json"), "utf8"));
   const replayChanged = (changes: object): ReturnType<typeof replay> => {
     writeFileSync(
@@ -173,7 +176,7 @@ test("an old shrunk scenario is compared by its event count and the time of its 
 });
 
 test("merge rejects shards of different versions and names both", async (t) => {
-  const made = desk(t);
+  const made = createTestCli(t);
   cpSync(released("two.jsonl"), join(made.directory, "new.jsonl"));
   editFile(made, "new.jsonl", (text) => text.replace("0.1.0", "0.2.0"));
   const { code, err } = await made.type("merge", released("one.jsonl"), "new.jsonl");

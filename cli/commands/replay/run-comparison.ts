@@ -5,7 +5,7 @@ import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { readVersion } from "../../version.ts";
 import type { CasePair, PairedCases } from "./case-pairs.ts";
-import { type Parting, partingInWords } from "./difference.ts";
+import { formatDivergence, type TraceDivergence } from "./difference.ts";
 import type { FileComparison } from "./file-comparison.ts";
 import { compareHistories } from "./history-comparison.ts";
 import { hasStateFingerprint } from "./stored-version.ts";
@@ -23,7 +23,7 @@ interface StoredRun {
 interface ComparisonResult {
   readonly identical: boolean;
   readonly sentence: string;
-  readonly difference?: Parting;
+  readonly difference?: TraceDivergence;
 }
 
 interface RunComparison extends ComparisonResult {
@@ -93,14 +93,14 @@ function findDifference(
 ): ComparisonResult | undefined {
   if (trace.status === "different") {
     const { difference } = trace;
-    const place = partingInWords(difference, ["recorded", "now"]);
-    return { ...different(`The run first differs ${place}.`), difference };
+    const location = formatDivergence(difference, ["recorded", "now"]);
+    return { ...different(`The run first differs ${location}.`), difference };
   }
   if (history.status === "different") {
     const { difference } = history;
     const { case: name, time = 0, first, second } = difference;
-    const place = `${(time / 1_000).toFixed(3)} ms in ${name}`;
-    const sentence = `The run's history first differs at ${place}: recorded ${first}; now ${second}.`;
+    const location = `${(time / 1_000).toFixed(3)} ms in ${name}`;
+    const sentence = `The run's history first differs at ${location}: recorded ${first}; now ${second}.`;
     return { ...different(sentence), difference };
   }
   const pair = pairs.find(hasOtherCount);

@@ -5,7 +5,7 @@ import { hasStateFingerprint } from "./stored-version.ts";
 export interface ShrunkComparison {
   readonly isSame: boolean;
   readonly compared: readonly ("event-counts" | "failure-time" | "fingerprint")[];
-  /** Follows "breaks again, ". */
+  /** The phrase that follows "fails again, " in the result. */
   readonly phrase: string;
 }
 
@@ -22,14 +22,14 @@ export function compareShrunkRun(
   const { combined, states } = fingerprints[0]!;
   const { events } = recording.result;
   if (file.fingerprint === combined || file.fingerprint === states) {
-    return { isSame: true, compared: ["fingerprint"], phrase: "by the same events" };
+    return { isSame: true, compared: ["fingerprint"], phrase: "with the same events" };
   }
   if (events !== file.events) {
-    const phrase = `though by other events (${file.events} recorded, now ${events})`;
+    const phrase = `but with different events (${file.events} recorded, now ${events})`;
     return { isSame: false, compared: ["event-counts"], phrase };
   }
   if (!hasStateFingerprint(file)) {
-    const phrase = "though by other events or values";
+    const phrase = "but with different events or values";
     return { isSame: false, compared: ["event-counts", "fingerprint"], phrase };
   }
   const { at } = file.breaks;
@@ -42,6 +42,6 @@ export function compareShrunkRun(
     phrase:
       at === failedAt
         ? `at the same time and ${phrase}`
-        : `though at ${failedAt} µs instead of ${at} µs`,
+        : `but at ${failedAt} µs instead of ${at} µs`,
   };
 }

@@ -4,7 +4,7 @@ import {
   noIndex,
   Trace,
   type TraceKind,
-  traced,
+  traceCodes,
 } from "../../../sim/kernel/trace/trace.ts";
 import { findEventDifference } from "./trace-comparison.ts";
 
@@ -14,7 +14,7 @@ function parseTrace(text: string): Trace {
   const labels = [...new Set(records.map(([, label]) => label))];
   const trace = new Trace(["server"], labels);
   for (const [kind, label] of records)
-    trace.append(0, traced[kind], 0, noIndex, labels.indexOf(label), noCause);
+    trace.append(0, traceCodes[kind], 0, noIndex, labels.indexOf(label), noCause);
   return trace;
 }
 

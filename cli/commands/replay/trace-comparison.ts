@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Trace, TraceKind, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { decodeTraceFile } from "../../run-store/trace-file.ts";
 import type { CasePair } from "./case-pairs.ts";
-import { describeParting, type Parting, partingOf } from "./difference.ts";
+import { describeDivergence, findDivergence, type TraceDivergence } from "./difference.ts";
 import { compareFile, type FileComparison } from "./file-comparison.ts";
 
 /** Compares every event of the rerun with the stored `trace.bin`. */
@@ -19,26 +19,27 @@ export const compareTraces = (
       if (before?.name !== stored.name) throw new RangeError(`it has no case "${stored.name}"`);
       const difference = isOtherVersion
         ? findEventDifference(stored.name, before.trace, trace, renamed)
-        : partingOf(stored.name, before.trace, trace);
+        : findDivergence(stored.name, before.trace, trace);
       if (difference !== undefined) return { status: "different", difference };
     }
     const remarks = [...renamed].map(([old, now]) => `"${old}" in the trace is now "${now}"`);
     return { status: "same", remarks };
   });
 
-/** The label of these records is a machine, so another label means another event. */
+/** These records are labeled with a machine name, so a different label means a different event. */
 const machineKinds = new Set<TraceKind>(["crash", "restart", "pause", "resume", "wipe"]);
 
 /**
- * Allows what another version may change without changing behavior: coverage marks, and a label that
- * is replaced throughout by a new one. Adds such labels to `renamed`.
+ * Finds the first difference between traces of different versions. Ignores changes that do not
+ * affect behavior: coverage marks, and a label that is consistently replaced by a new one. Adds
+ * such labels to `renamed`.
  */
 export function findEventDifference(
   name: string,
   stored: Trace,
   rerun: Trace,
   renamed: Map<string, string>,
-): Parting | undefined {
+): TraceDivergence | undefined {
   const isSameLabel = ({ kind, label: old }: TraceRecord, { label }: TraceRecord): boolean => {
     if (old === label || renamed.get(old) === label) return true;
     if (machineKinds.has(kind) || renamed.has(old)) return false;
@@ -52,7 +53,7 @@ export function findEventDifference(
     const [old, now] = [before.next().value, after.next().value];
     if (old === undefined && now === undefined) return undefined;
     if (old && now && isSameExceptLabel(old, now) && isSameLabel(old, now)) continue;
-    return describeParting(name, old, now);
+    return describeDivergence(name, old, now);
   }
 }
 

@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { billsOf, usualPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import myTable from "../../../scenarios/catalog/general/my-table.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const words = ["run", "all-well", "--seed", "7", "--no-report"] as const;
 
-test("a bill stands between the figures and the verdict, and alone with --quiet", async (t) => {
-  const { type } = desk(t);
+test("the bill is printed between the metrics and the verdict, and also with --quiet", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type(...words, "--bill");
   t.is(code, 0);
   t.regex(
@@ -23,15 +23,15 @@ test("a bill stands between the figures and the verdict, and alone with --quiet"
   );
 });
 
-test("a bill changes nothing in the run, and runs without one have none", async (t) => {
-  const { type } = desk(t);
+test("--bill does not change the run, and a run without it has no bill", async (t) => {
+  const { type } = createTestCli(t);
   const { bill, ...billed } = JSON.parse((await type(...words, "--json", "--bill")).out);
   t.is(bill.cases.length, 1);
   t.deepEqual(JSON.parse((await type(...words, "--json")).out), billed);
 });
 
-test("a bill is kept with its run, in results.json and on the page", async (t) => {
-  const { type, directory } = desk(t);
+test("the bill is stored with its run, in results.json and in the report", async (t) => {
+  const { type, directory } = createTestCli(t);
   const run = ["run", "all-well", "--seed", "7", "--quiet", "--out"];
   await type(...run, "billed", "--bill");
   await type(...run, "plain");
@@ -43,13 +43,13 @@ test("a bill is kept with its run, in results.json and on the page", async (t) =
   t.notRegex(read("plain/report.html"), /The bill/);
 });
 
-test("a bill is of one seed", async (t) => {
-  const { code, err } = await desk(t).type("run", "all-well", "--seeds", "1..2", "--bill");
+test("--bill requires a single seed", async (t) => {
+  const { code, err } = await createTestCli(t).type("run", "all-well", "--seeds", "1..2", "--bill");
   t.is(code, 254);
   t.regex(err, /--bill/);
 });
 
-test("the bill of a table with an index and a stream has what the run's own figures say [long]", (t) => {
+test("the bill for a table with an index and a stream matches the run's metrics [long]", (t) => {
   const capacity = { mode: "provisioned", read: 400, write: 400 } as const;
   const scenario = myTable.about!({
     name: "orders",
@@ -64,7 +64,7 @@ test("the bill of a table with an index and a stream has what the run's own figu
     { ...scenario, duration: 2_000_000 as typeof scenario.duration },
     { seed: 1, changes: {}, mode: "fast", record: false, usage: true },
   );
-  const [bill] = billsOf(recording.cases, usualPrices).cases;
+  const [bill] = computeBills(recording.cases, defaultPrices).cases;
   const { onDemandCost } = recording.result.cases[0]!.measures;
   const { lines, capacity: bought, unused, month, untold } = bill!;
   const line = (what: string) => lines.find((each) => each.what === what)!;
@@ -77,7 +77,7 @@ test("the bill of a table with an index and a stream has what the run's own figu
   t.true(Math.abs(units * 0.625 + line("reads").run * 0.125 - onDemandCost!.value) < 0.01);
   t.deepEqual(bought, { read: 800, write: 800, basis: "bought" });
   t.true(unused > 0 && unused < month.provisioned);
-  // Five GB more than are free, and the few items of the load.
+  // The table has 5 GB above the free tier, plus the few items that the workload writes.
   t.true(line("storage").run > 30 && line("storage").run < 30.1);
   t.true(line("storage").onDemand >= 1.25 && line("storage").onDemand < 1.28);
   t.deepEqual(untold, ["what indexes held before the run"]);

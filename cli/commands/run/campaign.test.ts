@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-test("seeds that all hold bound the share of those that do not", async (t) => {
-  const { type, directory } = desk(t);
+test("if all seeds pass, the output gives an upper bound on the failure rate", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, out } = await type("run", "all-well", "--seeds", "1..6");
   t.is(code, 0);
   t.true(out.includes("\nseeds     1 to 6\n"));
@@ -13,15 +13,21 @@ test("seeds that all hold bound the share of those that do not", async (t) => {
   t.deepEqual(readdirSync(directory), []);
 });
 
-test("every seed is judged, and the first that fails is shown with its command", async (t) => {
-  const { code, out } = await desk(t).type("run", "goes-wrong", "--seeds", "5..8");
+test("every seed is checked, and the first failure is shown with its command", async (t) => {
+  const { code, out } = await createTestCli(t).type("run", "goes-wrong", "--seeds", "5..8");
   t.is(code, 1);
   t.true(out.includes("\nverdict: broken — a check failed on 4 of 4 seeds.\n"));
   t.true(out.endsWith("replay: npx quorate run goes-wrong --seed 5\n"));
 });
 
-test("what cannot be judged is unknown", async (t) => {
-  const { code, out } = await desk(t).type("run", "cannot-tell", "--seeds", "1..2", "--quiet");
+test("an undecided check gives the verdict unknown", async (t) => {
+  const { code, out } = await createTestCli(t).type(
+    "run",
+    "cannot-tell",
+    "--seeds",
+    "1..2",
+    "--quiet",
+  );
   t.is(code, 2);
   t.is(
     out,
@@ -50,8 +56,8 @@ const json = async (
   ...words: readonly string[]
 ): Promise<Summary> => JSON.parse((await type("run", ...words, "--json")).out) as Summary;
 
-test("JSON is one summary of all seeds", async (t) => {
-  const { type } = desk(t);
+test("--json prints one summary of all seeds", async (t) => {
+  const { type } = createTestCli(t);
   const summary = await json(type, "goes-wrong", "--seeds", "5..8");
   t.like(summary, {
     verdict: "broken",
@@ -66,8 +72,8 @@ test("JSON is one summary of all seeds", async (t) => {
   t.not(summary.fingerprint, (await json(type, "goes-wrong", "--seeds", "5..9")).fingerprint);
 });
 
-test("a control run must break on one seed, not on each", async (t) => {
-  const { type } = desk(t);
+test("a control run must fail on at least one seed, not on every seed", async (t) => {
+  const { type } = createTestCli(t);
   const some = await json(type, "two-cases", "--seeds", "1..8");
   const odd = some.rows.find(({ property }) => property === "odd-seed")!;
   t.true(odd.holds > 0 && odd.broken > 0);
@@ -75,8 +81,8 @@ test("a control run must break on one seed, not on each", async (t) => {
   t.deepEqual(some.failures, { broken: 0, unknown: 0 });
 });
 
-test("a control run that never breaks has shown nothing", async (t) => {
-  const { type } = desk(t);
+test("a control run that never fails gives the verdict unknown", async (t) => {
+  const { type } = createTestCli(t);
   for (let seed = 1; seed <= 20; seed += 1) {
     const one = await json(type, "two-cases", "--seeds", `${seed}..${seed}`);
     if (one.verdict === "holds") continue;

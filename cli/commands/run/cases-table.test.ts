@@ -2,14 +2,16 @@ import test from "ava";
 import type { RunResult } from "../../../properties/result.ts";
 import { sampleDrift } from "../../../reports/sample-recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
-import { paintFor } from "../../terminal/terminal.ts";
-import { casesTable } from "./cases-table.ts";
+import { createPaint } from "../../terminal/terminal.ts";
+import { renderCasesTable } from "./cases-table.ts";
 
 const io = memoryIo({ directory: "/" });
-const paint = paintFor(io.out, io);
+const paint = createPaint(io.out, io);
 
-/** Cases of these names; each has as many "refusals" as its name has letters. */
-function resultOf(names: readonly string[], figures: readonly string[]): RunResult {
+/**
+ * Creates a result with the named cases. Each case's "refusals" metric is the length of its name.
+ */
+function createResult(names: readonly string[], figures: readonly string[]): RunResult {
   const { result } = sampleDrift("holds");
   const cases = names.map((name) => ({
     ...result.cases[0]!,
@@ -20,20 +22,24 @@ function resultOf(names: readonly string[], figures: readonly string[]): RunResu
   return { ...result, figures, cases };
 }
 
-test("cases stand under one another with the figures that the scenario is about", (t) => {
-  const text = casesTable(resultOf(["hot", "colder"], ["refusalsEach", "unheardOf"]), paint, 100);
+test("each case has a row with the scenario's key metrics", (t) => {
+  const text = renderCasesTable(
+    createResult(["hot", "colder"], ["refusalsEach", "unheardOf"]),
+    paint,
+    100,
+  );
   t.is(
     text,
     "\nthe cases side by side\n            refusals\n            each\n  ✔ hot     3\n  ✔ colder  6\n",
   );
 });
 
-test("one case, or a scenario that names no figure, has nothing to compare", (t) => {
-  t.is(casesTable(resultOf(["hot"], ["refusalsEach"]), paint, 100), "");
-  t.is(casesTable(resultOf(["hot", "colder"], []), paint, 100), "");
+test("there is no table for a single case or for a scenario that names no metrics", (t) => {
+  t.is(renderCasesTable(createResult(["hot"], ["refusalsEach"]), paint, 100), "");
+  t.is(renderCasesTable(createResult(["hot", "colder"], []), paint, 100), "");
 });
 
-test("no line is longer than the terminal is wide", (t) => {
-  const text = casesTable(resultOf(["hot", "c".repeat(50)], ["refusalsEach"]), paint, 60);
+test("no line exceeds the terminal width", (t) => {
+  const text = renderCasesTable(createResult(["hot", "c".repeat(50)], ["refusalsEach"]), paint, 60);
   t.true(text.split("\n").every(({ length }) => length <= 60));
 });

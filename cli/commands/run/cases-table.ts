@@ -1,17 +1,24 @@
 import { nameText, valueText } from "../../../properties/number-text.ts";
 import type { RunResult } from "../../../properties/result.ts";
-import { type Cell, drawn, indented, type Paint, shape, widest } from "../../terminal/terminal.ts";
+import {
+  type Cell,
+  indented,
+  type Paint,
+  renderColumns,
+  verdictSymbols,
+  widestCell,
+} from "../../terminal/terminal.ts";
 
-const roomFor = (cells: readonly Cell[]): number => {
+const columnWidth = (cells: readonly Cell[]): number => {
   const rows = cells.map((cell) => [cell]);
-  return widest(rows, 0) + 2;
+  return widestCell(rows, 0) + 2;
 };
 
 /**
- * The figures that a scenario is about, a line for each of its cases: what it was run for. As many
- * figures as there is room for; nothing for a single case, or where no figure is named.
+ * Renders the scenario's key metrics with one row per case, using as many metrics as fit. Returns
+ * an empty string if there is only one case or the scenario names no metrics.
  */
-export function casesTable(
+export function renderCasesTable(
   { cases, figures = [] }: RunResult,
   paint: Paint,
   width: number,
@@ -19,7 +26,7 @@ export function casesTable(
   const measured = figures.filter((name) => cases.some(({ measures }) => name in measures));
   if (cases.length < 2 || measured.length === 0) return "";
   const names: readonly Cell[] = cases.map(({ name, verdict }) => ({
-    text: `${shape[verdict]} ${name}`,
+    text: `${verdictSymbols[verdict]} ${name}`,
   }));
   const columns = measured.map((name) => ({
     head: nameText(name),
@@ -29,16 +36,19 @@ export function casesTable(
     }),
   }));
 
-  const widths = [roomFor(names)];
+  const widths = [columnWidth(names)];
   for (const { head, cells } of columns) {
     const words = head.split(" ").map((text) => ({ text }));
-    const needed = roomFor([...words, ...cells]);
+    const needed = columnWidth([...words, ...cells]);
     if (widths.reduce((sum, each) => sum + each, needed) > width - 2) break;
     widths.push(needed);
   }
   if (widths.length === 1) return "";
-  const shown = columns.slice(0, widths.length - 1);
-  const heads = shown.map(({ head }) => ({ text: head, paint: paint.dim }));
-  const rows = names.map((name, index) => [name, ...shown.map(({ cells }) => cells[index]!)]);
-  return `\n${paint.bold("the cases side by side")}\n${indented(drawn([[{ text: "" }, ...heads], ...rows], widths))}`;
+  const visibleColumns = columns.slice(0, widths.length - 1);
+  const heads = visibleColumns.map(({ head }) => ({ text: head, paint: paint.dim }));
+  const rows = names.map((name, index) => [
+    name,
+    ...visibleColumns.map(({ cells }) => cells[index]!),
+  ]);
+  return `\n${paint.bold("comparison of cases")}\n${indented(renderColumns([[{ text: "" }, ...heads], ...rows], widths))}`;
 }

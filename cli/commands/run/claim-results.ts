@@ -1,51 +1,63 @@
-/** What the runs of a scenario say about the claims that it names. */
+/** Summarizes the runs of a scenario as evidence for the claims that it names. */
 
 import type { Verdict } from "../../../properties/property.ts";
 import type { Measure, RunResult } from "../../../properties/result.ts";
-import { worst } from "../../../scenarios/engine/runner/judge.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
-import { newTally, type Row, rowVerdict } from "./tally.ts";
+import { createTally, rowVerdict, type TallyRow } from "./tally.ts";
 
-/** A measure of a scenario's first case. */
-export interface Figure {
+/** A metric of a scenario's first case. */
+export interface ClaimMetric {
   readonly name: string;
-  /** On the first seed; null where it was not measured. */
+  /** The value on the first seed, or null if it was not measured. */
   readonly value: number | null;
   readonly unit: string;
-  /** Over all seeds, when there are several. */
+  /** The range over all seeds, if there are several. */
   readonly low?: number;
   readonly high?: number;
 }
 
-/** A property that must break in some case, or else the claim could not be refuted. */
+/**
+ * A property that must fail in some case, to show that the scenario is able to refute the claim.
+ */
 export interface ControlRun {
   readonly case: string;
   readonly property: string;
-  /** "broken" is as it must be, and on one seed enough. */
+  /** "broken" is the expected verdict. One failing seed is enough. */
   readonly verdict: Verdict;
   readonly because: string | null;
-  /** On how many seeds it came out so. */
+  /** The number of seeds with each verdict. */
   readonly seeds: Readonly<Record<Verdict, number>>;
 }
 
-/** What several seeds of one scenario came to. */
-export interface Evidence {
+/** The combined results of one scenario over several seeds. */
+export interface ClaimEvidence {
   readonly scenario: Scenario;
-  /** Its promises alone: those of the control runs too, or they show nothing. */
+  /**
+   * The verdict of the checks that are expected to hold, including those in control runs, which
+   * would prove nothing otherwise.
+   */
   readonly promised: Verdict;
-  /** Its promises and its control runs. */
+  /** The overall verdict, which also requires each control run to fail. */
   readonly verdict: Verdict;
   readonly sentence: string;
   readonly counterRuns: readonly ControlRun[];
-  readonly figures: (id: string) => readonly Figure[];
-  /** The first seed that fails, or else the first. */
+  readonly figures: (id: string) => readonly ClaimMetric[];
+  /** The replay command of the first failing seed, or of the first seed if none failed. */
   readonly replay: string;
 }
 
-/** @param results one a seed, at least one, each with its replay */
-export function evidenceOf(scenario: Scenario, results: readonly RunResult[]): Evidence {
-  const tally = newTally();
+/**
+ * Combines the results of a scenario.
+ *
+ * @param results one result per seed, each with its replay command; must not be empty
+ */
+export function collectClaimEvidence(
+  scenario: Scenario,
+  results: readonly RunResult[],
+): ClaimEvidence {
+  const tally = createTally();
   for (const result of results) tally.add(result);
   const rows = tally.rows();
   const failing = results.find((result) => seedVerdict(result) !== "holds");
@@ -53,18 +65,18 @@ export function evidenceOf(scenario: Scenario, results: readonly RunResult[]): E
   const measured = results.map(({ cases }) => cases[0]?.measures ?? {});
   return {
     scenario,
-    promised: worst(rows.filter(({ expected }) => expected === "holds").map(rowVerdict)),
-    verdict: worst(rows.map(rowVerdict)),
+    promised: worstVerdict(rows.filter(({ expected }) => expected === "holds").map(rowVerdict)),
+    verdict: worstVerdict(rows.map(rowVerdict)),
     sentence: failing?.sentence ?? first.cases[0]?.sentence ?? first.sentence,
     counterRuns: rows
       .filter(({ expected }) => expected === "broken")
-      .map((row) => controlRun(row, reasonIn(results, row))),
-    figures: (id) => (scenario.figures?.[id] ?? []).map((name) => figure(name, measured)),
+      .map((row) => summarizeControlRun(row, findExpectedFailureReason(results, row))),
+    figures: (id) => (scenario.figures?.[id] ?? []).map((name) => summarizeMetric(name, measured)),
     replay: (failing ?? first).replay,
   };
 }
 
-function controlRun(row: Row, because: string | undefined): ControlRun {
+function summarizeControlRun(row: TallyRow, because: string | undefined): ControlRun {
   const { holds, broken, unknown } = row;
   const verdict = broken > 0 ? "broken" : unknown > 0 ? "unknown" : "holds";
   return {
@@ -76,14 +88,20 @@ function controlRun(row: Row, because: string | undefined): ControlRun {
   };
 }
 
-/** Why the scenario expects it to break. */
-const reasonIn = (results: readonly RunResult[], row: Row): string | undefined =>
+/** Returns the reason why the scenario expects this check to fail. */
+const findExpectedFailureReason = (
+  results: readonly RunResult[],
+  row: TallyRow,
+): string | undefined =>
   results[0]?.cases
     .find(({ name }) => name === row.case)
     ?.properties.find(({ name, expected }) => name === row.property && expected === "broken")
     ?.because;
 
-function figure(name: string, measured: readonly Readonly<Record<string, Measure>>[]): Figure {
+function summarizeMetric(
+  name: string,
+  measured: readonly Readonly<Record<string, Measure>>[],
+): ClaimMetric {
   const found = measured.flatMap((measures) => measures[name] ?? []);
   const [first] = found;
   if (first === undefined) return { name, value: null, unit: "" };

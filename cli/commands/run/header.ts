@@ -1,23 +1,26 @@
 import { countOf } from "../../../properties/number-text.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
-import type { SettingShown } from "../../../sim/parts/setting.ts";
-import { type CaseSettings, settingsInForce } from "../../options/settings.ts";
-import { askedTable } from "../../options/workload/asked-table.ts";
-import { loadWords } from "../../options/workload/load-flags.ts";
-import { fields, type Paint } from "../../terminal/terminal.ts";
+import type { DisplayedSetting } from "../../../sim/parts/setting.ts";
+import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";
+import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
+import { describeUserTable } from "../../options/workload/user-table.ts";
+import { type Paint, renderFields } from "../../terminal/terminal.ts";
 import { workloadLines } from "../../terminal/workload-lines.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 import type { RunRequest } from "./run-request.ts";
 
 type Line = readonly [name: string, value: string];
 
-/** What is about to be run, before it runs: a run that never ends can be repeated too. */
-export function header(request: RunRequest, paint: Paint, width: number): string {
+/**
+ * Renders the parameters of a run. They are printed before it starts, so that even a run that hangs
+ * can be reproduced.
+ */
+export function renderRunHeader(request: RunRequest, paint: Paint, width: number): string {
   const { scenario, asked, seedFrom, seeds, flags } = request;
   const seed = seedFrom === "given" ? `${asked.seed}` : `${asked.seed} (${seedFrom})`;
   const differsBySeed = scenario.generate !== undefined && seeds !== undefined;
-  const inForce = settingsInForce(resolveScenario(scenario, asked), asked.changes);
-  const settings = inForce.map((each) => ({
+  const effective = listEffectiveSettings(resolveScenario(scenario, asked), asked.changes);
+  const settings = effective.map((each) => ({
     ...each,
     settings: each.settings.filter(({ name, isDefault, unused }) => {
       if (differsBySeed) return name in asked.changes;
@@ -30,29 +33,37 @@ export function header(request: RunRequest, paint: Paint, width: number): string
     seeds === undefined ? ["seed", seed] : ["seeds", `${seeds.first} to ${seeds.last}`],
     ...(asked.mode === "check" ? [["mode", "check"] as const] : []),
     ...settingLines(settings),
-    ...(flags.verbose || request.input !== undefined ? unusedLines(inForce) : []),
-    ...askedTable(asked).map((line, index) => [index === 0 ? "table" : "", line] as const),
-    ...(asked.load === undefined ? [] : [["load", loadWords(asked.load).join(" ")] as const]),
+    ...(flags.verbose || request.input !== undefined ? unusedLines(effective) : []),
+    ...describeUserTable(asked).map((line, index) => [index === 0 ? "table" : "", line] as const),
+    ...(asked.load === undefined
+      ? []
+      : [["workload", formatWorkloadArgs(asked.load).join(" ")] as const]),
     ...workloadLines(request.input),
   ];
-  return `${paint.bold(formatVersion(readVersion()))}\n${fields(lines, width)}\n`;
+  return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, width)}\n`;
 }
 
-/** What all cases have, one a line; then what a case has of its own, a line for each. */
+/**
+ * Lists the settings that all cases share, one per line, and then one line for each case's own
+ * settings.
+ */
 function settingLines(cases: readonly CaseSettings[]): readonly Line[] {
-  const texts = cases.map(({ settings }) => settings.map(assignment));
+  const texts = cases.map(({ settings }) => settings.map(formatSetting));
   const common = (texts[0] ?? []).filter((text) => texts.every((each) => each.includes(text)));
-  const own = texts.flatMap((each, index) => {
+  const caseSpecific = texts.flatMap((each, index) => {
     const rest = each.filter((text) => !common.includes(text));
     return rest.length === 0 ? [] : [`${cases[index]!.name}: ${rest.join(" ")}`];
   });
-  return [...common, ...own].map((text, index) => [index === 0 ? "settings" : "", text]);
+  return [...common, ...caseSpecific].map((text, index) => [index === 0 ? "settings" : "", text]);
 }
 
-const assignment = ({ name, value, unused }: SettingShown): string =>
-  `${name}=${value}${unused === undefined ? "" : ` (not in force: ${unused})`}`;
+const formatSetting = ({ name, value, unused }: DisplayedSetting): string =>
+  `${name}=${value}${unused === undefined ? "" : ` (has no effect: ${unused})`}`;
 
-/** What the system has no use for, by its reasons: a limit that nobody enforces must not look like one. */
+/**
+ * Lists the settings that the system ignores, grouped by reason, so that an unenforced limit is not
+ * mistaken for an enforced one.
+ */
 function unusedLines(cases: readonly CaseSettings[]): readonly Line[] {
   const names = new Map<string, Set<string>>();
   for (const { name, unused } of cases.flatMap(({ settings }) => settings)) {

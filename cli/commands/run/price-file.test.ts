@@ -2,9 +2,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import type { Bills } from "../../../properties/bills.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-/** Of Frankfurt, as AWS's price lists spell some of them. */
+/** Prices for Frankfurt. Some are strings, as in AWS's price lists. */
 const frankfurt = {
   region: "eu-central-1",
   date: "2026-12-01",
@@ -18,8 +18,8 @@ const frankfurt = {
 
 const words = ["run", "all-well", "--seed", "7", "--no-report"] as const;
 
-test("a bill is made out by the prices of a file", async (t) => {
-  const { directory, type } = desk(t);
+test("the bill uses the prices from a price file", async (t) => {
+  const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "prices.json"), JSON.stringify(frankfurt));
   const billOf = async (...flags: readonly string[]): Promise<Bills> =>
     (JSON.parse((await type(...words, "--json", ...flags)).out) as { bill: Bills }).bill;
@@ -28,7 +28,7 @@ test("a bill is made out by the prices of a file", async (t) => {
   t.like(there, { region: "eu-central-1", pricesFrom: "2026-12-01", pricesTo: "2026-12-01" });
   const [one, other] = [usual.cases[0]!, there.cases[0]!];
   t.true(one.month.onDemand > 0);
-  // Every price there is 1.22 times as high.
+  // Every Frankfurt price is 1.22 times the default.
   t.true(Math.abs(other.month.onDemand / one.month.onDemand - 1.22) < 1e-6);
   t.true(Math.abs(other.month.provisioned / one.month.provisioned - 1.22) < 1e-6);
 });
@@ -65,16 +65,16 @@ for (const [what, content, sentence] of [
   ],
   ["a list", [1, 2], "has no prices: expected a JSON object with on-demand-write-unit and others"],
 ] as const) {
-  test(`a price file with ${what} is refused before anything runs`, async (t) => {
-    const { directory, type } = desk(t);
+  test(`a price file with ${what} is rejected before anything runs`, async (t) => {
+    const { directory, type } = createTestCli(t);
     writeFileSync(join(directory, "prices.json"), JSON.stringify(content));
     const { code, out, err } = await type(...words, "--prices", "prices.json");
     t.deepEqual([code, out, err], [254, "", `quorate: prices.json ${sentence}\n`]);
   });
 }
 
-test("a price file that is not there is named", async (t) => {
-  const { code, err } = await desk(t).type(...words, "--prices", "none.json");
+test("the error for a missing price file names the file", async (t) => {
+  const { code, err } = await createTestCli(t).type(...words, "--prices", "none.json");
   t.is(code, 254);
   t.is(err, "quorate: cannot read the prices none.json: there is no such file or folder\n");
 });

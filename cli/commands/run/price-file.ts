@@ -1,18 +1,20 @@
-/** Prices of a Region and a date: those that are known, or a file of the user's. */
+/**
+ * The built-in prices. `readPrices` loads the prices of another Region or date from a user's file.
+ */
 
 import { resolve } from "node:path";
 import type { RegionalPrices } from "../../../properties/bills.ts";
-import { usualPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
 import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/prices.ts";
 import type { Io } from "../../io.ts";
-import { parseJson } from "../../reading/stored-parts.ts";
+import { parseJson } from "../../reading/file-schemas.ts";
 import { readText } from "../../reading/text-file.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 
-/** Without any of these there is no whole bill. */
-const needed = [
+/** A price file must contain all of these, because a bill is incomplete without them. */
+const requiredPrices = [
   "on-demand-write-unit",
   "on-demand-read-unit",
   "provisioned-write-unit-hour",
@@ -21,69 +23,94 @@ const needed = [
   "streams-read",
 ] as const satisfies readonly Chargeable[];
 
-const mayBe: readonly Chargeable[] = [...needed, "replicated-write-unit"];
+const allowedPrices: readonly Chargeable[] = [...requiredPrices, "replicated-write-unit"];
 
-/** No Region is so much dearer or cheaper than another: it is the price of another number of units. */
-const likely = 100;
+/**
+ * Prices do not vary between Regions by this factor. Such a value must be for a different quantity,
+ * such as a million units.
+ */
+const maxPriceRatio = 100;
 
-/** @throws UsageError for what is no list of prices, or not a whole one */
+/**
+ * Reads a price file.
+ *
+ * @throws UsageError if the file is invalid or incomplete
+ */
 export function readPrices(io: Io, from: string): RegionalPrices {
-  const { region, date, ...prices } = documentIn(io, from);
+  const { region, date, ...prices } = readPriceDocument(io, from);
   if (typeof region !== "string" || region === "") {
     throw new UsageError(
-      `${from} has no "region": expected whose prices they are, such as eu-west-1`,
+      `${from} has no "region": expected the Region that the prices apply to, such as eu-west-1`,
     );
   }
   if (typeof date !== "string" || !/^\d{4}-\d\d(-\d\d)?$/.test(date)) {
-    throw new UsageError(`${from} has no "date": expected when they held, such as 2026-12-01`);
+    throw new UsageError(
+      `${from} has no valid "date": expected the date of the prices, such as 2026-12-01`,
+    );
   }
-  const unknown = Object.keys(prices).find((name) => !(mayBe as readonly string[]).includes(name));
+  const unknown = Object.keys(prices).find(
+    (name) => !(allowedPrices as readonly string[]).includes(name),
+  );
   if (unknown !== undefined) {
-    throw new UsageError(`${from} has an unknown price "${unknown}"${didYouMean(unknown, mayBe)}`);
+    throw new UsageError(
+      `${from} has an unknown price "${unknown}"${didYouMean(unknown, allowedPrices)}`,
+    );
   }
-  const missing = needed.filter((name) => prices[name] === undefined);
+  const missing = requiredPrices.filter((name) => prices[name] === undefined);
   if (missing.length > 0) {
     throw new UsageError(
-      `${from} lacks a price: expected ${oneOf(missing).replace(/ or /, " and ")} too`,
+      `${from} is missing required prices: ${oneOf(missing).replace(/ or /, " and ")}`,
     );
   }
   const list: Partial<Record<Chargeable, PriceList[Chargeable]>> = {};
-  for (const name of mayBe) {
+  for (const name of allowedPrices) {
     const price = prices[name] ?? prices["on-demand-write-unit"];
     const { free } = northVirginia[name];
-    list[name] = { nanodollars: nanodollarsOf(price, name, from), free, asOf: date, source: from };
+    list[name] = {
+      nanodollars: parseNanodollars(price, name, from),
+      free,
+      asOf: date,
+      source: from,
+    };
   }
   return { region, list: { ...northVirginia, ...list } };
 }
 
-function documentIn(io: Io, from: string): Readonly<Record<string, unknown>> {
+function readPriceDocument(io: Io, from: string): Readonly<Record<string, unknown>> {
   let text: string;
   try {
     text = readText(resolve(io.directory, from));
   } catch (error) {
-    throw new UsageError(`cannot read the prices ${from || '""'}: ${systemReason(error)}`);
+    throw new UsageError(
+      `cannot read the price file ${from || '""'}: ${describeSystemError(error)}`,
+    );
   }
   const document = parseJson(text, from);
   if (isObject(document)) return document;
   throw new UsageError(
-    `${from} has no prices: expected a JSON object with ${needed[0]} and others`,
+    `${from} is not a price file: expected a JSON object with keys such as ${requiredPrices[0]}`,
   );
 }
 
-/** Numbers, or texts of them as in AWS's price lists. */
-function nanodollarsOf(price: unknown, name: Chargeable, from: string): number {
-  const given = typeof price === "string" && price.trim() !== "" ? Number(price) : price;
-  const usual = northVirginia[name].nanodollars;
-  const about = `some ${dollarText(usual)} in ${usualPrices.region}`;
-  if (typeof given !== "number" || !Number.isFinite(given) || given <= 0) {
+/** Accepts a number or a numeric string, as in AWS's price lists. */
+function parseNanodollars(price: unknown, name: Chargeable, from: string): number {
+  const dollars = typeof price === "string" && price.trim() !== "" ? Number(price) : price;
+  const referencePrice = northVirginia[name].nanodollars;
+  const hint = `which is about ${formatDollars(referencePrice)} in ${defaultPrices.region}`;
+  if (typeof dollars !== "number" || !Number.isFinite(dollars) || dollars <= 0) {
     const got = JSON.stringify(price);
-    throw new UsageError(`${from} has ${got} for ${name}: expected $ for one, ${about}`);
+    throw new UsageError(
+      `invalid price ${got} for ${name} in ${from}: expected dollars per unit, ${hint}`,
+    );
   }
-  const nanodollars = given * 1_000_000_000;
-  if (nanodollars < usual * likely && nanodollars > usual / likely) return nanodollars;
-  throw new UsageError(`${from} has ${given} $ for ${name}: expected the price of one, ${about}`);
+  const nanodollars = dollars * 1_000_000_000;
+  if (nanodollars < referencePrice * maxPriceRatio && nanodollars > referencePrice / maxPriceRatio)
+    return nanodollars;
+  throw new UsageError(
+    `implausible price ${dollars} $ for ${name} in ${from}: expected the price of a single unit, ${hint}`,
+  );
 }
 
-/** Without an exponent, as people write prices. */
-const dollarText = (nanodollars: number): string =>
+/** Formats a price in decimal notation, without an exponent. */
+const formatDollars = (nanodollars: number): string =>
   `${(nanodollars / 1_000_000_000).toFixed(9).replace(/\.?0+$/, "")} $`;

@@ -1,9 +1,9 @@
 import test from "ava";
-import { runChanges } from "./run-changes.ts";
+import { describeRunChanges } from "./run-changes.ts";
 
-test("whatever a flag changes in a scenario is told, and nothing else", (t) => {
-  t.deepEqual(runChanges({}), []);
-  const changes = runChanges({
+test("exactly the changes that flags make to a scenario are described", (t) => {
+  t.deepEqual(describeRunChanges({}), []);
+  const changes = describeRunChanges({
     weather: 3,
     pct: 2,
     for: "5s",

@@ -1,10 +1,13 @@
 import type { RunChange } from "../../../properties/result.ts";
-import { askedTable } from "../../options/workload/asked-table.ts";
-import { loadWords } from "../../options/workload/load-flags.ts";
-import type { Asked } from "../../run-store/replay-command.ts";
+import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
+import { describeUserTable } from "../../options/workload/user-table.ts";
+import type { RunParameters } from "../../run-store/replay-command.ts";
 
-/** What flags change in a scenario beside its settings, for who opens the page and never saw them. */
-export function runChanges({
+/**
+ * Describes how flags other than settings changed the scenario, for readers of the report who did
+ * not see the command line.
+ */
+export function describeRunChanges({
   weather,
   schedule,
   pct,
@@ -14,25 +17,33 @@ export function runChanges({
   for: length,
   mainOnly,
 }: Pick<
-  Asked,
+  RunParameters,
   "weather" | "schedule" | "pct" | "table" | "load" | "workload" | "for" | "mainOnly"
 >): readonly RunChange[] {
   const changes: RunChange[] = [];
   const add = (name: string, text: string): number => changes.push({ name, text });
   if (schedule !== undefined) {
-    add("other faults", `${schedule.from}, in place of the scenario's own`);
+    add("custom faults", `${schedule.from}, instead of the scenario's faults`);
   }
   if (weather !== undefined) {
-    add("random faults", `drawn from the seed on top of the scenario's own, intensity ${weather}`);
+    add(
+      "random faults",
+      `generated from the seed in addition to the scenario's faults, at intensity ${weather}`,
+    );
   }
-  if (pct !== undefined) add("random order", `machines are served by priorities, ${pct} orders`);
-  if (table !== undefined) add("table", askedTable({ table, ...(load && { load }) }).join("; "));
-  if (load !== undefined) add("another load", loadWords(load).join(" "));
+  if (pct !== undefined)
+    add(
+      "random scheduling",
+      `machines are scheduled by priority, using ${pct} random priority orders`,
+    );
+  if (table !== undefined)
+    add("table", describeUserTable({ table, ...(load && { load }) }).join("; "));
+  if (load !== undefined) add("custom workload", formatWorkloadArgs(load).join(" "));
   if (workload !== undefined) {
     const speed = workload.scale === 1 ? "" : `, ${workload.scale} times as fast`;
-    add("another load", `${workload.from}${speed}`);
+    add("custom workload", `${workload.from}${speed}`);
   }
-  if (length !== undefined) add("cut short", `the load ends after ${length}`);
-  if (mainOnly) add("left out", "cases that are meant to break");
+  if (length !== undefined) add("shortened", `the workload ends after ${length}`);
+  if (mainOnly) add("skipped", "control runs, which are expected to fail");
   return changes;
 }

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
-import type { ClaimResult } from "./judge-claims.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import type { ClaimResult } from "./claim-evaluation.ts";
 
 interface Document {
   readonly verdict: string;
@@ -11,12 +11,18 @@ interface Document {
   readonly leftOut: readonly string[];
 }
 
-/** The odd-seed fixture breaks its control run on this seed, and on the next it does not. */
-const breaking = "1";
+/** The control run of the odd-seed fixture fails on this seed but not on the next. */
+const failingSeed = "1";
 const idle = "2";
 
-test("a claim stands with its sentence, its figures, its verdict and its control run", async (t) => {
-  const { code, out, err } = await desk(t).type("run", "--claims", "W2,F3", "--seed", breaking);
+test("a claim is shown with its statement, metrics, verdict and control run", async (t) => {
+  const { code, out, err } = await createTestCli(t).type(
+    "run",
+    "--claims",
+    "W2,F3",
+    "--seed",
+    failingSeed,
+  );
   t.is(code, 0);
   t.is(err, "");
   t.regex(out, /^quorate .+\nclaims {2}W2, F3\nseed {4}1\n/);
@@ -28,8 +34,8 @@ test("a claim stands with its sentence, its figures, its verdict and its control
   for (const line of out.split("\n")) t.true(line.length <= 100, line);
 });
 
-test("a control run that does not break leaves its claim unshown", async (t) => {
-  const { type } = desk(t);
+test("a claim is not demonstrated if its control run does not fail", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type("run", "--claims", "F3", "--seed", idle);
   t.is(code, 2);
   t.regex(out, /odd-seed\s+did not fail/);
@@ -50,8 +56,8 @@ const verdicts = [
 ] as const;
 
 for (const [ids, code, verdict] of verdicts) {
-  test(`claims ${ids} are ${verdict}: exit code ${code}, quiet and as JSON`, async (t) => {
-    const { type } = desk(t);
+  test(`claims ${ids} give the verdict ${verdict} and exit code ${code}, with --quiet and --json`, async (t) => {
+    const { type } = createTestCli(t);
     const quiet = await type("run", "--claims", ids, "--seed", "7", "--quiet");
     t.is(quiet.code, code);
     t.regex(quiet.out, new RegExp(`^(replay   .+\n)*verdict: ${verdict} — .+\n$`));
@@ -61,9 +67,9 @@ for (const [ids, code, verdict] of verdicts) {
   });
 }
 
-test("JSON says of every claim what the table says, and how to see it again", async (t) => {
-  const words = ["run", "--claims", "W3", "--claims", "F3", "--seed", breaking, "--json"];
-  const { code, out, err } = await desk(t).type(...words, "--set", "heartbeat=200ms");
+test("--json includes each claim's table data and its replay command", async (t) => {
+  const words = ["run", "--claims", "W3", "--claims", "F3", "--seed", failingSeed, "--json"];
+  const { code, out, err } = await createTestCli(t).type(...words, "--set", "heartbeat=200ms");
   t.is(code, 1);
   t.is(err, "");
   const { claims, leftOut } = JSON.parse(out) as Document;
@@ -96,14 +102,14 @@ test("JSON says of every claim what the table says, and how to see it again", as
   ]);
 });
 
-test("a figure that was not measured says so", async (t) => {
-  const { out } = await desk(t).type("run", "--claims", "W3", "--seed", "7");
+test("a metric that was not measured is reported as such", async (t) => {
+  const { out } = await createTestCli(t).type("run", "--claims", "W3", "--seed", "7");
   t.regex(out, /✖ broken +write latency p50 \d/);
   t.true(out.includes("no such thing not"));
 });
 
-test("a claim that nothing shows is unknown when it is asked for, and left out of its group", async (t) => {
-  const { type } = desk(t);
+test("a claim without a scenario is unknown if selected by ID, and skipped if selected by group", async (t) => {
+  const { type } = createTestCli(t);
   const byId = await type("run", "--claims", "W1,W2", "--seed", "7");
   t.is(byId.code, 2);
   t.regex(byId.out, /\nW1 {2}.+\n( {4}.+\n)*? {4} +not shown\n/);
@@ -112,7 +118,7 @@ test("a claim that nothing shows is unknown when it is asked for, and left out o
       "verdict: unknown — 1 of 2 claims shown; not shown: W1; without a control run: W2.\n",
     ),
   );
-  const byLetter = await type("run", "--claims", "F", "--seed", breaking);
+  const byLetter = await type("run", "--claims", "F", "--seed", failingSeed);
   t.is(byLetter.code, 0);
   t.true(
     byLetter.out.includes(
@@ -125,18 +131,18 @@ test("a claim that nothing shows is unknown when it is asked for, and left out o
   t.like(JSON.parse(none.out), { claims: [], leftOut: ["S1", "S2", "S3"], verdict: "unknown" });
 });
 
-test("without a seed each scenario runs its first, or that of the environment", async (t) => {
+test("without --seed, each scenario uses the seed from the environment or its own first seed", async (t) => {
   const seedsOf = ({ out }: { readonly out: string }) =>
     (JSON.parse(out) as Document).claims.map(({ seeds }) => seeds?.first);
   const words = ["run", "--claims", "W2", "--json"];
-  t.deepEqual(seedsOf(await desk(t).type(...words)), [1]);
-  const given = desk(t).with({ environment: { QUORATE_SEED: "0x10" } });
+  t.deepEqual(seedsOf(await createTestCli(t).type(...words)), [1]);
+  const given = createTestCli(t).with({ environment: { QUORATE_SEED: "0x10" } });
   t.deepEqual(seedsOf(await given.type(...words)), [16]);
   t.deepEqual(seedsOf(await given.type(...words, "--seed", "3")), [3]);
 });
 
-test("over many seeds checks hold on all, control runs break on one, and figures have a range", async (t) => {
-  const { type } = desk(t);
+test("with many seeds, checks must hold on all, control runs must fail on one, and metrics show a range", async (t) => {
+  const { type } = createTestCli(t);
   const words = ["run", "--claims", "F3", "--seeds", "1..4"];
   const { code, out } = await type(...words);
   t.is(code, 0);
@@ -151,8 +157,8 @@ test("over many seeds checks hold on all, control runs break on one, and figures
   t.is(holds + broken + unknown, 4);
 });
 
-test("nothing is written, unless a folder is named: then a run's folder for each scenario", async (t) => {
-  const { type, directory } = desk(t);
+test("nothing is written by default, and --out writes one run folder per scenario", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type("run", "--claims", "F3", "--seed", "7", "--quiet");
   t.deepEqual(readdirSync(directory), []);
   const { out } = await type("run", "--claims", "F3", "--seed", "7", "--out", "kept", "--json");
@@ -164,21 +170,28 @@ test("nothing is written, unless a folder is named: then a run's folder for each
   t.regex((await type("replay", "kept/two-cases")).out, /\nidentical — /);
 });
 
-test("a terminal sees which scenario is running", async (t) => {
+test("a terminal shows which scenario is running", async (t) => {
   let time = 0;
   const now = () => {
     time += 200;
     return new Date(time);
   };
-  const { type } = desk(t).with({ terminal: true, now });
+  const { type } = createTestCli(t).with({ terminal: true, now });
   const { err } = await type("run", "--claims", "F3", "--seed", "7", "--json");
   t.true(err.includes("\r\u001b[Ktwo-cases (2 of 2), seed 7, dynamodb, as is: "));
   t.true(err.endsWith("\r\u001b[K"));
   t.is((await type("run", "--claims", "F3", "--seed", "7", "--quiet")).err, "");
 });
 
-test("a scenario that crashes says which, and how to see it again", async (t) => {
-  const { code, out, err } = await desk(t).type("run", "--claims", "T1", "--seed", "3", "--json");
+test("a crash names the scenario and the command that reproduces it", async (t) => {
+  const { code, out, err } = await createTestCli(t).type(
+    "run",
+    "--claims",
+    "T1",
+    "--seed",
+    "3",
+    "--json",
+  );
   t.is(code, 255);
   t.is(out, "");
   t.true(err.endsWith("replay   npx quorate run crashes --seed 3\n"));

@@ -1,111 +1,116 @@
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { type AskedClaim, readClaimIds } from "../../options/claim-ids.ts";
+import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { fields, type Paint, paintFor, widthOf } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth, type Paint, renderFields } from "../../terminal/terminal.ts";
 import { formatVersion, readVersion } from "../../version.ts";
-import { claimsTable } from "./claims-table.ts";
 import {
   type ClaimResult,
-  type JudgedClaims,
-  judgeClaims,
+  type ClaimsEvaluation,
+  evaluateClaims,
   planClaims,
-  seedFor,
-} from "./judge-claims.ts";
+  selectClaimSeed,
+} from "./claim-evaluation.ts";
+import { renderClaimsTable } from "./claims-table.ts";
 import type { RunFlags } from "./run-request.ts";
 
-/** `quorate run --claims`: judges claims by the scenarios that show them. */
+/** `quorate run --claims`: evaluates claims by running the scenarios that demonstrate them. */
 export function runClaims(io: Io, scenarios: readonly Scenario[], flags: RunFlags): ExitCode {
-  const asked = readClaimIds(flags.claims ?? []);
-  const paint = paintFor(io.out, io, flags.color);
-  const talks = !flags.json && !flags.quiet;
-  const plans = planClaims(io, asked, scenarios, flags);
-  if (talks) io.out.write(header(io, asked, flags, paint));
-  const judged = judgeClaims(io, asked, plans);
-  if (talks) {
-    if (judged.claims.length > 0) {
-      io.out.write(claimsTable(judged.claims, paint, widthOf(io.out)));
+  const selected = readClaimIds(flags.claims ?? []);
+  const paint = createPaint(io.out, io, flags.color);
+  const printsDetails = !flags.json && !flags.quiet;
+  const plans = planClaims(io, selected, scenarios, flags);
+  if (printsDetails) io.out.write(renderHeader(io, selected, flags, paint));
+  const evaluation = evaluateClaims(io, selected, plans);
+  if (printsDetails) {
+    if (evaluation.claims.length > 0) {
+      io.out.write(renderClaimsTable(evaluation.claims, paint, getOutputWidth(io.out)));
     }
-    io.out.write(leftOutLine(judged));
+    io.out.write(renderSkippedClaims(evaluation));
   }
-  io.out.write(flags.json ? asJson(judged) : closing(judged, flags, paint));
-  return exitCode[judged.verdict];
+  io.out.write(flags.json ? formatJson(evaluation) : renderSummary(evaluation, flags, paint));
+  return exitCode[evaluation.verdict];
 }
 
-function header(
+function renderHeader(
   io: Io,
-  asked: readonly AskedClaim[],
+  selected: readonly SelectedClaim[],
   { seeds, set = [], ...flags }: RunFlags,
   paint: Paint,
 ): string {
-  const seed = seedFor(io, flags.seed, "each scenario's first");
+  const seed = selectClaimSeed(io, flags.seed, "the first seed of each scenario");
   const lines: readonly (readonly [string, string])[] = [
-    ["claims", asked.map(({ id }) => id).join(", ")],
+    ["claims", selected.map(({ id }) => id).join(", ")],
     seeds === undefined ? ["seed", seed] : ["seeds", seeds.replace("..", " to ")],
     ...set.map((text, index) => [index === 0 ? "settings" : "", text] as const),
   ];
-  return `${paint.bold(formatVersion(readVersion()))}\n${fields(lines, widthOf(io.out))}\n`;
+  return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;
 }
 
-function leftOutLine({ leftOut }: JudgedClaims): string {
+function renderSkippedClaims({ leftOut }: ClaimsEvaluation): string {
   if (leftOut.length === 0) return "";
   const are = leftOut.length === 1 ? "claim is" : "claims are";
-  return `\n${leftOut.length} ${are} left out, for no scenario shows them: ${leftOut.join(", ")}\n`;
+  return `\n${leftOut.length} ${are} skipped for lack of a scenario: ${leftOut.join(", ")}\n`;
 }
 
-function asJson(judged: JudgedClaims): string {
+function formatJson(evaluation: ClaimsEvaluation): string {
   const { number, commit } = readVersion();
   const document = {
     tool: "quorate",
     version: number,
     ...(commit === undefined ? {} : { commit }),
-    verdict: judged.verdict,
-    sentence: sentenceOf(judged),
-    claims: judged.claims,
-    leftOut: judged.leftOut,
+    verdict: evaluation.verdict,
+    sentence: describeVerdict(evaluation),
+    claims: evaluation.claims,
+    leftOut: evaluation.leftOut,
   };
   return `${printableJson(document, 2)}\n`;
 }
 
-/** The verdict last, and before it how to see again what does not hold. */
-function closing(judged: JudgedClaims, { quiet }: RunFlags, paint: Paint): string {
-  const { verdict, claims } = judged;
+/**
+ * Renders the replay commands of the claims that were not demonstrated, followed by the verdict.
+ */
+function renderSummary(evaluation: ClaimsEvaluation, { quiet }: RunFlags, paint: Paint): string {
+  const { verdict, claims } = evaluation;
   const replays = new Set(
-    claims.filter((claim) => !stands(claim)).flatMap(({ replay }) => replay ?? []),
+    claims.filter((claim) => !isDemonstrated(claim)).flatMap(({ replay }) => replay ?? []),
   );
   const lines = [...replays].map((replay) => `replay   ${printable(replay)}\n`);
-  const last = `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${sentenceOf(judged)}\n`;
-  return `${quiet ? "" : "\n"}${lines.join("")}${last}`;
+  const verdictLine = `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${describeVerdict(evaluation)}\n`;
+  return `${quiet ? "" : "\n"}${lines.join("")}${verdictLine}`;
 }
 
-/** It holds, and every control run says otherwise. */
-const stands = ({ verdict, counterRuns }: ClaimResult): boolean =>
+/** A claim is demonstrated if its checks hold and every control run fails. */
+const isDemonstrated = ({ verdict, counterRuns }: ClaimResult): boolean =>
   verdict === "holds" && counterRuns.every((run) => run.verdict === "broken");
 
-function sentenceOf({ claims }: JudgedClaims): string {
-  const idsOf = (wanted: (claim: ClaimResult) => boolean): readonly string[] => [
-    ...new Set(claims.filter(wanted).map(({ id }) => id)),
+function describeVerdict({ claims }: ClaimsEvaluation): string {
+  const findIds = (matches: (claim: ClaimResult) => boolean): readonly string[] => [
+    ...new Set(claims.filter(matches).map(({ id }) => id)),
   ];
-  const all = idsOf(() => true);
-  if (all.length === 0) return "no scenario shows any of these claims.";
+  const all = findIds(() => true);
+  if (all.length === 0) return "no scenario tests any of these claims.";
   const parts: readonly (readonly [string, readonly string[]])[] = [
-    ["broken", idsOf(({ verdict }) => verdict === "broken")],
-    ["unknown", idsOf(({ verdict }) => verdict === "unknown")],
-    ["not shown", idsOf(({ verdict }) => verdict === "not shown")],
-    ["without the break that a control run must have", idsOf((each) => hasIdle(each))],
-    ["without a control run", all.filter((id) => hasNone(claims.filter((each) => each.id === id)))],
+    ["broken", findIds(({ verdict }) => verdict === "broken")],
+    ["unknown", findIds(({ verdict }) => verdict === "unknown")],
+    ["no scenario", findIds(({ verdict }) => verdict === "not shown")],
+    ["control run did not fail as expected", findIds((each) => hasPassingControlRun(each))],
+    [
+      "no control run",
+      all.filter((id) => lacksControlRun(claims.filter((each) => each.id === id))),
+    ],
   ];
-  const said = parts.flatMap(([what, ids]) =>
-    ids.length === 0 ? [] : [`${what}: ${ids.join(", ")}`],
+  const details = parts.flatMap(([label, ids]) =>
+    ids.length === 0 ? [] : [`${label}: ${ids.join(", ")}`],
   );
-  const standing = all.length - idsOf((claim) => !stands(claim)).length;
-  const count = `${standing} of ${all.length} ${all.length === 1 ? "claim" : "claims"} shown`;
-  return `${[count, ...said].join("; ")}.`;
+  const demonstratedCount = all.length - findIds((claim) => !isDemonstrated(claim)).length;
+  const count = `${demonstratedCount} of ${all.length} ${all.length === 1 ? "claim" : "claims"} demonstrated`;
+  return `${[count, ...details].join("; ")}.`;
 }
 
-const hasIdle = ({ counterRuns }: ClaimResult): boolean =>
+const hasPassingControlRun = ({ counterRuns }: ClaimResult): boolean =>
   counterRuns.some(({ verdict }) => verdict !== "broken");
 
-const hasNone = (ofOne: readonly ClaimResult[]): boolean =>
-  ofOne.every(({ scenario, counterRuns }) => scenario !== null && counterRuns.length === 0);
+const lacksControlRun = (results: readonly ClaimResult[]): boolean =>
+  results.every(({ scenario, counterRuns }) => scenario !== null && counterRuns.length === 0);

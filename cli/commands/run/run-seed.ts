@@ -5,61 +5,71 @@ import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { UsageError } from "../../usage-error.ts";
 import { findDifference } from "./determinism.ts";
-import { runChanges } from "./run-changes.ts";
-import { optionsFor, type RunRequest } from "./run-request.ts";
+import { describeRunChanges } from "./run-changes.ts";
+import { createRunOptions, type RunRequest } from "./run-request.ts";
 
-export interface SeedRun {
+export interface SeedRunOptions {
   readonly seed: number;
-  /** Keep what a report and a folder need. */
+  /** Whether to record the data that a report and a run folder need. */
   readonly record: boolean;
-  /** Room for what a long run leaves; absent: memory has to do. */
+  /** Temporary disk space for the data of a long run. Without it, all data stays in memory. */
   readonly scratch?: Scratch;
-  /** Told, as often as convenient, how far the run is: "dynamodb: 1.0 s of 2.5 s, 900 events". */
+  /** Receives frequent progress updates, such as "dynamodb: 1.0 s of 2.5 s, 900 events". */
   onProgress?(text: () => string): void;
 }
 
-export interface Ran {
+export interface SeedRunResult {
   readonly output: RunOutput;
-  /** What to type to see the same again; the result has it too. */
+  /** The command that reproduces the run. It is also included in the result. */
   readonly replay: string;
 }
 
 /**
- * One seed of what was asked for, twice under `--check-determinism`.
+ * Runs one seed of the request, or runs it twice with `--check-determinism`.
  *
- * @throws OwnCrash, which knows the replay, for whatever goes wrong within the run
+ * @throws OwnCrash, with the replay command, for any unexpected error during the run
  */
-export function runSeed(request: RunRequest, { seed, record, scratch, onProgress }: SeedRun): Ran {
+export function runSeed(
+  request: RunRequest,
+  { seed, record, scratch, onProgress }: SeedRunOptions,
+): SeedRunResult {
   const { scenario, flags } = request;
-  const { options: asked, replay } = optionsFor(request, seed, record);
-  const options = { ...asked, ...(scratch === undefined ? {} : { scratch }) };
+  const { options: baseOptions, replay } = createRunOptions(request, seed, record);
+  const options = { ...baseOptions, ...(scratch === undefined ? {} : { scratch }) };
   try {
     const output = runScenario(scenario, {
       ...options,
       onProgress: ({ caseName, virtualTime, until, events }) =>
-        onProgress?.(() => `${caseName}: ${progressText(virtualTime, until, events)}`),
+        onProgress?.(() => `${caseName}: ${formatProgress(virtualTime, until, events)}`),
     });
     const difference = flags.checkDeterminism
       ? findDifference(scenario, options, output)
       : undefined;
-    const changes = [...(output.recording.result.changes ?? []), ...runChanges(request.asked)];
+    const changes = [
+      ...(output.recording.result.changes ?? []),
+      ...describeRunChanges(request.asked),
+    ];
     const { sentence } = output.recording.result;
-    const told = {
+    const annotations = {
       replay,
-      sentence: `${underWhat(request.asked)}${sentence}`,
+      sentence: `${formatConditionsPrefix(request.asked)}${sentence}`,
       ...(changes.length === 0 ? {} : { changes }),
     };
-    return { output: withResult(output, { ...told, ...brokenBy(difference) }), replay };
+    return {
+      output: withResult(output, { ...annotations, ...toNondeterminismResult(difference) }),
+      replay,
+    };
   } catch (error) {
     throw error instanceof UsageError ? error : new OwnCrash(error, replay);
   }
 }
 
 /**
- * "With bug=old-terms and random faults: "; nothing where the scenario is as it stands. Of a table or load of
- * one's own the other settings are one's own, too.
+ * Returns a prefix for the verdict, such as "With bug=old-terms and random faults: ", or an empty
+ * string for an unmodified scenario. With a user's own table or workload, settings other than `bug`
+ * are part of that setup and are not listed.
  */
-function underWhat({
+function formatConditionsPrefix({
   changes,
   weather,
   schedule,
@@ -67,23 +77,23 @@ function underWhat({
   load,
   workload,
 }: RunRequest["asked"]): string {
-  const isOwn = table !== undefined || load !== undefined || workload !== undefined;
-  const what = [
+  const isUserSetup = table !== undefined || load !== undefined || workload !== undefined;
+  const conditions = [
     ...Object.entries(changes)
-      .filter(([name]) => !isOwn || name === "bug")
+      .filter(([name]) => !isUserSetup || name === "bug")
       .map(([name, value]) => `${name}=${value}`),
     ...(weather === undefined ? [] : ["random faults"]),
-    ...(schedule === undefined ? [] : ["other faults"]),
+    ...(schedule === undefined ? [] : ["custom faults"]),
   ];
-  if (what.length === 0) return "";
-  const last = what.at(-1)!;
-  return `With ${what.length === 1 ? last : `${what.slice(0, -1).join(", ")} and ${last}`}: `;
+  if (conditions.length === 0) return "";
+  const last = conditions.at(-1)!;
+  return `With ${conditions.length === 1 ? last : `${conditions.slice(0, -1).join(", ")} and ${last}`}: `;
 }
 
-const progressText = (virtualTime: number, until: number, events: number): string =>
+const formatProgress = (virtualTime: number, until: number, events: number): string =>
   `${(virtualTime / 1e6).toFixed(1)} s of ${(until / 1e6).toFixed(1)} s, ${countText(events)} events`;
 
-const brokenBy = (difference: string | undefined): Partial<RunResult> =>
+const toNondeterminismResult = (difference: string | undefined): Partial<RunResult> =>
   difference === undefined
     ? {}
     : { verdict: "broken", sentence: `Not deterministic: ${difference}.` };

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import test from "ava";
 import type { RunResult } from "../../../properties/result.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-test("a run shows its seed first, its checks, and the verdict and replay last", async (t) => {
-  const { code, out, err } = await desk(t).type("run", "all-well", "--seed", "7");
+test("a run prints its seed, then its checks, and finally the verdict and replay command", async (t) => {
+  const { code, out, err } = await createTestCli(t).type("run", "all-well", "--seed", "7");
   t.is(code, 0);
   t.is(err, "");
   const lines = out.trimEnd().split("\n");
@@ -26,8 +26,8 @@ test("a run shows its seed first, its checks, and the verdict and replay last", 
   t.is(lines.at(-1), "replay: npx quorate run all-well --seed 7");
 });
 
-test("a scenario's name alone runs it", async (t) => {
-  const { code, out } = await desk(t).type("all-well", "--seed", "7", "--quiet");
+test("a bare scenario name runs the scenario", async (t) => {
+  const { code, out } = await createTestCli(t).type("all-well", "--seed", "7", "--quiet");
   t.is(code, 0);
   t.regex(out, /^verdict: holds — [^\n]+\n$/);
 });
@@ -39,8 +39,8 @@ const verdicts = [
 ] as const;
 
 for (const [scenario, code, verdict] of verdicts) {
-  test(`${verdict} is exit code ${code}, as text and as JSON`, async (t) => {
-    const { type } = desk(t);
+  test(`the verdict ${verdict} exits with code ${code}, in text and JSON mode`, async (t) => {
+    const { type } = createTestCli(t);
     const text = await type("run", scenario, "--seed", "7");
     t.is(text.code, code);
     t.true(text.out.includes(`\nverdict: ${verdict} — `));
@@ -50,8 +50,8 @@ for (const [scenario, code, verdict] of verdicts) {
   });
 }
 
-test("JSON is one document with all that was found, and nothing else is on standard output", async (t) => {
-  const { out, err } = await desk(t).type("run", "two-cases", "--seed", "0x7", "--json");
+test("--json prints one document with all results and nothing else on standard output", async (t) => {
+  const { out, err } = await createTestCli(t).type("run", "two-cases", "--seed", "0x7", "--json");
   t.is(err, "");
   const result = JSON.parse(out) as RunResult & { store: string };
   t.like(result, { tool: "quorate", scenario: "two-cases", seed: 7 });
@@ -84,8 +84,8 @@ test("JSON is one document with all that was found, and nothing else is on stand
   }
 });
 
-test("a drawn seed is said first, even by a quiet run, and is in the replay", async (t) => {
-  const { type } = desk(t).with({ drawSeed: () => 4242 });
+test("a random seed is printed first, even with --quiet, and appears in the replay command", async (t) => {
+  const { type } = createTestCli(t).with({ drawSeed: () => 4242 });
   const loud = await type("run", "all-well", "--no-report");
   t.true(loud.out.includes("\nseed      4242 (drawn)\n"));
   t.true(loud.out.endsWith("replay: npx quorate run all-well --seed 4242\n"));
@@ -93,30 +93,46 @@ test("a drawn seed is said first, even by a quiet run, and is in the replay", as
   t.regex(quiet.out, /^seed 4242\nverdict: holds — .*\n$/);
 });
 
-test("a seed may come from the environment, and the command line goes before it", async (t) => {
-  const { type } = desk(t).with({ environment: { QUORATE_SEED: "0x10" } });
+test("the seed can come from the environment, and the command line takes precedence", async (t) => {
+  const { type } = createTestCli(t).with({ environment: { QUORATE_SEED: "0x10" } });
   t.true((await type("all-well", "--no-report")).out.includes("\nseed      16 (QUORATE_SEED)\n"));
   t.true((await type("all-well", "--no-report", "--seed", "3")).out.includes("\nseed      3\n"));
 });
 
-test("a quiet run that fails says how to see it again", async (t) => {
-  const { out } = await desk(t).type("run", "goes-wrong", "--seed", "7", "--quiet", "--no-report");
+test("a failing run prints its replay command even with --quiet", async (t) => {
+  const { out } = await createTestCli(t).type(
+    "run",
+    "goes-wrong",
+    "--seed",
+    "7",
+    "--quiet",
+    "--no-report",
+  );
   t.regex(out, /^replay {3}npx quorate run goes-wrong --seed 7\nverdict: broken — .*\n$/);
 });
 
-test("what a run found cannot write to the terminal", async (t) => {
-  const plain = await desk(t).type("run", "goes-wrong", "--seed", "7", "--no-report");
+test("control characters in results are not written to the terminal", async (t) => {
+  const plain = await createTestCli(t).type("run", "goes-wrong", "--seed", "7", "--no-report");
   t.true(plain.out.includes("key [2Jwas lost"));
   t.false(plain.out.includes("\u001b"));
-  const coloured = await desk(t).with({ terminal: true }).type("run", "goes-wrong", "--no-report");
+  const coloured = await createTestCli(t)
+    .with({ terminal: true })
+    .type("run", "goes-wrong", "--no-report");
   t.true(coloured.out.includes("\u001b[91m"));
   t.false(coloured.out.includes("\u001b[2J"));
-  const json = await desk(t).type("run", "goes-wrong", "--seed", "7", "--no-report", "--json");
+  const json = await createTestCli(t).type(
+    "run",
+    "goes-wrong",
+    "--seed",
+    "7",
+    "--no-report",
+    "--json",
+  );
   t.false(json.out.includes("\u001b"));
 });
 
-test("changed settings are shown before the run, and all of them when asked for", async (t) => {
-  const { type } = desk(t);
+test("changed settings are shown before the run, and --verbose shows all settings", async (t) => {
+  const { type } = createTestCli(t);
   const words = ["run", "all-well", "--seed", "7", "--no-report", "--set"];
   const few = await type(...words, "leaderLease=3s", "--set", "client.timeout=2s");
   t.true(few.out.includes("\nsettings  leaderLease=3s\n          client.timeout=2s\n\n"));
@@ -127,9 +143,9 @@ test("changed settings are shown before the run, and all of them when asked for"
   t.true(different.out.includes("\nsettings  dynamodb, slow heartbeat: heartbeat=300ms\n"));
 });
 
-test("a setting that all cases have is shown once, and before what only some have", async (t) => {
+test("a setting shared by all cases is shown once, before case-specific settings", async (t) => {
   const words = ["run", "two-cases", "--seed", "7", "--no-report", "--set", "leaderLease=3s"];
-  const { out } = await desk(t).type(...words);
+  const { out } = await createTestCli(t).type(...words);
   t.true(
     out.includes(
       "\nsettings  leaderLease=3s\n          dynamodb, slow heartbeat: heartbeat=300ms\n",
@@ -138,7 +154,7 @@ test("a setting that all cases have is shown once, and before what only some hav
 });
 
 test("a changed setting changes the run and its hash", async (t) => {
-  const { type } = desk(t);
+  const { type } = createTestCli(t);
   const run = async (...more: readonly string[]) =>
     JSON.parse(
       (await type("run", "all-well", "--seed", "7", "--no-report", "--json", ...more)).out,
@@ -151,8 +167,8 @@ test("a changed setting changes the run and its hash", async (t) => {
   t.is(checked.fingerprint, usual.fingerprint);
 });
 
-test("a run's folder holds everything, and the same seed gives the same bytes", async (t) => {
-  const { type, directory } = desk(t);
+test("a run's folder contains all its files, and the same seed produces identical bytes", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type("run", "two-cases", "--seed", "7", "--out", "one");
   await type("run", "two-cases", "--seed", "7", "--out", "two", "--json");
   const names = readdirSync(join(directory, "one")).sort();
@@ -171,8 +187,8 @@ test("a run's folder holds everything, and the same seed gives the same bytes", 
   }
 });
 
-test("the wall clock is in the folder's name and in no file", async (t) => {
-  const { directory, with: given } = desk(t);
+test("the wall-clock time appears in the folder name but in no file", async (t) => {
+  const { directory, with: given } = createTestCli(t);
   const years = ["2026-05-06T07:08:09Z", "2031-02-03T04:05:06Z"];
   for (const year of years)
     await given({ now: () => new Date(year) }).type("all-well", "--seed", "7");
@@ -186,15 +202,15 @@ test("the wall clock is in the folder's name and in no file", async (t) => {
   }
 });
 
-test("judging only writes nothing", async (t) => {
-  const { type, directory } = desk(t);
+test("a run without a report writes no files", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { out } = await type("run", "all-well", "--seed", "7", "--no-report", "--json");
   t.is((JSON.parse(out) as { store: unknown }).store, null);
   t.deepEqual(readdirSync(directory), []);
 });
 
-test("a recorded log is replayed, its damaged lines counted and named", async (t) => {
-  const { type, directory } = desk(t);
+test("a request log is replayed, and its invalid lines are counted and identified", async (t) => {
+  const { type, directory } = createTestCli(t);
   const lines = [
     "time,operation,key,bytes",
     "0.1,put,k1,100",
@@ -236,8 +252,8 @@ test("a recorded log is replayed, its damaged lines counted and named", async (t
   t.regex(quiet, /\ncolumns {3}time, operation, key, bytes\n(?:replay .*\n)?verdict: .*\n$/);
 });
 
-test("a log may be packed, and in another encoding; one that goes on for months is refused", async (t) => {
-  const { type, directory } = desk(t);
+test("a log may be compressed or in another encoding, but a log that spans months is rejected", async (t) => {
+  const { type, directory } = createTestCli(t);
   const rows = ["time;op;pk;size_bytes", "0,5;put;a;1.300", "1;put;b;420"];
   const bytes = Buffer.from(`\uFEFF${rows.join("\r\n")}`, "utf16le");
   writeFileSync(join(directory, "requests.csv.gz"), gzipSync(bytes));
@@ -261,8 +277,8 @@ test("a log may be packed, and in another encoding; one that goes on for months 
   );
 });
 
-test("a log without a request is refused", async (t) => {
-  const { type, directory } = desk(t);
+test("a log with no requests is rejected", async (t) => {
+  const { type, directory } = createTestCli(t);
   writeFileSync(join(directory, "empty.csv"), "");
   writeFileSync(join(directory, "noise.csv"), "x\ny\n");
   const empty = await type("run", "all-well", "--workload", "empty.csv");
@@ -281,9 +297,9 @@ test("a log without a request is refused", async (t) => {
   );
 });
 
-test("a load cannot replace those of several tenants, and nothing is run", async (t) => {
+test("a workload cannot replace the workloads of several tenants, and nothing runs", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
-  const { code, out, err } = await desk(t)
+  const { code, out, err } = await createTestCli(t)
     .with({ scenarios })
     .type("run", "hot-partition", "--seed", "1", "--workload", "preset:ycsb-a");
   t.is(code, 254);
@@ -294,8 +310,8 @@ test("a load cannot replace those of several tenants, and nothing is run", async
   );
 });
 
-test("a limit that nobody enforces is said to be off, and changes nothing", async (t) => {
-  const { type } = desk(t);
+test("an unenforced limit is reported as off and has no effect", async (t) => {
+  const { type } = createTestCli(t);
   const load = ["--workload", "preset:ycsb-a", "--scale", "0.2"];
   const words = ["run", "all-well", "--seed", "7", "--no-report", ...load];
   const plain = await type(...words, "--verbose");
@@ -307,9 +323,9 @@ test("a limit that nobody enforces is said to be off, and changes nothing", asyn
   t.is(fingerprint(limited.out), fingerprint(plain.out));
 });
 
-test("a preset takes the place of the scenario's load", async (t) => {
+test("a preset replaces the scenario's workload", async (t) => {
   const words = ["run", "all-well", "--seed", "7", "--no-report", "--workload", "preset:ycsb-c"];
-  const { out } = await desk(t).type(...words, "--scale", "0.1", "--json");
+  const { out } = await createTestCli(t).type(...words, "--scale", "0.1", "--json");
   const result = JSON.parse(out) as RunResult & { workload: unknown };
   t.deepEqual(result.workload, { preset: "preset:ycsb-c" });
   t.is(result.replay, "npx quorate run all-well --seed 7 --workload preset:ycsb-c --scale 0.1");
@@ -317,17 +333,17 @@ test("a preset takes the place of the scenario's load", async (t) => {
   t.is(result.cases[0]!.measures.acknowledged!.value, 0);
 });
 
-test("all that was given and decides a run is in the replay that it prints", async (t) => {
+test("the replay command includes every option that affects the run", async (t) => {
   const given = ["--workload", "preset:ycsb-c", "--scale", "0.1", "--max-events", "500", "--check"];
   const words = ["run", "all-well", "--seed", "7", "--no-report", ...given];
   const replay = `npx quorate run all-well --seed 7 ${given.join(" ")}`;
-  const { out } = await desk(t).type(...words, "--json");
+  const { out } = await createTestCli(t).type(...words, "--json");
   t.is((JSON.parse(out) as RunResult).replay, replay);
-  t.true((await desk(t).type(...words)).out.endsWith(`\nreplay: ${replay}\n`));
+  t.true((await createTestCli(t).type(...words)).out.endsWith(`\nreplay: ${replay}\n`));
 });
 
-test("a run that is the same twice says so", async (t) => {
-  const { code, out } = await desk(t).type(
+test("a deterministic run passes the determinism check", async (t) => {
+  const { code, out } = await createTestCli(t).type(
     "all-well",
     "--seed",
     "7",
@@ -338,8 +354,13 @@ test("a run that is the same twice says so", async (t) => {
   t.true(out.includes("\ndeterminism  the same events twice, and in check mode\n"));
 });
 
-test("a run that is never the same is broken, at the first event that differs", async (t) => {
-  const { code, out } = await desk(t).type("never-the-same", "--seed", "7", "--check-determinism");
+test("a nondeterministic run fails at the first event that differs", async (t) => {
+  const { code, out } = await createTestCli(t).type(
+    "never-the-same",
+    "--seed",
+    "7",
+    "--check-determinism",
+  );
   t.is(code, 1);
   t.regex(
     out,
@@ -347,26 +368,26 @@ test("a run that is never the same is broken, at the first event that differs", 
   );
 });
 
-test("a terminal sees how far a run has come, a pipe does not", async (t) => {
+test("progress is shown on a terminal but not in a pipe", async (t) => {
   let time = 0;
   const now = () => {
     time += 200;
     return new Date(time);
   };
-  const watched = await desk(t)
+  const watched = await createTestCli(t)
     .with({ terminal: true, now })
     .type("all-well", "--no-report", "--json");
   t.true(watched.err.includes("\r\u001b[Kdynamodb: "));
   t.regex(watched.err, /\d\.\d s of \d+\.\d s, [\d ]+ events/);
   t.notThrows(() => JSON.parse(watched.out));
-  const quiet = await desk(t)
+  const quiet = await createTestCli(t)
     .with({ terminal: true, now })
     .type("all-well", "--no-report", "--quiet");
   t.is(quiet.err, "");
 });
 
-test("a folder that exists keeps what is in it when a run cannot be", async (t) => {
-  const { type, directory } = desk(t);
+test("an existing folder is left unchanged if the run cannot start", async (t) => {
+  const { type, directory } = createTestCli(t);
   writeFileSync(join(directory, "results.json"), "mine");
   const { code, err } = await type("run", "all-well", "--out", ".");
   t.is(code, 254);
@@ -375,8 +396,8 @@ test("a folder that exists keeps what is in it when a run cannot be", async (t) 
   t.false(existsSync(join(directory, "config.json")));
 });
 
-test("the page of a run that failed says what it takes to fail, unless nobody wants to wait for it", async (t) => {
-  const { directory, type } = desk(t);
+test("the report of a failed run includes the minimal failing run, unless shrinking is disabled", async (t) => {
+  const { directory, type } = createTestCli(t);
   const page = () => readFileSync(join(directory, "here", "report.html"), "utf8");
   await type("run", "two-breaks", "--seed", "7", "--out", "here", "--quiet");
   t.regex(page(), /<h2>Why it failed<\/h2>.*\n.*are enough/);

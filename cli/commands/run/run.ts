@@ -1,6 +1,6 @@
 import { Option } from "commander";
-import { allScenarios, findScenario } from "../../catalog/catalog.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
@@ -12,16 +12,16 @@ import { runClaims } from "./run-claims.ts";
 import { runOnce } from "./run-once.ts";
 import { type RunFlags, readRequest } from "./run-request.ts";
 
-/** `quorate run`: runs a scenario on a seed, or on many, and judges it. */
-export const runCommand: CommandFile = (io, done) =>
+/** `quorate run`: runs a scenario with one seed or a range of seeds, and checks the results. */
+export const runCommand: CommandFactory = (io, done) =>
   withLoadFlags(
-    command(io, "run", "run a scenario, check it and write a report")
-      .argument("[scenario]", "a name that `quorate list` shows, or a file of yours")
+    createCommand(io, "run", "run a scenario, check it and write a report")
+      .argument("[scenario]", "a scenario name from `quorate list`, or a scenario file")
       .usage("[options] <scenario>")
       .optionsGroup("Options:")
       .option(
         "--seed <n>",
-        "what all randomness comes from: a number or a commit hash; default $QUORATE_SEED, else random",
+        "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
       )
       .addOption(
         new Option("--seeds <a..b>", "run every seed from a to b, without reports").conflicts([
@@ -45,37 +45,37 @@ export const runCommand: CommandFile = (io, done) =>
         collect,
       )
       .addOption(sdkOption())
-      .option("--json", "one JSON document on standard output and nothing else")
+      .option("--json", "print only one JSON document on standard output")
       .option(
         "--out <dir>",
-        "write the run there; default store/<scenario>/<instant>, and nothing for claims",
+        "write the run to this folder; default store/<scenario>/<instant> (none for --claims)",
       )
-      .option("--quiet", "print the verdict only")
+      .option("--quiet", "print only the verdict")
       .addOption(
         new Option(
           "--figures <names>",
-          "print these figures above the verdict, such as writeLatencyP99 (--verbose shows all)",
+          "print these metrics above the verdict, such as writeLatencyP99 (--verbose shows all)",
         )
-          .argParser(commaSeparated)
+          .argParser(splitOnCommas)
           .conflicts(["claims", "seeds"]),
       )
       .addOption(
         new Option(
           "--bill",
-          "what the load costs, now and for a month, on demand and provisioned",
+          "show the workload's cost for this run and per month, in both capacity modes",
         ).conflicts(["seeds", "claims"]),
       )
       .addOption(
         new Option(
           "--advise",
-          "try what DynamoDB offers against what my-table suffered, with its price",
+          "rerun my-table with each possible DynamoDB fix, and compare the costs",
         ).conflicts(["seeds", "claims"]),
       )
       .addOption(
-        new Option("--prices <file>", "a Region's prices for --bill; default us-east-1").conflicts([
-          "seeds",
-          "claims",
-        ]),
+        new Option(
+          "--prices <file>",
+          "a file with a Region's prices for --bill; default us-east-1",
+        ).conflicts(["seeds", "claims"]),
       ),
   )
     .optionsGroup("Advanced options:")
@@ -84,40 +84,43 @@ export const runCommand: CommandFile = (io, done) =>
     .addOption(
       new Option(
         "--faults <which>",
-        "random, random:3 (three times as many) or a file: see docs/faults.md",
+        "inject faults: random, random:3 (three times as many) or a file; see docs/faults.md",
       ).conflicts("claims"),
     )
     .addOption(new Option("--weather <x>", "the same as --faults random:<x>").conflicts("claims"))
     .addOption(
       new Option(
         "--pct <n>",
-        "give machines random priorities that change n - 1 times; checks invariants only",
+        "schedule machines by random priorities that change n - 1 times; checks only invariants",
       ).conflicts("claims"),
     )
     .addOption(
       new Option(
         "--for <length>",
-        "end the load after this simulated time, such as 5s; checks what holds at any length",
+        "end the workload after this simulated time, such as 5s; skips checks that need a full run",
       ).conflicts(["claims", "workload"]),
     )
     .addOption(
-      new Option("--main-only", "leave out control runs, which are expected to fail").conflicts(
+      new Option("--main-only", "skip control runs, which are expected to fail").conflicts(
         "claims",
       ),
     )
     .option("--check", "run every event twice, to find handlers with hidden state; slow")
     .option("--check-determinism", "run twice and compare every event")
-    .option("--max-events <n>", "stop after so many events; the verdict is then unknown")
+    .option("--max-events <n>", "stop after this many events, with the verdict unknown")
     .addOption(
-      new Option("--no-report", "write no report and no folder").conflicts(["out", "traceAll"]),
+      new Option("--no-report", "do not write a report or create a folder").conflicts([
+        "out",
+        "traceAll",
+      ]),
     )
-    .option("--no-shrink", "do not look for the smallest run that breaks the check, for the report")
-    .option("--trace-all", "write every event to trace.jsonl, however many")
-    .option("--verbose", "show every setting, check and figure, not only the most important")
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
+    .option("--no-shrink", "do not shrink a failure to the smallest failing run for the report")
+    .option("--trace-all", "write every event to trace.jsonl, with no size limit")
+    .option("--verbose", "show every setting, check and metric, not only the most important")
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
-      examples(
+      formatExamples(
         {
           type: "npx quorate run leader-crash --seed 7",
           get: [
@@ -137,7 +140,7 @@ export const runCommand: CommandFile = (io, done) =>
         },
         {
           type: "npx quorate run --claims F1,F3 --quiet",
-          get: ["verdict: holds — 2 of 2 claims shown…"],
+          get: ["verdict: holds — 2 of 2 claims demonstrated…"],
         },
         {
           type: "npx quorate run leader-crash --set leaderLeese=4s",
@@ -147,23 +150,29 @@ export const runCommand: CommandFile = (io, done) =>
     )
     .action(async (name: string | undefined, flags: RunFlags) => {
       done(
-        flags.claims === undefined ? await runNamed(io, name, flags) : await judge(io, name, flags),
+        flags.claims === undefined
+          ? await runNamed(io, name, flags)
+          : await runSelectedClaims(io, name, flags),
       );
     });
 
 async function runNamed(io: Io, name: string | undefined, flags: RunFlags): Promise<ExitCode> {
-  if (name === undefined) throw new UsageError(`run needs a scenario or --claims: ${usage}`);
+  if (name === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
   const request = readRequest(io, await findScenario(io, name), flags);
   const { seeds } = request;
   return seeds === undefined ? runOnce(io, request) : runCampaign(io, request, seeds);
 }
 
-async function judge(io: Io, name: string | undefined, flags: RunFlags): Promise<ExitCode> {
-  if (name === undefined) return runClaims(io, await allScenarios(io), flags);
-  throw new UsageError(`--claims chooses the scenarios itself: expected no "${name}" beside it`);
+async function runSelectedClaims(
+  io: Io,
+  name: string | undefined,
+  flags: RunFlags,
+): Promise<ExitCode> {
+  if (name === undefined) return runClaims(io, await loadAllScenarios(io), flags);
+  throw new UsageError(`unexpected scenario "${name}": --claims selects the scenarios itself`);
 }
 
-const commaSeparated = (names: string): readonly string[] =>
+const splitOnCommas = (names: string): readonly string[] =>
   names.split(",").map((name) => name.trim());
 
 const usage = "expected `quorate run [options] <scenario>`";

@@ -1,14 +1,14 @@
-/** What many seeds of one scenario came to, row by row. */
+/** Counts the verdicts of each check over many seeds of one scenario. */
 
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 
-/** One property of one case over all seeds. */
-export interface Row {
+/** The counts for one property of one case over all seeds. */
+export interface TallyRow {
   readonly case: string;
   readonly property: string;
   readonly expected: "holds" | "broken";
-  /** On how many seeds it came out so. */
+  /** The number of seeds with each verdict. */
   readonly holds: number;
   readonly broken: number;
   readonly unknown: number;
@@ -16,21 +16,21 @@ export interface Row {
 
 export interface Tally {
   add(result: RunResult): void;
-  rows(): readonly Row[];
+  rows(): readonly TallyRow[];
 }
 
-/** Rows in the order of their first appearance: cases as in the scenario, properties as judged. */
-export function newTally(): Tally {
-  const rows = new Map<string, Row>();
+/** Creates an empty tally. Rows keep the order in which their cases and properties first appear. */
+export function createTally(): Tally {
+  const rows = new Map<string, TallyRow>();
   return {
     add(result) {
-      for (const each of result.cases) count(rows, each);
+      for (const each of result.cases) countCase(rows, each);
     },
     rows: () => [...rows.values()],
   };
 }
 
-function count(rows: Map<string, Row>, { name, properties }: CaseResult): void {
+function countCase(rows: Map<string, TallyRow>, { name, properties }: CaseResult): void {
   for (const { name: property, expected, verdict } of properties) {
     const id = JSON.stringify([name, property]);
     const row = rows.get(id) ?? { case: name, property, expected, holds: 0, broken: 0, unknown: 0 };
@@ -39,10 +39,10 @@ function count(rows: Map<string, Row>, { name, properties }: CaseResult): void {
 }
 
 /**
- * What must hold must do so on every seed; what must break must do so on one at least: a control run
- * that never breaks has shown nothing.
+ * A check that is expected to hold must hold on every seed. A control run must fail on at least one
+ * seed, because otherwise it proves nothing.
  */
-export function rowVerdict({ expected, broken, unknown }: Row): Verdict {
+export function rowVerdict({ expected, broken, unknown }: TallyRow): Verdict {
   if (expected === "broken") return broken > 0 ? "holds" : "unknown";
   if (broken > 0) return "broken";
   return unknown > 0 ? "unknown" : "holds";

@@ -1,23 +1,23 @@
 import test from "ava";
 import { sampleDrift } from "../../../reports/sample-recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
-import { paintFor } from "../../terminal/terminal.ts";
-import { verdictBlock, verdictLine } from "./verdict-block.ts";
+import { createPaint } from "../../terminal/terminal.ts";
+import { renderVerdictBlock, verdictLine } from "./verdict-block.ts";
 
 const plain = () => {
   const io = memoryIo({ directory: "/" });
-  return paintFor(io.out, io);
+  return createPaint(io.out, io);
 };
 const coloured = () => {
   const io = memoryIo({ directory: "/", terminal: true });
-  return paintFor(io.out, io);
+  return createPaint(io.out, io);
 };
 
 const look = (width = 100, verbose = true) => ({ paint: plain(), width, verbose });
 
-test("asked for all, every case is shown with each check and each measure", (t) => {
+test("verbose output shows every check and metric of every case", (t) => {
   const { result } = sampleDrift("broken");
-  const text = verdictBlock(result, look());
+  const text = renderVerdictBlock(result, look());
   for (const { name, properties, measures } of result.cases) {
     t.true(text.includes(`\n${name}  `) || text.startsWith(`${name}  `), name);
     for (const property of properties) t.true(text.includes(`  ${property.name}  `), property.name);
@@ -26,7 +26,7 @@ test("asked for all, every case is shown with each check and each measure", (t) 
   t.true(text.split("\n").every((line) => line.length <= 100));
 });
 
-test("what is watched in every run and held is one line, and what broke keeps its own", (t) => {
+test("invariants that held share one line, and a violated invariant has its own", (t) => {
   const { result } = sampleDrift("holds");
   const [first] = result.cases;
   const named = (name: string, verdict: "holds" | "broken") => ({
@@ -39,13 +39,13 @@ test("what is watched in every run and held is one line, and what broke keeps it
   });
   const properties = [named("one", "holds"), named("two", "broken"), named("three", "holds")];
   const cases = [{ ...first!, properties }];
-  const text = verdictBlock({ ...result, cases }, look(100, false));
+  const text = renderVerdictBlock({ ...result, cases }, look(100, false));
   t.regex(text, /\n {2}two +holds +✖ broken /);
   t.regex(text, /\n {2}2 invariants +holds +✔ holds +1.200 /);
   t.notRegex(text, /\n {2}(one|three) /);
 });
 
-test("the figures that the scenario names come first, and others are counted", (t) => {
+test("the scenario's key metrics come first, and hidden metrics are counted", (t) => {
   const { result } = sampleDrift("holds");
   const measures = {
     acknowledged: { value: 7, unit: "count" },
@@ -53,11 +53,11 @@ test("the figures that the scenario names come first, and others are counted", (
     refusalP99: { value: 2, unit: "ms" },
   };
   const cases = [{ ...result.cases[0]!, measures }];
-  const text = verdictBlock({ ...result, figures: ["refusalP99"], cases }, look(100, false));
+  const text = renderVerdictBlock({ ...result, figures: ["refusalP99"], cases }, look(100, false));
   t.regex(text, /\n {2}refusalP99 +2.ms +acknowledged +7\n {2}1 more figure with --verbose\n$/);
 });
 
-test("where there are faults, latency before, during and after them is a line for each kind", (t) => {
+test("with faults, each request kind has a line of latency before, during and after them", (t) => {
   const { result } = sampleDrift("holds");
   const measures = {
     acknowledged: { value: 7, unit: "count" },
@@ -65,7 +65,7 @@ test("where there are faults, latency before, during and after them is a line fo
     writeLatencyDuringFaultsP99: { value: 1_200, unit: "ms" },
   };
   const of = (given: typeof measures | object) =>
-    verdictBlock(
+    renderVerdictBlock(
       { ...result, cases: [{ ...result.cases[0]!, measures: { ...given } }] },
       look(60, false),
     );
@@ -78,8 +78,8 @@ test("where there are faults, latency before, during and after them is a line fo
   t.notRegex(of({ acknowledged: measures.acknowledged }), /p99 latency/);
 });
 
-test("on a narrow terminal no line is too long, and figures stand below each other", (t) => {
-  const lines = verdictBlock(sampleDrift("broken").result, look(60)).split("\n");
+test("on a narrow terminal, no line is too long and metrics use one column", (t) => {
+  const lines = renderVerdictBlock(sampleDrift("broken").result, look(60)).split("\n");
   t.deepEqual(
     lines.filter(({ length }) => length > 60),
     [],
@@ -92,37 +92,39 @@ test("on a narrow terminal no line is too long, and figures stand below each oth
   );
   const { result } = sampleDrift("holds");
   const long = { ...result, cases: [{ ...result.cases[0]!, measures }] };
-  t.regex(verdictBlock(long, look(60)), /\n {2}strongReadLatencyP50 +98.8 ms\n {2}onDemand/);
+  t.regex(renderVerdictBlock(long, look(60)), /\n {2}strongReadLatencyP50 +98.8 ms\n {2}onDemand/);
 });
 
-test("a check that fails says when, and on which operations", (t) => {
+test("a failed check shows its time and the operations involved", (t) => {
   const { result } = sampleDrift("holds");
   const broken = result.cases
     .flatMap(({ properties }) => properties)
     .find(({ verdict, operations }) => verdict === "broken" && operations.length > 0)!;
-  const text = verdictBlock(result, look(400));
+  const text = renderVerdictBlock(result, look(400));
   t.regex(text, /✖ broken +[\d,]+ +at \d+\.\d{6} s: /);
   t.true(text.includes(`(${broken.operations.map((request) => `r${request}`).join(", ")})`));
 });
 
-test("what was meant to break is painted as well done, what was not is not", (t) => {
+test("an expected failure is colored as a success, and an unexpected one as a failure", (t) => {
   const red = "\u001b[91m✖ broken\u001b[39m";
   const blue = "\u001b[94m✖ broken\u001b[39m";
-  const meant = verdictBlock(sampleDrift("broken").result, { ...look(), paint: coloured() });
+  const meant = renderVerdictBlock(sampleDrift("broken").result, { ...look(), paint: coloured() });
   t.true(meant.includes(blue));
   t.false(meant.includes(red));
-  t.true(verdictBlock(sampleDrift("holds").result, { ...look(), paint: coloured() }).includes(red));
+  t.true(
+    renderVerdictBlock(sampleDrift("holds").result, { ...look(), paint: coloured() }).includes(red),
+  );
 });
 
-test("what the real system would not have accepted is said, as text", (t) => {
+test("a warning about input that the real system would reject is printed as text", (t) => {
   const { result } = sampleDrift("holds");
   const cases = [{ ...result.cases[0]!, warnings: ["index \u001b[2Jx would be refused"] }];
-  const text = verdictBlock({ ...result, cases }, look());
+  const text = renderVerdictBlock({ ...result, cases }, look());
   t.regex(text, /\n {2}warning: index .*x would be refused\n/);
   t.false(text.includes("\u001b"));
 });
 
-test("the verdict is one line, whatever the sentence holds", (t) => {
+test("the verdict is one line regardless of the sentence's contents", (t) => {
   const result = { ...sampleDrift("holds").result, sentence: "key \u001b[2J\nwas lost" };
   t.is(verdictLine(result, plain()), "verdict: broken — key [2J was lost\n");
 });

@@ -10,43 +10,47 @@ import type { CaseResult, PropertyResult, RunResult } from "../../../properties/
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
-  fields,
   indented,
   type Paint,
-  shape,
+  renderFields,
   table,
-  widest,
+  verdictSymbols,
+  widestCell,
 } from "../../terminal/terminal.ts";
-import { chiefMeasures } from "./chief-measures.ts";
+import { selectKeyMetrics } from "./key-metrics.ts";
 
-interface Look {
+interface DisplayOptions {
   readonly paint: Paint;
   readonly width: number;
-  /** Every check and every figure, not only those that say something about this run. */
+  /** Whether to show every check and metric, instead of only the most relevant ones. */
   readonly verbose: boolean;
 }
 
-/** Every case with its checks and its measures. */
-export const verdictBlock = (result: RunResult, look: Look): string =>
-  result.cases.map((each) => caseBlock(each, result.figures ?? [], look)).join("\n");
+/** Renders every case with its checks and metrics. */
+export const renderVerdictBlock = (result: RunResult, display: DisplayOptions): string =>
+  result.cases.map((each) => renderCase(each, result.figures ?? [], display)).join("\n");
 
-/** "verdict: holds — no acknowledged write was lost" */
+/** Renders a line such as "verdict: holds — no acknowledged write was lost". */
 export const verdictLine = ({ verdict, sentence, cause }: RunResult, paint: Paint): string =>
   `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(cause === undefined ? sentence : `${sentence} ${cause}`)}\n`;
 
-function caseBlock(result: CaseResult, figures: readonly string[], look: Look): string {
-  const { paint, width, verbose } = look;
+function renderCase(
+  result: CaseResult,
+  figures: readonly string[],
+  display: DisplayOptions,
+): string {
+  const { paint, width, verbose } = display;
   const { name, verdict, sentence, properties, measures, evidence, warnings = [] } = result;
-  const mark = paint.verdict[verdict](`${shape[verdict]} ${verdict}`);
+  const mark = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
   const head = ["check", "expected", "found", "checked", "reason"].map((text) => ({
     text,
     paint: paint.dim,
   }));
-  const rows = verbose ? properties : gathered(properties);
+  const rows = verbose ? properties : collapseInvariants(properties);
   const checks = table([head, ...rows.map((each) => checkRow(each, paint))], width - 2);
-  const shown = verbose ? measures : chiefMeasures(measures, figures);
-  const left = Object.keys(measures).filter(
-    (each) => !(each in shown) && !inTheTable.has(each),
+  const shown = verbose ? measures : selectKeyMetrics(measures, figures);
+  const hiddenCount = Object.keys(measures).filter(
+    (each) => !(each in shown) && !faultLatencyMetrics.has(each),
   ).length;
   return [
     `${paint.bold(printable(name))}  ${mark}\n`,
@@ -56,11 +60,15 @@ function caseBlock(result: CaseResult, figures: readonly string[], look: Look): 
     ),
     "\n",
     indented(checks),
-    evidence === undefined ? "" : `\n${indented(fields(describeRunEvidence(evidence), width - 2))}`,
+    evidence === undefined
+      ? ""
+      : `\n${indented(renderFields(describeRunEvidence(evidence), width - 2))}`,
     "\n",
-    indented(measureTable(shown, width - 2)),
-    indented(aroundFaults(measures, paint, width - 2)),
-    left === 0 ? "" : `  ${paint.dim(`${countOf(left, "more figure")} with --verbose`)}\n`,
+    indented(renderMetricTable(shown, width - 2)),
+    indented(renderFaultLatencies(measures, paint, width - 2)),
+    hiddenCount === 0
+      ? ""
+      : `  ${paint.dim(`${countOf(hiddenCount, "more metric")} with --verbose`)}\n`,
   ].join("");
 }
 
@@ -69,44 +77,49 @@ type Row = Pick<
   "name" | "expected" | "verdict" | "checked" | "reason" | "at" | "operations"
 >;
 
-/** What is watched in every run, and held as always, is one row: the others are this run's own. */
-function gathered(properties: readonly PropertyResult[]): readonly Row[] {
-  const usual = properties.filter(
+/**
+ * Collapses the invariants that held into one row, because every run checks them. All other checks
+ * keep their own rows.
+ */
+function collapseInvariants(properties: readonly PropertyResult[]): readonly Row[] {
+  const passedInvariants = properties.filter(
     ({ kind, expected, verdict }) =>
       kind === "invariant" && expected === "holds" && verdict === "holds",
   );
-  if (usual.length < 2) return properties;
+  if (passedInvariants.length < 2) return properties;
   return [
-    ...properties.filter((each) => !usual.includes(each)),
+    ...properties.filter((each) => !passedInvariants.includes(each)),
     {
-      name: `${usual.length} invariants`,
+      name: `${passedInvariants.length} invariants`,
       expected: "holds",
       verdict: "holds",
-      checked: usual.reduce((sum, { checked }) => sum + checked, 0),
-      reason: "at every event that concerns them",
+      checked: passedInvariants.reduce((sum, { checked }) => sum + checked, 0),
+      reason: "checked at every relevant event",
       at: undefined,
       operations: [],
     },
   ];
 }
 
-/** In two columns where there is room, down the first and then down the second: all are short. */
-function measureTable(measures: CaseResult["measures"], width: number): string {
+/** Renders the metrics in two columns if they fit, filling the first column before the second. */
+function renderMetricTable(measures: CaseResult["measures"], width: number): string {
   const cells = Object.entries(measures).map(([name, measure]) => [
     { text: name },
     { text: valueText(name, measure) },
   ]);
-  const pair = widest(cells, 0) + widest(cells, 1) + 4;
+  const pair = widestCell(cells, 0) + widestCell(cells, 1) + 4;
   if (2 * pair > width + 2) return table(cells, width);
   const half = Math.ceil(cells.length / 2);
   const none = [{ text: "" }, { text: "" }];
   const rows = cells
     .slice(0, half)
-    .map((left, index) => [...left, ...(cells[half + index] ?? none)]);
+    .map((hiddenCount, index) => [...hiddenCount, ...(cells[half + index] ?? none)]);
   return table(rows, width);
 }
 
-/** The kinds of requests that have latencies of their own, by the names of those figures. */
+/**
+ * The request kinds that have their own latency metrics, keyed by the prefix of the metric name.
+ */
 export const requestKinds = {
   write: "writes",
   strongRead: "strong reads",
@@ -114,12 +127,19 @@ export const requestKinds = {
 };
 
 const when = ["Before", "During", "After"].map((each) => `Latency${each}FaultsP99`);
-const inTheTable = new Set(
+const faultLatencyMetrics = new Set(
   Object.keys(requestKinds).flatMap((kind) => when.map((name) => kind + name)),
 );
 
-/** What a fault does to those who wait; nothing for a run without one. */
-function aroundFaults(measures: CaseResult["measures"], paint: Paint, width: number): string {
+/**
+ * Renders p99 latency before, during and after faults. Returns an empty string for a run without
+ * faults.
+ */
+function renderFaultLatencies(
+  measures: CaseResult["measures"],
+  paint: Paint,
+  width: number,
+): string {
   const rows = Object.entries(requestKinds)
     .map(([kind, text]) => ({ text, found: when.map((name) => measures[`${kind}${name}`]) }))
     .filter(({ found }) => found.some((measure) => measure !== undefined))
@@ -132,22 +152,23 @@ function aroundFaults(measures: CaseResult["measures"], paint: Paint, width: num
 
 function checkRow(property: Row, paint: Paint): readonly Cell[] {
   const { name, expected, verdict, checked } = property;
-  // A control run is meant to break: what is painted is whether it came out as expected.
-  const colour = verdict === expected ? "holds" : verdict === "holds" ? "broken" : verdict;
+  // A control run is expected to fail, so the color shows whether the result was the expected one.
+  const color = verdict === expected ? "holds" : verdict === "holds" ? "broken" : verdict;
   return [
     { text: name },
     { text: expected },
-    { text: `${shape[verdict]} ${verdict}`, paint: paint.verdict[colour] },
+    { text: `${verdictSymbols[verdict]} ${verdict}`, paint: paint.verdict[color] },
     { text: countText(checked) },
-    { text: reasonOf(property) },
+    { text: formatReason(property) },
   ];
 }
 
-/** The reason, with the instant and the operations that show it, where there are any. */
-function reasonOf({ at, reason, operations, verdict }: Row): string {
+/** Formats the reason, with the time and the operations involved if they are known. */
+function formatReason({ at, reason, operations, verdict }: Row): string {
   const when = at === undefined ? "" : `at ${instantText(at, 6)}: `;
   const shown = operations.slice(0, 4).map((request) => `r${request}`);
   const more = operations.length > 4 ? ` and ${operations.length - 4} more` : "";
-  const which = verdict === "holds" || shown.length === 0 ? "" : ` (${shown.join(", ")}${more})`;
-  return `${when}${reason}${which}`;
+  const requestList =
+    verdict === "holds" || shown.length === 0 ? "" : ` (${shown.join(", ")}${more})`;
+  return `${when}${reason}${requestList}`;
 }

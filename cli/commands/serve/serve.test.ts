@@ -11,7 +11,7 @@ import {
 } from "@aws-sdk/client-dynamodb";
 import test, { type ExecutionContext } from "ava";
 import { findPythonWithBoto3 } from "../../../scripts/requirements.js";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { main } from "../../program.ts";
 
@@ -22,9 +22,12 @@ const orders: CreateTableCommandInput = {
   BillingMode: "PAY_PER_REQUEST",
 };
 
-/** The command with a table of orders, until it is asked to end; and where it listens. */
+/**
+ * Starts the server with an orders table and returns its address. It runs until shutdown is
+ * requested.
+ */
 function serve(t: ExecutionContext, ...flags: readonly string[]) {
-  const { directory } = desk(t);
+  const { directory } = createTestCli(t);
   writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
   return serveIn(t, directory, ...flags);
 }
@@ -49,7 +52,7 @@ async function serveIn(t: ExecutionContext, directory: string, ...flags: readonl
   return { url, io, code, end };
 }
 
-test("programs on the network's side read what they wrote, until the server is asked to end", async (t) => {
+test("network clients read their own writes until the server shuts down", async (t) => {
   const { url, io, code, end } = await serve(t);
   const credentials = { accessKeyId: "any", secretAccessKey: "any" };
   const client = new DynamoDBClient({ endpoint: url, region: "eu-central-1", credentials });
@@ -63,7 +66,7 @@ test("programs on the network's side read what they wrote, until the server is a
   t.regex(io.written.out, /^http:\/\/127\.0\.0\.1:\d+, seed 7\n2 requests, 0 refused, 0 without/);
 });
 
-test("the control route moves the clock and brings faults, and says what is wrong with them", async (t) => {
+test("the control endpoint advances the clock, injects faults and reports invalid requests", async (t) => {
   const { url, end, code } = await serve(t);
   const post = async (path: string, body: string): Promise<string> =>
     (await fetch(`${url}/_quorate${path}`, { method: "POST", body })).text();
@@ -80,7 +83,7 @@ test("the control route moves the clock and brings faults, and says what is wron
   await code;
 });
 
-test("tables are kept in a folder, and found again; those that are deleted are gone", async (t) => {
+test("--keep saves and reloads tables, and deleted tables stay deleted", async (t) => {
   const first = await serve(t, "--keep", "kept");
   const api = (url: string) => ({
     endpoint: url,
@@ -135,7 +138,7 @@ for (const [name, exitCode] of [
 }
 
 test("--keep loads a user's copy of a table and leaves the copy in place", async (t) => {
-  const { directory } = desk(t);
+  const { directory } = createTestCli(t);
   const copy = `${JSON.stringify(orders)}\n{"id":{"S":"o-1"}}\n`;
   mkdirSync(join(directory, "kept"));
   writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
@@ -150,8 +153,8 @@ test("--keep loads a user's copy of a table and leaves the copy in place", async
   }
 });
 
-test("a script moves the clock at its time, or says which step is wrong", async (t) => {
-  const { directory, type } = desk(t);
+test("a script advances the clock on schedule, and an invalid step is reported", async (t) => {
+  const { directory, type } = createTestCli(t);
   const write = (steps: unknown): void =>
     writeFileSync(join(directory, "script.json"), JSON.stringify(steps));
   write([{ at: "1s", skip: "1h" }]);
@@ -173,8 +176,8 @@ test("a script moves the clock at its time, or says which step is wrong", async 
   );
 });
 
-test("flags that cannot be meant are refused", async (t) => {
-  const { type } = desk(t);
+test("invalid flags are rejected", async (t) => {
+  const { type } = createTestCli(t);
   t.regex(
     (await type("serve", "--port", "http")).err,
     /--port is "http": expected a number from 0/,
@@ -206,7 +209,7 @@ const cases = [
 ];
 
 for (const { name, needs, command, expected } of cases) {
-  test(`${name} talks to it, checksums and all [needs ${needs}]`, async (t) => {
+  test(`${name} works with the server, including checksums [needs ${needs}]`, async (t) => {
     const { url, end, code } = await serve(t);
     const out = await run([...command(), url]).finally(end);
     await code;

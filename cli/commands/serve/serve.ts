@@ -2,23 +2,23 @@ import { mkdir } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
 import { Option } from "commander";
-import { isLoopback } from "../../../aws/http/allowed.ts";
-import { readScript, type Step } from "../../../aws/http/script.ts";
+import { isLoopback } from "../../../aws/http/origin-check.ts";
+import { readScript, type ServerScriptStep } from "../../../aws/http/script.ts";
 import { serveApi } from "../../../aws/http/serve-api.ts";
 import { openServedRegion, type ServedOptions } from "../../../aws/http/served-region.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
-import { type CommandFile, command } from "../../command.ts";
+import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { chosenFaults } from "../../options/chosen-faults.ts";
+import { readFaultFlags } from "../../options/fault-flags.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
+import { parseJson } from "../../reading/file-schemas.ts";
 import { readTableShapes } from "../../reading/read-table.ts";
-import { parseJson } from "../../reading/stored-parts.ts";
 import { readText } from "../../reading/text-file.ts";
 import { printable } from "../../terminal/printable.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { type Lock, lockFolder } from "../sweep/folder-lock.ts";
 
 interface Flags {
@@ -35,35 +35,44 @@ interface Flags {
 }
 
 /** `quorate serve`: a simulated DynamoDB for programs in any language. */
-export const serveCommand: CommandFile = (io, done) =>
-  command(
+export const serveCommand: CommandFactory = (io, done) =>
+  createCommand(
     io,
     "serve",
-    "answer DynamoDB's API from a simulated Region, for programs in any language",
+    "serve the DynamoDB API from a simulated Region, for clients in any language",
   )
-    .option("--port <n>", "where to listen; 0 takes any that is free", "8000")
-    .option("--address <address>", "another address than this machine's own", "127.0.0.1")
+    .option("--port <n>", "the port to listen on; 0 picks a free port", "8000")
+    .option("--address <address>", "the address to listen on", "127.0.0.1")
     .option(
       "--table <file>",
-      "tables that are there at once: describe-table's output, a template or a plan; may be repeated",
+      "create tables at startup from describe-table output, a CloudFormation template or a Terraform plan; may be repeated",
       collect,
     )
-    .option("--seed <n>", "what all randomness comes from; default $QUORATE_SEED, else random")
-    .option("--faults <what>", "random, random:3 (three times as many), or a schedule in a file")
-    .option("--lag <length>", "how far replicas and indexes are behind, such as 2s")
+    .option("--seed <n>", "the random seed; default $QUORATE_SEED, else random")
+    .option(
+      "--faults <what>",
+      "inject faults: random, random:3 (three times as many) or a schedule file",
+    )
+    .option("--lag <length>", "the replication lag of replicas and indexes, such as 2s")
     .addOption(
       new Option(
         "--calm",
-        "all reads strong, indexes and streams at once, nothing throttled",
+        "make all reads strongly consistent, with no index or stream lag and no throttling",
       ).conflicts("lag"),
     )
-    .option("--as-due", "answers take as long as the simulation says, not as long as it computes")
-    .option("--script <file>", "faults and leaps of the clock at times that the file says")
-    .option("--keep <folder>", "keep tables there, and find them again")
+    .option(
+      "--as-due",
+      "delay each response by its simulated latency instead of responding immediately",
+    )
+    .option(
+      "--script <file>",
+      "inject faults and advance the clock at the times given in this file",
+    )
+    .option("--keep <folder>", "save tables in this folder and reload them at startup")
     .addHelpText(
       "after",
       [
-        "\nAny region and credentials will do. GET and POST under /_quorate show and steer clock and faults.",
+        "\nAny Region and credentials are accepted. Use GET and POST under /_quorate to inspect and control\nthe clock and faults.",
         "\nExamples:",
         "  $ npx quorate serve --lag 2s --faults random",
         "  $ aws dynamodb list-tables --endpoint-url http://localhost:8000",
@@ -77,18 +86,18 @@ export const serveCommand: CommandFile = (io, done) =>
 async function serve(io: Io, flags: Flags): Promise<void> {
   const { address, calm = false, asDue = false } = flags;
   const { seed } = chooseSeed(io, flags.seed);
-  const port = portOf(flags.port);
-  const { weather, schedule } = chosenFaults(io, flags);
+  const port = parsePort(flags.port);
+  const { weather, schedule } = readFaultFlags(io, flags);
   const options: ServedOptions = {
     seed,
     began: io.now().getTime(),
     tables: (flags.table ?? []).flatMap((file) => readTableShapes(io, file)),
     ...(weather === undefined ? {} : { intensity: weather }),
     faults: schedule?.faults ?? [],
-    ...(flags.lag === undefined ? {} : { lag: lengthOf(flags.lag) }),
+    ...(flags.lag === undefined ? {} : { lag: parseLag(flags.lag) }),
     calm,
     asDue,
-    ...(flags.script === undefined ? {} : { script: scriptIn(io, flags.script) }),
+    ...(flags.script === undefined ? {} : { script: readScriptFile(io, flags.script) }),
     ...(flags.keep === undefined ? {} : { folder: resolve(io.directory, flags.keep) }),
     warn: (message) => io.err.write(`quorate: ${printable(message)}\n`),
   };
@@ -107,7 +116,7 @@ async function lockKeptFolder(folder: string): Promise<Lock> {
     .then(() => lockFolder(folder, ".quorate-serve.lock"))
     .catch((error: unknown) => {
       throw new UsageError(
-        `cannot keep tables in ${folder}: ${systemReason(error)}; expected a writable folder`,
+        `cannot save tables in ${folder}: ${describeSystemError(error)}; expected a writable folder`,
       );
     });
   if ("release" in lock) return lock;
@@ -127,23 +136,27 @@ async function listen(
   const onError = (error: unknown): void =>
     warn?.(error instanceof Error ? (error.stack ?? "") : String(error));
   const server = await serveApi({ ...region, onError }, port, address).catch((error: unknown) => {
-    throw new UsageError(`cannot listen on ${address}, port ${port}: ${systemReason(error)}`);
+    throw new UsageError(
+      `cannot listen on ${address}, port ${port}: ${describeSystemError(error)}`,
+    );
   });
   if (!isLoopback(address)) {
     io.err.write(
-      `quorate: ${address} can be reached from other machines: whoever reaches it can read and change every table here\n`,
+      `quorate: ${address} is reachable from other machines; anyone who can connect can read and modify every table\n`,
     );
   }
-  const { port: own } = server.address() as AddressInfo;
-  io.out.write(`http://${address.includes(":") ? `[${address}]` : address}:${own}, seed ${seed}\n`);
-  const ticking = setInterval(region.keepUp, 100);
-  const keeping = setInterval(
+  const { port: boundPort } = server.address() as AddressInfo;
+  io.out.write(
+    `http://${address.includes(":") ? `[${address}]` : address}:${boundPort}, seed ${seed}\n`,
+  );
+  const clockTimer = setInterval(region.keepUp, 100);
+  const saveTimer = setInterval(
     () => void region.keep().catch((error: Error) => warn?.(error.message)),
     5_000,
   );
   await io.askedToEnd();
-  clearInterval(ticking);
-  clearInterval(keeping);
+  clearInterval(clockTimer);
+  clearInterval(saveTimer);
   await region.keep().finally(() => {
     server.close();
     server.closeAllConnections();
@@ -151,24 +164,24 @@ async function listen(
   io.out.write(`${region.summary()}\n`);
 }
 
-function scriptIn(io: Io, from: string): readonly Step[] {
+function readScriptFile(io: Io, from: string): readonly ServerScriptStep[] {
   try {
     return readScript(parseJson(readText(resolve(io.directory, from)), from));
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    const reason = error instanceof RangeError ? error.message : systemReason(error);
+    const reason = error instanceof RangeError ? error.message : describeSystemError(error);
     throw new UsageError(`cannot use the script ${from}: ${reason}`);
   }
 }
 
-function portOf(text: string): number {
+function parsePort(text: string): number {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : Number.NaN;
   if (port <= 65_535) return port;
-  throw new UsageError(`--port is "${text}": expected a number from 0 to 65535`);
+  throw new UsageError(`invalid --port "${text}": expected a number from 0 to 65535`);
 }
 
-function lengthOf(text: string): Duration {
+function parseLag(text: string): Duration {
   const length = parseDuration(text);
   if (length !== undefined) return length;
-  throw new UsageError(`--lag is "${text}": expected a length of time such as 500ms or 2s`);
+  throw new UsageError(`invalid --lag "${text}": expected a duration such as 500ms or 2s`);
 }

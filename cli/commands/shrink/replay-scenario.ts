@@ -1,24 +1,24 @@
 import type { CaseResult } from "../../../properties/result.ts";
-import { checksOf } from "../../../properties/system-checks.ts";
+import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
 import { scriptedScenario } from "../../../scenarios/engine/shrinking/scripted-scenario.ts";
-import { isBreach, scriptOptions } from "../../../scenarios/engine/shrinking/trial.ts";
+import { isTargetFailure, scriptOptions } from "../../../scenarios/engine/shrinking/trial.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { scenarioAsked } from "../../options/scenario-asked.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
 import { UsageError } from "../../usage-error.ts";
 import { compareShrunkRun, type ShrunkComparison } from "../replay/shrunk-comparison.ts";
 import { describeVersionChange, hasStateFingerprint } from "../replay/stored-version.ts";
-import { type ScenarioFile, scriptOf } from "./scenario-file.ts";
+import { type ScenarioFile, toScript } from "./scenario-file.ts";
 
-/** What a shrunk scenario came to when it was run again: what `replay --json` prints. */
+/** The result of rerunning a shrunk scenario, as printed by `replay --json`. */
 export interface ScenarioReplay {
-  /** The check broke again. */
+  /** True if the check failed again. */
   readonly reproduced: boolean;
-  /** And nothing in `compared` differs. */
+  /** True if the check failed again and nothing in `compared` differs. */
   readonly identical: boolean;
   readonly compared: ShrunkComparison["compared"];
   readonly sentence: string;
@@ -26,36 +26,40 @@ export interface ScenarioReplay {
   readonly case: string;
   readonly seed: number;
   readonly property: string;
-  /** Fingerprints. */
+  /** The fingerprints of the recorded run (`recorded`) and the rerun (`now`). */
   readonly recorded: string;
   readonly now: string;
 }
 
-/** @throws UsageError for a file of a case that is no more, or of machines and clients that cannot be */
-export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioReplay {
+/**
+ * Reruns a shrunk scenario.
+ *
+ * @throws UsageError if the file's case no longer exists, or its machines or clients are invalid
+ */
+export function replayScenario(baseScenario: Scenario, file: ScenarioFile): ScenarioReplay {
   const { seed, breaks, fingerprint: recorded, table, load } = file;
-  const scenario = scenarioAsked(resolveScenario(own, file), {
+  const scenario = applyScenarioOptions(resolveScenario(baseScenario, file), {
     ...(table && { table }),
     ...(load && { load }),
   });
   const { property } = breaks;
   checkChanges(scenario, file.changes);
-  const chosen = caseNamed(scenario, file);
-  const output = runAgain(scenario, chosen, file);
+  const chosen = findCaseByName(scenario, file);
+  const output = rerunScript(scenario, chosen, file);
   const result = output.recording.result.cases[0]!;
   const checks = listChecks(chosen, result);
   if (!checks.includes(property)) {
     const hint = didYouMean(property, checks);
     throw new UsageError(`${scenario.name} has no check "${property}"${hint}`);
   }
-  const found = result.properties.find((each) => isBreach(each, property));
+  const found = result.properties.find((each) => isTargetFailure(each, property));
   const now = result.fingerprint;
   const { isSame, compared, phrase } = compareShrunkRun(file, output, found?.at);
   const identical = found !== undefined && isSame;
   const sentence =
     found === undefined
       ? describePass(property, result)
-      : `${property} breaks again, ${phrase}: ${found.reason}.`;
+      : `${property} fails again, ${phrase}: ${found.reason}.`;
   return {
     reproduced: found !== undefined,
     identical,
@@ -72,7 +76,7 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
 
 /** A result omits checks that had nothing to check, which is common once the bug is fixed. */
 function listChecks({ system }: Case, { properties, evidence }: CaseResult): string[] {
-  const { invariants, guarantees = [] } = checksOf(system);
+  const { invariants, guarantees = [] } = getSystemChecks(system);
   const checks = [
     ...properties,
     ...(evidence?.skipped ?? []),
@@ -93,9 +97,9 @@ function describePass(property: string, { properties, evidence }: CaseResult): s
     : `${property} could not be checked: ${unchecked.reason}.`;
 }
 
-function runAgain(scenario: Scenario, chosen: Case, file: ScenarioFile) {
+function rerunScript(scenario: Scenario, chosen: Case, file: ScenarioFile) {
   try {
-    const scripted = scriptedScenario(scenario, chosen, scriptOf(file), file.breaks.property);
+    const scripted = scriptedScenario(scenario, chosen, toScript(file), file.breaks.property);
     return runScenario(scripted, {
       ...scriptOptions(file, false),
       ...(hasStateFingerprint(file) && { hashStates: true }),
@@ -106,8 +110,8 @@ function runAgain(scenario: Scenario, chosen: Case, file: ScenarioFile) {
   }
 }
 
-/** The case of this name, as results have it. */
-export function caseNamed(
+/** Finds a case by the name that it has in results. */
+export function findCaseByName(
   scenario: Scenario,
   { case: name, seed, changes }: Pick<ScenarioFile, "case" | "seed" | "changes">,
 ): Case {

@@ -1,51 +1,54 @@
 /**
- * A shrunk scenario as a file: every operation and every fault that it takes to fail a check, for
- * people to read and for `quorate replay` to run again.
+ * The file format of a shrunk scenario. It lists every operation and fault needed to fail a check,
+ * and is meant both for reading and for `quorate replay`.
  */
 
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Draw } from "../../../scenarios/engine/shrinking/draw.ts";
-import { operationText } from "../../../scenarios/engine/shrinking/operation-text.ts";
+import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
 import type { Script, ScriptOperation } from "../../../scenarios/engine/shrinking/script.ts";
 import { describeDraw } from "../../../scenarios/engine/shrinking/script-text.ts";
-import type { Shrunk, Size } from "../../../scenarios/engine/shrinking/shrink.ts";
-import type { LoadTexts } from "../../../scenarios/inputs/workload/told-load.ts";
+import type { RunSize, ShrinkResult } from "../../../scenarios/engine/shrinking/shrink.ts";
+import type { WorkloadFlagValues } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { inFileNames } from "../../catalog/user-scenario/path.ts";
+import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
-import { tryFile } from "../../run-store/check-writable.ts";
-import { shown } from "../../run-store/store.ts";
-import type { GivenTable } from "../../run-store/stored-table.ts";
+import { assertFileWritable } from "../../run-store/check-writable.ts";
+import { displayPath } from "../../run-store/store.ts";
+import type { UserTable } from "../../run-store/stored-table.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { readVersion } from "../../version.ts";
 
-/** Times are virtual, in µs. */
+/** All times are simulated times in microseconds. */
 export interface ScenarioFile {
   readonly tool: "quorate";
   readonly is: "scenario";
   readonly version: string;
-  /** Whose system and network it is. */
+  /** The scenario that provides the system and the network. */
   readonly scenario: string;
   readonly case: string;
   readonly seed: number;
   readonly changes: Readonly<Record<string, string>>;
-  /** What was asked for in place of the scenario's own: its requests are of that table. */
-  readonly table?: GivenTable;
-  readonly load?: LoadTexts;
-  /** The check that breaks. */
+  /**
+   * The table and workload flags that replaced the scenario's own, if any. The requests refer to
+   * this table.
+   */
+  readonly table?: UserTable;
+  readonly load?: WorkloadFlagValues;
+  /** The check that fails. */
   readonly breaks: {
     readonly property: string;
     readonly at: number | null;
     readonly reason: string;
   };
-  /** Of the run that broke it. */
+  /** The fingerprint of the failing run. */
   readonly fingerprint: string;
   readonly events: number;
-  readonly shrunkFrom: Size;
+  readonly shrunkFrom: RunSize;
   readonly operations: readonly (ScriptOperation & { readonly says: string })[];
   readonly faults: readonly FaultLine[];
   readonly zones: Script["zones"];
@@ -55,32 +58,38 @@ export interface ScenarioFile {
   /** Shrinking ran out of budget. */
   readonly isUnfinished?: true;
   readonly failsWithoutBug?: true;
-  /** The seed of all draws that are not pinned. Absent: the run uses sequential random streams. */
+  /**
+   * The seed of all random draws that are not pinned. If it is absent, the run uses sequential
+   * random streams.
+   */
   readonly drawSeed?: number;
   readonly pinnedDraws?: readonly (Draw & { readonly says?: string })[];
 }
 
 export interface FaultLine {
   readonly says: string;
-  /** Without it the check holds; false: the budget did not last to see. */
+  /**
+   * True if the check passes without this fault. False if shrinking ran out of budget before
+   * confirming that.
+   */
   readonly necessary: boolean;
   /** Pinned draws refer to the fault by this ID. */
   readonly id?: number;
   readonly fault: FaultSpec;
 }
 
-/** What is known of a shrunk run beside the run itself. */
-export interface Origin {
+/** The parameters of the run that was shrunk. */
+export interface ShrinkOrigin {
   readonly scenario: string;
   readonly seed: number;
   readonly changes: Readonly<Record<string, string>>;
-  readonly table?: GivenTable;
-  readonly load?: LoadTexts;
+  readonly table?: UserTable;
+  readonly load?: WorkloadFlagValues;
 }
 
-export function scenarioFile(
-  { scenario, seed, changes, table, load }: Origin,
-  shrunk: Shrunk,
+export function createScenarioFile(
+  { scenario, seed, changes, table, load }: ShrinkOrigin,
+  shrunk: ShrinkResult,
 ): ScenarioFile {
   const { script, found, result, before, isMinimal } = shrunk;
   const { zones, tenants, length, settle, draws } = script;
@@ -99,7 +108,7 @@ export function scenarioFile(
     events: result.events,
     shrunkFrom: before,
     operations: script.operations.map((operation) => ({
-      says: operationText(operation),
+      says: formatScriptOperation(operation),
       ...operation,
     })),
     faults: script.faults.map(({ id, ...fault }) => ({
@@ -124,46 +133,53 @@ export function scenarioFile(
   };
 }
 
-/** One operation and one fault a line: a diff of two files says something. */
+/** Writes one operation or fault per line, so that diffs between files are readable. */
 export function formatScenarioFile({
   operations,
   faults,
   pinnedDraws,
   ...rest
 }: ScenarioFile): string {
-  const lines = (things: readonly unknown[]): string =>
-    things.length === 0
+  const lines = (items: readonly unknown[]): string =>
+    items.length === 0
       ? "[]"
-      : `[\n${things.map((each) => `    ${JSON.stringify(each)}`).join(",\n")}\n  ]`;
+      : `[\n${items.map((each) => `    ${JSON.stringify(each)}`).join(",\n")}\n  ]`;
   const head = JSON.stringify(rest, undefined, 2).replace(/\n\}$/, "");
   const pins = pinnedDraws === undefined ? "" : `,\n  "pinnedDraws": ${lines(pinnedDraws)}`;
   return `${head},\n  "operations": ${lines(operations)},\n  "faults": ${lines(faults)}${pins}\n}\n`;
 }
 
-/** "minority-cut-3-dynamodb-leader-in-the-majority-acknowledged-is-durable.json" */
-export const fileNameOf = ({ scenario, seed, case: inCase, breaks }: ScenarioFile): string =>
-  `${inFileNames(scenario)}-${seed}-${`${inCase} ${breaks.property}`.replaceAll(/[^A-Za-z0-9]+/g, "-")}.json`;
+/**
+ * Returns a name such as
+ * "minority-cut-3-dynamodb-leader-in-the-majority-acknowledged-is-durable.json".
+ */
+export const scenarioFileName = ({ scenario, seed, case: inCase, breaks }: ScenarioFile): string =>
+  `${toFileNamePart(scenario)}-${seed}-${`${inCase} ${breaks.property}`.replaceAll(/[^A-Za-z0-9]+/g, "-")}.json`;
 
-/** @throws UsageError when the disk refuses */
+/** @throws UsageError if the file cannot be written */
 export const writeScenarioFile = (io: Io, path: string, file: ScenarioFile): void =>
-  writingTo(io, path, () => {
+  withWriteError(io, path, () => {
     mkdirSync(dirname(path), { recursive: true });
     replaceFile(path, [formatScenarioFile(file)]);
   });
 
-/** @throws UsageError when the disk would refuse */
+/**
+ * Checks in advance that the path is writable.
+ *
+ * @throws UsageError if it is not
+ */
 export const checkScenarioPath = (io: Io, path: string): void =>
-  writingTo(io, path, () => tryFile(path));
+  withWriteError(io, path, () => assertFileWritable(path));
 
-function writingTo(io: Io, path: string, work: () => void): void {
+function withWriteError(io: Io, path: string, work: () => void): void {
   try {
     work();
   } catch (error) {
-    throw new UsageError(`cannot write ${shown(io, path)}: ${systemReason(error)}`);
+    throw new UsageError(`cannot write ${displayPath(io, path)}: ${describeSystemError(error)}`);
   }
 }
 
-export const scriptOf = ({
+export const toScript = ({
   zones,
   tenants,
   operations,

@@ -3,13 +3,13 @@ import * as v from "valibot";
 import { fuzzGenerators } from "../../../scenarios/engine/fuzz/databases.ts";
 import { fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
-import { writeDown } from "../../../scenarios/engine/shrinking/write-down.ts";
+import { recordScript } from "../../../scenarios/engine/shrinking/script-recorder.ts";
 import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { parseScenarioFile } from "./read-scenario-file.ts";
 import { replayScenario } from "./replay-scenario.ts";
 import { formatScenarioFile } from "./scenario-file.ts";
-import { operation } from "./script-parts.ts";
+import { operation } from "./script-schemas.ts";
 import { shrinkFailure } from "./shrink-failure.ts";
 
 for (const [database, bug, property] of [
@@ -41,7 +41,7 @@ for (const [database, bug, property] of [
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     for (let seed = 1; seed <= 30; seed += 1) {
       const { assembled } = prepare(scenario, { seed, changes: {} })[0]!;
-      const { operations } = writeDown(assembled, seed, [], ms(700), ms(0));
+      const { operations } = recordScript(assembled, seed, [], ms(700), ms(0));
       t.is(
         operations.find((each) => !v.is(operation, JSON.parse(JSON.stringify(each)))),
         undefined,

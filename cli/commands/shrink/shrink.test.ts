@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const wrong = ["shrink", "all-well", "--seed", "1", "--bug", "ack-before-quorum"];
 
-test("a failing seed becomes a file that reproduces it, with each operation in words", async (t) => {
-  const { type, directory } = desk(t);
+test("a failing seed is shrunk to a file that reproduces it and describes each operation", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, out } = await type(...wrong, "--out", "least.json");
   t.is(code, 1);
   t.regex(out, /^Shrunk to \d requests? and 0 faults in .* \(from /);
@@ -27,8 +27,8 @@ test("a failing seed becomes a file that reproduces it, with each operation in w
   t.is(text("again.json"), text("least.json"));
 });
 
-test("a shrunk scenario whose cause is taken away does not break any more", async (t) => {
-  const { type, directory } = desk(t);
+test("a shrunk scenario passes once its cause is removed", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type(...wrong, "--out", "least.json");
   const path = join(directory, "least.json");
   const mend = (change: (file: Record<string, unknown>) => object) =>
@@ -43,8 +43,8 @@ test("a shrunk scenario whose cause is taken away does not break any more", asyn
   t.true(damaged.err.includes('least.json is damaged: Fault 1: there is no kind "crush"'));
 });
 
-test("what cannot be shrunk gives way to what can, and is named if it was asked for", async (t) => {
-  const { type } = desk(t);
+test("a failure that cannot be shrunk is skipped for one that can, and is reported if it was selected", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type("shrink", "two-breaks", "--seed", "1");
   t.is(code, 1);
   t.regex(out, /\nverdict: broken — always-broken fails: as always\.\n$/);
@@ -53,14 +53,14 @@ test("what cannot be shrunk gives way to what can, and is named if it was asked 
   t.regex(alone.out, /^verdict: unknown — cannot shrink alone: a numeric expectation needs/);
 });
 
-test("a seed on which nothing breaks has nothing to shrink", async (t) => {
-  const { code, out } = await desk(t).type("shrink", "all-well", "--seed", "1");
+test("a seed without failures has nothing to shrink", async (t) => {
+  const { code, out } = await createTestCli(t).type("shrink", "all-well", "--seed", "1");
   t.is(code, 0);
   t.is(out, "verdict: holds — no check fails on this seed: there is nothing to shrink.\n");
 });
 
-test("a failing sweep ends in its shortest failures, shrunk", async (t) => {
-  const { type } = desk(t);
+test("a failing sweep ends by shrinking its shortest failures", async (t) => {
+  const { type } = createTestCli(t);
   const words = [
     "sweep",
     "all-well",
@@ -78,8 +78,8 @@ test("a failing sweep ends in its shortest failures, shrunk", async (t) => {
   t.is((await type("replay", path)).code, 0);
 });
 
-test("a run that is cut short is replayed as it was", async (t) => {
-  const { type } = desk(t);
+test("a shortened run is replayed with the same length", async (t) => {
+  const { type } = createTestCli(t);
   const words = ["run", "two-cases", "--seed", "3", "--for", "500ms", "--main-only", "--quiet"];
   t.is((await type(...words, "--out", "short")).code, 0);
   const { code, out } = await type("replay", "short", "--quiet");
@@ -87,8 +87,8 @@ test("a run that is cut short is replayed as it was", async (t) => {
   t.true(out.startsWith("identical — "));
 });
 
-test("pinned draws of an edited file take effect, and mistakes in them are reported", async (t) => {
-  const { type, directory } = desk(t);
+test("pinned draws in an edited file take effect, and invalid ones are reported", async (t) => {
+  const { type, directory } = createTestCli(t);
   const file = JSON.parse((await type(...wrong, "--json")).out);
   const replay = (change: object) => {
     writeFileSync(join(directory, "edited.json"), JSON.stringify({ ...file, ...change }));
@@ -123,7 +123,7 @@ test("pinned draws of an edited file take effect, and mistakes in them are repor
 });
 
 test("a failure that the injected bug did not cause is reported as such", async (t) => {
-  const { out } = await desk(t).type(
+  const { out } = await createTestCli(t).type(
     "shrink",
     "two-breaks",
     ...wrong.slice(2),

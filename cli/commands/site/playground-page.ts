@@ -1,5 +1,5 @@
 import { escapeScript, type Markup, markup, trusted } from "../../../reports/escape.ts";
-import { plainPage } from "../../../reports/html-page.ts";
+import { renderPlainPage } from "../../../reports/html-page.ts";
 import { playerScript, playgroundScript } from "../../../reports/page-scripts.generated.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
@@ -10,15 +10,21 @@ main{padding-top:20px}h1{font-size:22px}.asked{display:flex;flex-wrap:wrap;gap:1
 #cuts{display:flex;flex-wrap:wrap;gap:6px}#said{font-size:17px;min-height:3em}[data-state=running] #place{opacity:.45}.film-stage [data-zone]{cursor:pointer}.film-stage [data-zone]:hover{stroke:var(--cut);stroke-width:4}#facts{overflow-wrap:anywhere}
 `;
 
-/** One file: the simulator, and a page to ask it. @param worker what `scripts/bundle-playground.ts` makes */
+/**
+ * Renders the playground as a single HTML file that contains the simulator and its controls.
+ *
+ * @param worker the bundle built by `scripts/bundle-playground.ts`
+ */
 export function playgroundPage(scenarios: readonly ListedScenario[], worker: string): string {
-  const groups = Object.entries(topics).map(([topic, title]) => optionsOf(title, scenarios, topic));
-  return plainPage(
+  const groups = Object.entries(topics).map(([topic, title]) =>
+    renderOptionGroup(title, scenarios, topic),
+  );
+  return renderPlainPage(
     "Quorate: playground",
     markup`<style>${trusted(style)}</style><p class="eyebrow"><a href="index.html">Scenarios</a> · <b>Playground</b></p>
-<h1 id="question">The simulator in this page</h1>
-<div class="asked"><label>scenario <select id="scenario">${groups}</select></label><label>seed <input id="seed" type="number" min="0" value="7"></label><button type="button" id="next">Next seed</button><label id="lease-part" hidden>leader's lease <input id="lease" type="range" min="0" max="7"><output id="lease-text"></output></label><button type="button" id="share">Copy address</button></div>
-<p class="small soft">Click a zone while the film runs: from that instant on it is cut off from the others for 4 s.</p><div id="cuts"></div>
+<h1 id="question">Run the simulator in your browser</h1>
+<div class="asked"><label>scenario <select id="scenario">${groups}</select></label><label>seed <input id="seed" type="number" min="0" value="7"></label><button type="button" id="next">Next seed</button><label id="lease-part" hidden>leader lease <input id="lease" type="range" min="0" max="7"><output id="lease-text"></output></label><button type="button" id="share">Copy link</button></div>
+<p class="small soft">Click a zone during the animation to isolate it from the other zones for 4 s.</p><div id="cuts"></div>
 <p id="said" aria-live="polite"></p><div id="place"></div><p class="small soft" id="facts"></p>
 <script type="application/json" id="film-script">${trusted(escapeScript(playerScript.text))}</script>
 <script type="application/json" id="simulator">${trusted(escapeScript(worker))}</script>
@@ -27,14 +33,14 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
   ).markup;
 }
 
-function optionsOf(
+function renderOptionGroup(
   title: string,
   scenarios: readonly ListedScenario[],
   topic: string,
 ): Markup | false {
-  const own = scenarios.filter((each) => each.topic === topic);
+  const topicScenarios = scenarios.filter((each) => each.topic === topic);
   return (
-    own.length > 0 &&
-    markup`<optgroup label="${title}">${own.map(({ name }) => markup`<option value="${name}"${name === "leader-zone-outage" && markup` selected`}>${name}</option>`)}</optgroup>`
+    topicScenarios.length > 0 &&
+    markup`<optgroup label="${title}">${topicScenarios.map(({ name }) => markup`<option value="${name}"${name === "leader-zone-outage" && markup` selected`}>${name}</option>`)}</optgroup>`
   );
 }

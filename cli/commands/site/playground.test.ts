@@ -7,7 +7,7 @@ import { bundlePlayground } from "../../../scripts/bundle-playground.ts";
 import { describeScenarios } from "../../catalog/describe-scenarios.ts";
 import { playgroundPage } from "./playground-page.ts";
 
-test("a browser simulates what Node does, event for event, and a zone can be cut off [needs chromium]", async (t) => {
+test("a browser produces the same events as Node, and a click isolates a zone [needs chromium]", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const text = playgroundPage(await describeScenarios({ scenarios }), await bundlePlayground());
   t.true(gzip(new TextEncoder().encode(text)).length < 1_000_000);
@@ -22,7 +22,7 @@ test("a browser simulates what Node does, event for event, and a zone can be cut
   const { fingerprint } = runScenario(leaderCrash, options).recording.result;
   t.is(await answered(), fingerprint);
 
-  // In a corner of the zone, where nobody stands.
+  // Click a corner of the zone, where no machine is drawn.
   await page.locator(".film-stage [data-zone=b]").click({ position: { x: 20, y: 60 } });
   t.not(await answered(), fingerprint);
   t.regex(new URL(page.url()).hash, /^#scenario=leader-crash&seed=7&cuts=b%404\.8\d+$/);

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
-test("a site links a page for each scenario, and every link leads somewhere", async (t) => {
-  const { type, directory } = desk(t);
+test("the site links to a page for each scenario and has no broken links", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, out } = await type("site", "all-well", "--out", "pages");
   t.is(code, 0);
   t.is(out, "open pages/index.html\n");
@@ -23,8 +23,8 @@ test("a site links a page for each scenario, and every link leads somewhere", as
   t.regex(index, /✔<\/span>holds/);
 });
 
-test("a scenario that there is not is refused before anything is written", async (t) => {
-  const { type, directory } = desk(t);
+test("an unknown scenario is rejected before anything is written", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, err } = await type("site", "all-wel", "--out", "pages");
   t.is(code, 254);
   t.is(err, 'quorate: unknown scenario "all-wel": did you mean all-well?\n');

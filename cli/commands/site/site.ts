@@ -3,11 +3,11 @@ import { join, resolve } from "node:path";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { renderReport } from "../../../reports/page.ts";
 import {
-  articlePages,
-  bugsPage,
-  claimsPage,
-  comparisonFile,
-  indexPage,
+  getComparisonFileName,
+  renderArticlePages,
+  renderBugsPage,
+  renderClaimsPage,
+  renderSiteIndex,
   type Site,
   type SiteArticle,
   type SiteBug,
@@ -19,21 +19,21 @@ import { runScenario } from "../../../scenarios/engine/run.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
-import { listedScenarios } from "../../catalog/scenario-index.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { readScenarioIndex } from "../../catalog/scenario-index.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
-import { shown } from "../../run-store/store.ts";
+import { displayPath } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
-import { progressOn } from "../../terminal/progress.ts";
+import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
-import { bugsAsked } from "../bugs/bug-catalogs.ts";
-import { comparedOn } from "../compare/once.ts";
-import { readComparison, replayOf } from "../compare/request.ts";
-import { listedClaims } from "../list/list-claims.ts";
+import { selectBugs } from "../bugs/bug-catalogs.ts";
+import { formatCompareReplay, readComparison } from "../compare/request.ts";
+import { compareWithSeed } from "../compare/single-seed.ts";
+import { listClaims } from "../list/list-claims.ts";
 import { playgroundPage } from "./playground-page.ts";
 
 interface Flags {
@@ -42,51 +42,59 @@ interface Flags {
   readonly compare?: true;
 }
 
-/** `quorate site`: pages for any static host, or to be opened from disk. */
-export const siteCommand: CommandFile = (io, done) =>
-  command(io, "site", "write every scenario's page, the claims and a playground for a static host")
-    .argument("[scenarios...]", "only these; default all, which takes minutes")
-    .requiredOption("--out <dir>", "the folder to write to; pages of these names are replaced")
-    .option("--seed <n>", "the same for all", "1")
-    .option("--compare", "also compare databases by the scenarios that allow it; takes longer")
+/** `quorate site`: writes pages that can be served by any static host or opened from disk. */
+export const siteCommand: CommandFactory = (io, done) =>
+  createCommand(
+    io,
+    "site",
+    "build a static site with all scenario pages, the claims and a playground",
+  )
+    .argument("[scenarios...]", "the scenarios to include; default all, which takes minutes")
+    .requiredOption(
+      "--out <dir>",
+      "the output folder; existing pages with the same names are replaced",
+    )
+    .option("--seed <n>", "the seed for all scenarios", "1")
+    .option("--compare", "also compare databases in the scenarios that support it; takes longer")
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate site leader-crash network-partition --out site",
         get: ["open site/index.html"],
       }),
     )
     .action(async (names: readonly string[], { out, seed: text, compare }: Flags) => {
       const seed = parseSeed(text, "--seed");
-      const all = await listedScenarios(io);
+      const all = await readScenarioIndex(io);
       const chosen =
         names.length === 0
           ? all
-          : names.map((name) => ({ ...chosenOf(all, resolveScenarioAlias(name)), name }));
+          : names.map((name) => ({ ...findListedScenario(all, resolveScenarioAlias(name)), name }));
       const folder = resolve(io.directory, out);
       mkdirSync(folder, { recursive: true });
       const compared = chosen.filter(({ comparable }) => compare === true && comparable);
       const pages = await writeReports(io, folder, chosen, seed);
       for (const { name } of compared) await writeComparison(io, folder, name, seed);
-      const worker = workerText();
+      const worker = readWorkerBundle();
       const isCompared = (name: string): boolean => compared.some((each) => each.name === name);
       const site: Site = {
         pages: pages.map((page) => ({ ...page, isCompared: isCompared(page.name) })),
-        claims: listedClaims(all),
+        claims: listClaims(all),
         hasPlayground: worker !== undefined,
       };
       const write = (name: string, text: string): void => replaceFile(join(folder, name), [text]);
       if (worker !== undefined) write("playground.html", playgroundPage(all, worker));
       mkdirSync(join(folder, "docs"), { recursive: true });
-      for (const [name, page] of articlePages(articles(), site)) write(join("docs", name), page);
-      write("claims.html", claimsPage(site));
-      write("bugs.html", bugsPage(await siteBugs(), site));
-      write("index.html", indexPage(site));
-      io.out.write(`open ${shown(io, join(folder, "index.html"))}\n`);
+      for (const [name, page] of renderArticlePages(readArticles(), site))
+        write(join("docs", name), page);
+      write("claims.html", renderClaimsPage(site));
+      write("bugs.html", renderBugsPage(await loadSiteBugs(), site));
+      write("index.html", renderSiteIndex(site));
+      io.out.write(`open ${displayPath(io, join(folder, "index.html"))}\n`);
       done(exitCode.holds);
     });
 
-function chosenOf(all: readonly ListedScenario[], name: string): ListedScenario {
+function findListedScenario(all: readonly ListedScenario[], name: string): ListedScenario {
   const found = all.find((each) => each.name === name);
   if (found !== undefined) return found;
   const names = all.map((each) => each.name);
@@ -99,7 +107,7 @@ async function writeReports(
   chosen: readonly ListedScenario[],
   seed: number,
 ): Promise<readonly Omit<SitePage, "isCompared">[]> {
-  const progress = progressOn(io, true);
+  const progress = createProgress(io, true);
   const pages: Omit<SitePage, "isCompared">[] = [];
   try {
     for (const { name, topic } of chosen) {
@@ -109,8 +117,8 @@ async function writeReports(
       const { recording } = runScenario(scenario, { ...options, scratch: scratchFile() });
       replaceFile(join(folder, `${name}.html`), [renderReport(recording)]);
       const { question, verdict, sentence } = recording.result;
-      const about = topic === null ? "Others" : topics[topic];
-      pages.push({ name, topic: about, question, verdict, sentence, seed });
+      const topicTitle = topic === null ? "Others" : topics[topic];
+      pages.push({ name, topic: topicTitle, question, verdict, sentence, seed });
     }
   } catch (error) {
     const { name } = chosen[pages.length]!;
@@ -124,18 +132,18 @@ async function writeReports(
 async function writeComparison(io: Io, folder: string, name: string, seed: number): Promise<void> {
   const flags = { seed: String(seed), report: false, color: false };
   const request = await readComparison(io, name, flags);
-  const replay = replayOf(request, "--seed", String(seed));
-  const progress = progressOn(io, true);
+  const replay = formatCompareReplay(request, "--seed", String(seed));
+  const progress = createProgress(io, true);
   try {
-    const found = comparedOn(request, seed, replay, progress.show);
-    replaceFile(join(folder, comparisonFile(name)), [renderComparison(found, replay)]);
+    const found = compareWithSeed(request, seed, replay, progress.show);
+    replaceFile(join(folder, getComparisonFileName(name)), [renderComparison(found, replay)]);
   } finally {
     progress.done();
   }
 }
 
-async function siteBugs(): Promise<readonly SiteBug[]> {
-  const bugs = await bugsAsked(undefined, undefined);
+async function loadSiteBugs(): Promise<readonly SiteBug[]> {
+  const bugs = await selectBugs(undefined, undefined);
   return bugs.map(({ system, name, bug: { statement, caughtBy } }) => ({
     system,
     name,
@@ -144,8 +152,11 @@ async function siteBugs(): Promise<readonly SiteBug[]> {
   }));
 }
 
-/** The documentation lies beside the sources, and beside what they are compiled to. */
-function articles(): readonly SiteArticle[] {
+/**
+ * Reads the documentation pages. Their relative path differs between the sources and the compiled
+ * code.
+ */
+function readArticles(): readonly SiteArticle[] {
   const docs = ["../../../docs/", "../../../../docs/"]
     .map((path) => new URL(path, import.meta.url))
     .find((folder) => existsSync(folder))!;
@@ -155,8 +166,8 @@ function articles(): readonly SiteArticle[] {
     .map((file) => ({ name: file.slice(0, -3), text: readFileSync(new URL(file, docs), "utf8") }));
 }
 
-/** The simulator as one script, which `npm run build:playground` makes of the compiled files. */
-function workerText(): string | undefined {
+/** Reads the simulator bundle that `npm run build:playground` creates, if it exists. */
+function readWorkerBundle(): string | undefined {
   const file = ["../../../playground.js", "../../../dist/playground.js"]
     .map((path) => new URL(path, import.meta.url))
     .find(existsSync);

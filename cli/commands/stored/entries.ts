@@ -1,21 +1,21 @@
-/** What each stored run, sweep and comparison says of itself, in the few lines that a list needs. */
+/** Reads a short summary of each stored run, sweep and comparison for the list page. */
 
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
 import { countOf } from "../../../properties/number-text.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
-import { optionText } from "../../run-store/replay-command.ts";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { UsageError } from "../../usage-error.ts";
-import { parseHead, readResults } from "../sweep/results-file.ts";
-import { summaryOf } from "../sweep/summary.ts";
-import { addressOf, beginningOf, foldersBelow, textOf } from "./folders.ts";
+import { parseResultsHeader, readResults } from "../sweep/results-file.ts";
+import { summarizeSweep } from "../sweep/summary.ts";
+import { readFileStart, relativeUrl, tryReadFile, walkFolders } from "./folders.ts";
 
-/** Everything below `folder`: sweeps by their names, then runs, the latest first. */
-export function storedEntries(folder: string): readonly StoredEntry[] {
-  const found = [...foldersBelow(folder)].flatMap((each) => entriesOf(each, folder));
+/** Returns all entries under `folder`: first the sweeps by name, then the runs, newest first. */
+export function listStoredEntries(folder: string): readonly StoredEntry[] {
+  const found = [...walkFolders(folder)].flatMap((each) => readEntries(each, folder));
   const isSweep = ({ kind }: StoredEntry): number => (kind === "sweep" ? 1 : 0);
   return found.sort(
     (one, other) =>
@@ -28,32 +28,34 @@ export function storedEntries(folder: string): readonly StoredEntry[] {
 
 const compare = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
-/** A folder may have both a run and a sweep. */
-function entriesOf(folder: string, top: string): readonly StoredEntry[] {
-  return [runIn(folder, top), sweepIn(folder, top)].filter((entry) => entry !== undefined);
+/** A folder may contain both a run and a sweep. */
+function readEntries(folder: string, root: string): readonly StoredEntry[] {
+  return [readRunEntry(folder, root), readSweepEntry(folder, root)].filter(
+    (entry) => entry !== undefined,
+  );
 }
 
-function runIn(folder: string, top: string): StoredEntry | undefined {
-  const text = textOf(join(folder, "config.json"));
-  const run = text === undefined ? undefined : jsonIn(text);
+function readRunEntry(folder: string, root: string): StoredEntry | undefined {
+  const text = tryReadFile(join(folder, "config.json"));
+  const run = text === undefined ? undefined : tryParseJson(text);
   if (text === undefined || !isObject(run) || run.tool !== "quorate") return undefined;
-  const around = { ...dateOf(folder), ...pageIn(folder, "report.html", top) };
-  if ("comparison" in run) return { ...comparisonOf(run.comparison), ...around };
-  return unlessDamaged("run", relative(top, folder), () => {
-    const asked = parseRunFile(text, "config.json").run;
+  const dateAndPage = { ...parseFolderDate(folder), ...findPage(folder, "report.html", root) };
+  if ("comparison" in run) return { ...toComparisonEntry(run.comparison), ...dateAndPage };
+  return readOrReportError("run", relative(root, folder), () => {
+    const storedRun = parseRunFile(text, "config.json").run;
     return {
       kind: "run",
-      name: asked.scenario,
-      seeds: String(asked.seed),
-      options: optionText(asked),
-      ...outcomeIn(join(folder, "results.json")),
-      ...around,
+      name: storedRun.scenario,
+      seeds: String(storedRun.seed),
+      options: formatRunOptions(storedRun),
+      ...readOutcome(join(folder, "results.json")),
+      ...dateAndPage,
     };
   });
 }
 
-function comparisonOf(written: unknown): StoredEntry {
-  const { scenario, seed, systems } = isObject(written) ? written : {};
+function toComparisonEntry(comparison: unknown): StoredEntry {
+  const { scenario, seed, systems } = isObject(comparison) ? comparison : {};
   const names = Array.isArray(systems) ? systems.join(", ") : "";
   return {
     kind: "comparison",
@@ -64,34 +66,34 @@ function comparisonOf(written: unknown): StoredEntry {
   };
 }
 
-function sweepIn(folder: string, top: string): StoredEntry | undefined {
+function readSweepEntry(folder: string, root: string): StoredEntry | undefined {
   const path = join(folder, "results.jsonl");
   if (!existsSync(path)) return undefined;
-  const [first = ""] = beginningOf(path).split("\n");
+  const [first = ""] = readFileStart(path).split("\n");
   if (!first.includes('"is":"sweep"')) return undefined;
-  return unlessDamaged("sweep", relative(top, folder), () => {
-    const { scenarios, seeds, manner } = parseHead(first, "results.jsonl");
+  return readOrReportError("sweep", relative(root, folder), () => {
+    const { scenarios, seeds, manner } = parseResultsHeader(first, "results.jsonl");
     const counts = join(folder, "summary.json");
     return {
       kind: "sweep",
       name: scenarios.length === 1 ? scenarios[0]! : countOf(scenarios.length, "scenario"),
       seeds: `${seeds.first} to ${seeds.last}`,
-      options: optionText(manner),
-      ...(existsSync(counts) ? outcomeIn(counts) : outcomeOf(path)),
-      ...pageIn(folder, "sweep.html", top),
+      options: formatRunOptions(manner),
+      ...(existsSync(counts) ? readOutcome(counts) : computeOutcome(path)),
+      ...findPage(folder, "sweep.html", root),
     };
   });
 }
 
-/** Of shards that were put together, which have their results alone. */
-function outcomeOf(path: string): Pick<StoredEntry, "verdict" | "sentence"> {
+/** Computes the outcome of merged shards, which have results but no summary.json. */
+function computeOutcome(path: string): Pick<StoredEntry, "verdict" | "sentence"> {
   const { head, lines } = readResults(path, "results.jsonl");
-  const { verdict, sentence } = summaryOf(head, lines);
+  const { verdict, sentence } = summarizeSweep(head, lines);
   return { verdict, sentence };
 }
 
-/** A damaged file is no reason to leave the others out. */
-function unlessDamaged(
+/** Lists an invalid file with its error message, so that it does not prevent listing the others. */
+function readOrReportError(
   kind: StoredEntry["kind"],
   name: string,
   read: () => StoredEntry,
@@ -104,12 +106,15 @@ function unlessDamaged(
   }
 }
 
-/** Verdict and sentence stand first in both kinds of results, each on a line of its own. */
-function outcomeIn(path: string): Pick<StoredEntry, "verdict" | "sentence"> {
-  const beginning = beginningOf(path);
-  const partOf = (name: string): unknown =>
-    jsonIn(new RegExp(`^ {2}"${name}": (".*"),?$`, "m").exec(beginning)?.[1] ?? "");
-  const [verdict, sentence] = [partOf("verdict"), partOf("sentence")];
+/**
+ * Reads only the start of the file. In both results.json and summary.json, the verdict and sentence
+ * come first, each on its own line.
+ */
+function readOutcome(path: string): Pick<StoredEntry, "verdict" | "sentence"> {
+  const beginning = readFileStart(path);
+  const readField = (name: string): unknown =>
+    tryParseJson(new RegExp(`^ {2}"${name}": (".*"),?$`, "m").exec(beginning)?.[1] ?? "");
+  const [verdict, sentence] = [readField("verdict"), readField("sentence")];
   return {
     ...(isVerdict(verdict) ? { verdict } : {}),
     ...(typeof sentence === "string" ? { sentence } : {}),
@@ -119,14 +124,14 @@ function outcomeIn(path: string): Pick<StoredEntry, "verdict" | "sentence"> {
 const isVerdict = (value: unknown): value is Verdict =>
   value === "holds" || value === "broken" || value === "unknown";
 
-/** "20261223T231034.120Z", as folders are called that nobody named. */
-function dateOf(folder: string): Pick<StoredEntry, "date"> {
+/** Parses the timestamp in a default folder name, such as "20261223T231034.120Z". */
+function parseFolderDate(folder: string): Pick<StoredEntry, "date"> {
   const [, year, month, day, hour, minute, second] =
     /(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)\.\d{3}Z(?:-\d+)?$/.exec(folder) ?? [];
   return year === undefined ? {} : { date: `${year}-${month}-${day} ${hour}:${minute}:${second}` };
 }
 
-function pageIn(folder: string, name: string, top: string): Pick<StoredEntry, "page"> {
+function findPage(folder: string, name: string, root: string): Pick<StoredEntry, "page"> {
   const path = join(folder, name);
-  return existsSync(path) ? { page: addressOf(top, path) } : {};
+  return existsSync(path) ? { page: relativeUrl(root, path) } : {};
 }

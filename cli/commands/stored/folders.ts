@@ -1,43 +1,52 @@
-/** Folders of runs and sweeps, as they lie on a disk. */
+/** File system helpers for the folders of stored runs and sweeps. */
 
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 
-/** Of a file, for a link in a page of the folder `from`. */
-export const addressOf = (from: string, path: string): string =>
+/** Returns the relative URL of a file, for a link in a page in the folder `from`. */
+export const relativeUrl = (from: string, path: string): string =>
   relative(from, path).split(sep).map(encodeURIComponent).join("/");
 
-/** In the order of their names, without links such as `latest`, which lead to one of them. */
-export function foldersIn(folder: string): readonly string[] {
+/**
+ * Lists subfolders in name order. Skips symbolic links such as `latest`, which point to one of
+ * them.
+ */
+export function listSubfolders(folder: string): readonly string[] {
   try {
     return readdirSync(folder, { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !entry.name.startsWith("."))
       .map(({ name }) => name)
       .sort((one, other) => (one < other ? -1 : 1));
   } catch {
-    // None of ours, or gone meanwhile.
+    // The folder is unreadable or has been removed.
     return [];
   }
 }
 
-/** `store/SCENARIO/INSTANT` is two folders below `store`. */
-const deepest = 4;
+/**
+ * The maximum search depth. A default run folder, `store/SCENARIO/INSTANT`, is two levels below
+ * `store`.
+ */
+const maxDepth = 4;
 
-/** The folder itself, and those within. */
-export function* foldersBelow(folder: string, depth = deepest): Generator<string> {
+/** Yields the folder and its subfolders, recursively. */
+export function* walkFolders(folder: string, depth = maxDepth): Generator<string> {
   yield folder;
   if (depth === 0) return;
-  for (const name of foldersIn(folder)) yield* foldersBelow(join(folder, name), depth - 1);
+  for (const name of listSubfolders(folder)) yield* walkFolders(join(folder, name), depth - 1);
 }
 
-/** An object that we wrote into a file; undefined where there is none. */
-export function jsonFile(path: string): Readonly<Record<string, unknown>> | undefined {
-  const value = jsonIn(textOf(path) ?? "");
+/**
+ * Reads a JSON file that Quorate wrote. Returns undefined if the file is missing or is not such a
+ * file.
+ */
+export function readQuorateJson(path: string): Readonly<Record<string, unknown>> | undefined {
+  const value = tryParseJson(tryReadFile(path) ?? "");
   return isObject(value) && value.tool === "quorate" ? value : undefined;
 }
 
-export function textOf(path: string): string | undefined {
+export function tryReadFile(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch {
@@ -45,8 +54,8 @@ export function textOf(path: string): string | undefined {
   }
 }
 
-/** The beginning of a file that may be long. */
-export function beginningOf(path: string): string {
+/** Reads the first 16 KB of a file, or returns an empty string on error. */
+export function readFileStart(path: string): string {
   const bytes = Buffer.alloc(16_384);
   try {
     const file = openSync(path, "r");

@@ -2,15 +2,21 @@ import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "no
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { barriers, openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
-import { desk } from "../../commands.test-helper.ts";
+import {
+  findAccessibilityViolations,
+  openBrowser,
+  openPage,
+} from "../../../reports/browser.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const released = (name: string): string =>
   fileURLToPath(new URL(`../../released/${name}`, import.meta.url));
 const sweep = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet"];
 
-test("runs and sweeps are listed, earlier versions' too, and what is stored later is added [long]", async (t) => {
-  const { type, directory } = desk(t).with({ now: () => new Date(Date.UTC(2026, 11, 23, 9, 5)) });
+test("runs and sweeps of all versions are listed, and later results are added [long]", async (t) => {
+  const { type, directory } = createTestCli(t).with({
+    now: () => new Date(Date.UTC(2026, 11, 23, 9, 5)),
+  });
   const list = () => readFileSync(join(directory, "store/index.html"), "utf8");
   await type(...sweep);
   await type("run", "goes-wrong", "--seed", "3", "--quiet");
@@ -36,7 +42,7 @@ test("runs and sweeps are listed, earlier versions' too, and what is stored late
 
 test("the list can be searched and sorted [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
-  const { type, directory } = desk(t);
+  const { type, directory } = createTestCli(t);
   for (const seed of ["10", "9"])
     await type("run", "all-well", "--seed", seed, "--out", `runs/${seed}`);
   await type("run", "goes-wrong", "--seed", "1", "--out", "runs/wrong");
@@ -52,11 +58,11 @@ test("the list can be searched and sorted [needs chromium]", async (t) => {
   t.deepEqual(await seeds(), ["1"]);
   t.is(await page.locator("#found").textContent(), "1 of 3");
   t.deepEqual({ errors, requests }, { errors: [], requests: [] });
-  t.deepEqual(await barriers(page), []);
+  t.deepEqual(await findAccessibilityViolations(page), []);
 });
 
-test("a sweep's own folder has its page drawn again", async (t) => {
-  const { type, directory } = desk(t);
+test("a sweep's folder gets its page regenerated", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type(...sweep, "--out", "mine");
   const page = () => readFileSync(join(directory, "mine/sweep.html"), "utf8");
   const before = page();
@@ -68,8 +74,8 @@ test("a sweep's own folder has its page drawn again", async (t) => {
   t.is(page(), before);
 });
 
-test("what is damaged is listed with the reason, beside the others", async (t) => {
-  const { type, directory } = desk(t);
+test("an invalid entry is listed with the reason, next to the valid entries", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type(...sweep, "--out", "all/good");
   await type(...sweep, "--out", "all/bad");
   const results = join(directory, "all/bad/results.jsonl");
@@ -82,8 +88,8 @@ test("what is damaged is listed with the reason, beside the others", async (t) =
   );
 });
 
-test("a folder without runs, and one with somebody's own index.html, are refused in a sentence", async (t) => {
-  const { type, directory } = desk(t);
+test("a folder with no runs or with a user's index.html is rejected with one sentence", async (t) => {
+  const { type, directory } = createTestCli(t);
   t.like(await type("stored"), {
     code: 254,
     err: "quorate: nothing is stored in store: expected a folder that `quorate run` or `quorate sweep` wrote into\n",

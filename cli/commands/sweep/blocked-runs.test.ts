@@ -1,6 +1,6 @@
 import test from "ava";
 import type { SeedLine } from "./seed-line.ts";
-import { summaryOf } from "./summary.ts";
+import { summarizeSweep } from "./summary.ts";
 
 /** Summarizes a search whose first run is unknown because of the given check. */
 function summarize(runs: number, property: string) {
@@ -29,7 +29,7 @@ function summarize(runs: number, property: string) {
       evidence,
     }),
   );
-  return summaryOf(
+  return summarizeSweep(
     { scenarios: ["search"], seeds: { first: 1, last: runs }, manner: { changes: {} } },
     lines,
   );

@@ -1,63 +1,71 @@
-/** What the runs of a sweep have reached together. */
+/** The combined coverage of a sweep's runs. */
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { featureCounts, marksOf } from "../../../properties/coverage/features.ts";
-import { onlyNew } from "./known-runs.ts";
-import { codeIn } from "./program-mark.ts";
-import { inPlanOrder } from "./results-file.ts";
-import type { Place, SeedLine } from "./seed-line.ts";
+import { countFeatures, extractMarks } from "../../../properties/coverage/features.ts";
+import { keepNewFeatures } from "./finished-runs.ts";
+import { listProgramFiles } from "./program-hash.ts";
+import { sortInPlanOrder } from "./results-file.ts";
+import type { CaseProperty, SeedLine } from "./seed-line.ts";
 
-const oneMark = /\.mark\(\s*(?:"([^"]+)"|[^;"]*(?:"[^"]+"[^;"]*)?\? "([^"]+)" : "([^"]+)")/g;
+const markCallPattern =
+  /\.mark\(\s*(?:"([^"]+)"|[^;"]*(?:"[^"]+"[^;"]*)?\? "([^"]+)" : "([^"]+)")/g;
 
 /**
- * Marks that protocol code may leave and `left` does not have: of those folders of which it has some, as
- * a run that never came to a folder says nothing about it. Marks whose names are put together while the
- * program runs are not among them.
+ * Returns the coverage marks in the protocol source code that are not in `reachedMarks`. Considers
+ * only folders with at least one reached mark, because the runs did not exercise the others at all.
+ * Marks whose names are computed at runtime are not found.
  */
-function marksNeverLeft(left: ReadonlySet<string>): readonly string[] {
+function findUnreachedMarks(reachedMarks: ReadonlySet<string>): readonly string[] {
   const protocols = fileURLToPath(new URL("../../../sim/", import.meta.url));
   const folders = new Map<string, string[]>();
-  for (const file of codeIn(protocols)) {
-    const marks = [...readFileSync(join(protocols, file), "utf8").matchAll(oneMark)];
+  for (const file of listProgramFiles(protocols)) {
+    const marks = [...readFileSync(join(protocols, file), "utf8").matchAll(markCallPattern)];
     const names = marks.flatMap(([, ...found]) => found.filter((name) => name !== undefined));
     folders.set(dirname(file), [...(folders.get(dirname(file)) ?? []), ...names]);
   }
-  const reached = [...folders.values()].filter((marks) => marks.some((mark) => left.has(mark)));
-  return [...new Set(reached.flat())].filter((mark) => !left.has(mark)).sort();
+  const exercisedFolders = [...folders.values()].filter((marks) =>
+    marks.some((mark) => reachedMarks.has(mark)),
+  );
+  return [...new Set(exercisedFolders.flat())].filter((mark) => !reachedMarks.has(mark)).sort();
 }
 
 export interface Coverage {
-  /** Different ones, of all runs. */
+  /** The number of distinct coverage features across all runs. */
   readonly features: number;
-  /** What roles did on what; what replicas of a group were together; marks, by fault in force. */
+  /**
+   * Features by kind: role transitions (`moves`), joint states of a replica group (`groups`), and
+   * coverage marks paired with the active fault (`marks`).
+   */
   readonly moves: number;
   readonly groups: number;
   readonly marks: number;
-  /** So many runs, the last ones, came to nothing new. */
+  /** The number of runs at the end of the sweep that added no new coverage. */
   readonly plateau: number;
-  /** In the code that runs came through, and never left. */
+  /** Coverage marks that no run reached, in modules that the runs did exercise. */
   readonly marksNeverLeft: readonly string[];
-  /** In how many runs each *sometimes* of a scenario was met. */
+  /** For each `sometimes` property of a scenario, the number of runs that satisfied it. */
   readonly sometimes: readonly SometimesCount[];
 }
 
-export interface SometimesCount extends Place {
+export interface SometimesCount extends CaseProperty {
   readonly scenario: string;
   readonly runs: number;
   readonly met: number;
 }
 
-export function coverageOf(lines: readonly SeedLine[]): Coverage {
-  const inOrder = onlyNew(inPlanOrder(lines));
-  const features = inOrder.flatMap(({ reached = [] }) => reached);
-  const lastNew = inOrder.findLastIndex(({ reached = [] }) => reached.length > 0);
+export function computeCoverage(lines: readonly SeedLine[]): Coverage {
+  const inOrder = keepNewFeatures(sortInPlanOrder(lines));
+  const features = inOrder.flatMap(({ reached: exercisedFolders = [] }) => exercisedFolders);
+  const lastNew = inOrder.findLastIndex(
+    ({ reached: exercisedFolders = [] }) => exercisedFolders.length > 0,
+  );
   return {
     features: features.length,
-    ...featureCounts(features),
+    ...countFeatures(features),
     plateau: inOrder.length - 1 - lastNew,
-    marksNeverLeft: marksNeverLeft(marksOf(features)),
+    marksNeverLeft: findUnreachedMarks(extractMarks(features)),
     sometimes: countSometimes(lines),
   };
 }

@@ -1,25 +1,34 @@
 /**
- * One sweep or server at a time uses a folder. Its lock has a number that a thread of its own counts up, as the
- * sweep itself may judge for minutes without a pause; a lock whose number stands still is a killed sweep's.
+ * A lock that gives one sweep or server exclusive use of a folder. The lock file contains a
+ * heartbeat counter. A separate thread increments it, because a sweep's main thread may be busy for
+ * minutes. If the counter stops, the lock's owner was killed.
  */
 
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
-import { hasEnded, hiddenPlace, self, type Writer } from "../../run-store/temp-paths.ts";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import {
+  createTempPath,
+  currentProcess,
+  hasEnded,
+  type WriterProcess,
+} from "../../run-store/temp-paths.ts";
 
 export interface Lock {
-  /** Gives the folder back. */
+  /** Releases the lock. */
   release(): void;
 }
 
-/** ms between two counts, and how long a standing number is watched: machines can be busy. */
-const [beat, patience] = [250, 3_000];
+/**
+ * The heartbeat interval, and how long to wait for a heartbeat on a possibly busy machine, both in
+ * ms.
+ */
+const [beat, staleAfter] = [250, 3_000];
 
-/** Plain JavaScript: a thread that only counts must not load the program. */
-const counting = `
+/** The heartbeat thread is plain JavaScript, so that it does not have to load the program. */
+const heartbeatScript = `
 const { writeFileSync } = require("node:fs");
 const { workerData: { path, holder, beat } } = require("node:worker_threads");
 let count = 0;
@@ -30,10 +39,13 @@ setInterval(() => {
 }, beat);
 `;
 
-/** @returns who has the folder, if somebody has */
-export async function lockFolder(folder: string, lockName = "sweep.lock"): Promise<Lock | Writer> {
+/** Locks the folder. If it is already locked, returns the process that holds the lock. */
+export async function lockFolder(
+  folder: string,
+  lockName = "sweep.lock",
+): Promise<Lock | WriterProcess> {
   const path = join(folder, lockName);
-  const holder = { tool: "quorate", is: "lock", ...self };
+  const holder = { tool: "quorate", is: "lock", ...currentProcess };
   for (;;) {
     try {
       writeFileSync(path, JSON.stringify({ ...holder, count: 0 }), { flag: "wx" });
@@ -41,14 +53,14 @@ export async function lockFolder(folder: string, lockName = "sweep.lock"): Promi
     } catch (error) {
       if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
     }
-    const seen = contentOf(path);
-    const other = holderIn(seen);
+    const lockContent = readLockFile(path);
+    const other = parseHolder(lockContent);
     const isDead = other !== undefined && hasEnded(other);
-    if (!isDead && (await isCounting(path, seen))) return other ?? self;
-    takeAway(path, seen);
+    if (!isDead && (await hasHeartbeat(path, lockContent))) return other ?? currentProcess;
+    removeStaleLock(path, lockContent);
   }
   const workerData = { path, holder, beat };
-  const counter = new Worker(counting, { eval: true, execArgv: [], workerData });
+  const counter = new Worker(heartbeatScript, { eval: true, execArgv: [], workerData });
   counter.unref();
   return {
     release() {
@@ -58,27 +70,30 @@ export async function lockFolder(folder: string, lockName = "sweep.lock"): Promi
   };
 }
 
-async function isCounting(path: string, seen: string): Promise<boolean> {
-  for (let waited = 0; waited < patience; waited += beat) {
+async function hasHeartbeat(path: string, lockContent: string): Promise<boolean> {
+  for (let waited = 0; waited < staleAfter; waited += beat) {
     await wait(beat);
-    if (contentOf(path) !== seen) return true;
+    if (readLockFile(path) !== lockContent) return true;
   }
   return false;
 }
 
-/** Another sweep may have done so just now, and have the folder: then its lock goes back. */
-function takeAway(path: string, seen: string): void {
-  const hidden = hiddenPlace(dirname(path));
+/**
+ * Removes a stale lock. If another process has just replaced it with a live lock, restores that
+ * lock.
+ */
+function removeStaleLock(path: string, lockContent: string): void {
+  const tempPath = createTempPath(dirname(path));
   try {
-    renameSync(path, hidden);
+    renameSync(path, tempPath);
   } catch {
     return;
   }
-  if (contentOf(hidden) === seen) rmSync(hidden, { force: true });
-  else renameSync(hidden, path);
+  if (readLockFile(tempPath) === lockContent) rmSync(tempPath, { force: true });
+  else renameSync(tempPath, path);
 }
 
-function contentOf(path: string): string {
+function readLockFile(path: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch {
@@ -86,8 +101,8 @@ function contentOf(path: string): string {
   }
 }
 
-function holderIn(content: string): Writer | undefined {
-  const lock = jsonIn(content);
-  const isOurs = isObject(lock) && typeof lock.host === "string" && typeof lock.pid === "number";
-  return isOurs ? { host: String(lock.host), pid: Number(lock.pid) } : undefined;
+function parseHolder(content: string): WriterProcess | undefined {
+  const lock = tryParseJson(content);
+  const isValid = isObject(lock) && typeof lock.host === "string" && typeof lock.pid === "number";
+  return isValid ? { host: String(lock.host), pid: Number(lock.pid) } : undefined;
 }

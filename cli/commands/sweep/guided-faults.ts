@@ -1,35 +1,43 @@
-import { type Guide, guideOf } from "../../../scenarios/engine/guided-search/guide.ts";
+import {
+  type CoverageGuide,
+  createCoverageGuide,
+} from "../../../scenarios/engine/guided-search/guide.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import type { KnownRuns } from "./known-runs.ts";
-import type { Unit } from "./plan.ts";
+import type { FinishedRuns } from "./finished-runs.ts";
+import type { SweepUnit } from "./plan.ts";
 
-/** Faults of some runs, from the place `first` of the plan on. */
-interface Interval {
+/** The faults for a batch of runs, starting at index `first` in the plan. */
+interface FaultBatch {
   readonly first: number;
   readonly faults: readonly (readonly FaultSpec[])[];
 }
 
 /**
- * So many runs are chosen at a time, from what all before them came to: on any number of workers the
- * search is the same, and they rarely wait for one another.
+ * Faults are chosen for this many runs at a time, based on the coverage of all earlier runs. This
+ * makes the search independent of the number of workers, and workers rarely wait for each other.
  */
-const interval = 16;
+const batchSize = 16;
 
-/** Faults of all runs of a guided search; asked for the next ones when the last have been judged. */
-export function* guidedFaults(
+/**
+ * Generates the faults of a guided search in batches. The caller must finish one batch before
+ * requesting the next.
+ */
+export function* generateGuidedFaults(
   scenarios: readonly Scenario[],
-  units: readonly Unit[],
-  known: KnownRuns,
-): Generator<Interval> {
-  const guides = new Map<string, Guide>(scenarios.map((each) => [each.name, guideOf(each)]));
-  for (let first = 0; first < units.length; first += interval) {
-    const chosen = units.slice(first, first + interval);
+  units: readonly SweepUnit[],
+  known: FinishedRuns,
+): Generator<FaultBatch> {
+  const guides = new Map<string, CoverageGuide>(
+    scenarios.map((each) => [each.name, createCoverageGuide(each)]),
+  );
+  for (let first = 0; first < units.length; first += batchSize) {
+    const chosen = units.slice(first, first + batchSize);
     const faults = chosen.map(({ scenario, seed }) => guides.get(scenario)!.faultsFor(seed));
     yield { first, faults };
     for (const [index, { scenario }] of chosen.entries()) {
-      const fresh = known.at(first + index)?.reached?.length ?? 0;
-      guides.get(scenario)!.learn(faults[index]!, fresh);
+      const newFeatureCount = known.at(first + index)?.reached?.length ?? 0;
+      guides.get(scenario)!.learn(faults[index]!, newFeatureCount);
     }
   }
 }

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { openJournal } from "./journal.ts";
-import { crashLine } from "./seed-line.ts";
+import { createCrashLine } from "./seed-line.ts";
 
 function place(t: ExecutionContext): string {
   const directory = mkdtempSync(join(tmpdir(), "quorate-journal-"));
@@ -11,15 +11,15 @@ function place(t: ExecutionContext): string {
   return join(directory, "journal.jsonl");
 }
 
-const line = (seed: number) => crashLine({ scenario: "s", seed }, new Error("näh"));
+const line = (seed: number) => createCrashLine({ scenario: "s", seed }, new Error("näh"));
 
-test("what was appended is there when the journal is opened again", (t) => {
+test("appended lines are present when the journal is reopened", (t) => {
   const path = place(t);
   const first = openJournal(path, "head");
   t.deepEqual(first.before, []);
   first.append(line(1));
   first.append(line(2));
-  // Not closed: a kill does not wait either.
+  // The first journal is not closed, as if its process had been killed.
   const second = openJournal(path, "head");
   t.deepEqual(second.before, [line(1), line(2)]);
   second.append(line(3));
@@ -27,7 +27,7 @@ test("what was appended is there when the journal is opened again", (t) => {
   t.deepEqual(openJournal(path, "head").before, [line(1), line(2), line(3)]);
 });
 
-test("a line that was cut in two is gone, and the next one is whole", (t) => {
+test("a partial last line is dropped, and the next line is intact", (t) => {
   const path = place(t);
   openJournal(path, "head").append(line(1));
   appendFileSync(path, JSON.stringify(line(2)).slice(0, -5));
@@ -41,14 +41,14 @@ test("a line that was cut in two is gone, and the next one is whole", (t) => {
   );
 });
 
-test("a journal of another plan or program is begun anew", (t) => {
+test("a journal of another plan or program is replaced", (t) => {
   const path = place(t);
   openJournal(path, "head").append(line(1));
   t.deepEqual(openJournal(path, "another").before, []);
   t.is(readFileSync(path, "utf8"), "another\n");
 });
 
-test("a journal that is discarded leaves nothing", (t) => {
+test("a discarded journal leaves no file", (t) => {
   const path = place(t);
   openJournal(path, "head").discard();
   t.false(existsSync(path));

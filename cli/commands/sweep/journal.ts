@@ -1,6 +1,6 @@
 /**
- * The journal of a sweep: a line for every run that has been judged, written as it comes. A sweep that
- * was killed goes on from there; a line that the kill has cut in two does not count.
+ * A sweep's journal has one line per finished run, appended as runs finish. A killed sweep resumes
+ * from it and ignores a partially written last line.
  */
 
 import {
@@ -16,21 +16,21 @@ import { UsageError } from "../../usage-error.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 
 export interface Journal {
-  /** What an earlier sweep of the same plan has judged. */
+  /** The runs that an earlier sweep of the same plan completed. */
   readonly before: readonly SeedLine[];
   append(line: SeedLine): void;
   close(): void;
-  /** Closes it and takes it away: the results hold all of it. */
+  /** Closes and deletes the journal, once the results file contains all of its lines. */
   discard(): void;
 }
 
-/** Survives a kill at once, and a power cut but for the last so many lines. */
+/** Every line survives a process kill. A power failure can lose up to this many lines. */
 const linesPerSync = 64;
 
 /**
- * Opens the journal at `path`, or begins one.
+ * Opens or creates the journal at `path`.
  *
- * @param head tells the plan and the program: a journal that begins otherwise is begun anew
+ * @param head identifies the plan and the program; a journal with a different header is replaced
  */
 export function openJournal(path: string, head: string): Journal {
   const { before, bytes } = readJournal(path, head);
@@ -45,7 +45,7 @@ export function openJournal(path: string, head: string): Journal {
   return {
     before,
     append(line) {
-      writeWhole(file, Buffer.from(`${JSON.stringify(line)}\n`));
+      writeAll(file, Buffer.from(`${JSON.stringify(line)}\n`));
       unsynced = (unsynced + 1) % linesPerSync;
       if (unsynced === 0) fsyncSync(file);
     },
@@ -57,30 +57,30 @@ export function openJournal(path: string, head: string): Journal {
   };
 }
 
-/** Whether a file is some sweep's journal, be it the first bytes of one. */
+/** True if the file is a sweep's journal, even one that was truncated after a few bytes. */
 export function isJournal(path: string): boolean {
   const beginning = '{"tool":"quorate","is":"journal"';
   const content = readLines(path).slice(0, 2).join("\n").slice(0, beginning.length);
   return beginning.startsWith(content);
 }
 
-/** One call may write less than all it is given. */
-function writeWhole(file: number, bytes: Uint8Array): void {
+/** A single write call may write only part of the buffer. */
+function writeAll(file: number, bytes: Uint8Array): void {
   for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
 }
 
-interface Read {
+interface JournalContents {
   readonly before: readonly SeedLine[];
-  /** How much of the file is whole lines; 0: it is not this plan's. */
+  /** The length of the complete lines in the file, or 0 if the journal belongs to another plan. */
   readonly bytes: number;
 }
 
-function readJournal(path: string, head: string): Read {
+function readJournal(path: string, head: string): JournalContents {
   const texts = readLines(path);
   if (texts.length < 2 || texts[0] !== head) return { before: [], bytes: 0 };
   const before: SeedLine[] = [];
   let bytes = Buffer.byteLength(head) + 1;
-  // What stands behind the last line's end is no line yet.
+  // Any text after the last newline is an incomplete line.
   for (const text of texts.slice(1, -1)) {
     try {
       before.push(parseLine(text, path));

@@ -1,30 +1,36 @@
-/** What a sweep is to judge: which seeds of which scenarios, run how. Plain data, stored with results. */
+/**
+ * A sweep's plan specifies which seeds of which scenarios to run, and with which options. It is
+ * plain data and is stored with the results.
+ */
 
 import { createHash } from "node:crypto";
-import { inFileNames } from "../../catalog/user-scenario/path.ts";
+import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { UsageError } from "../../usage-error.ts";
 
-/** What decides a run, but for its scenario and seed. */
+/** The options that determine a run, apart from its scenario and seed. */
 export type SharedOptions = Pick<
   RunFile,
   "changes" | "table" | "load" | "weather" | "schedule" | "pct" | "for" | "mainOnly" | "maxEvents"
 >;
 
-export interface Plan {
-  /** In the order of their names. */
+export interface SweepPlan {
+  /** Sorted by name. */
   readonly scenarios: readonly string[];
   readonly seeds: SeedRange;
-  /** Stored under this name, by which folders are found again. */
+  /**
+   * The options shared by all runs. The field name is stored and hashed into folder names, so it
+   * must not change.
+   */
   readonly manner: SharedOptions;
-  /** Runs tell what they came to. */
+  /** Whether runs report their coverage. */
   readonly coverage?: true;
-  /** It ends after so many runs in a row that came to nothing new. */
+  /** Stop after this many consecutive runs without new coverage. */
   readonly untilPlateau?: number;
-  /** Faults are made from those of runs that came to something new. */
+  /** Whether faults are derived from those of earlier runs that reached new coverage. */
   readonly guided?: true;
-  /** The part of it that this sweep does: the `index`th of `of`, counted from 1. */
+  /** The shard that this sweep runs: number `index` of `of`, counting from 1. */
   readonly shard?: Shard;
 }
 
@@ -34,55 +40,59 @@ export interface Shard {
 }
 
 /** One run of a sweep. */
-export interface Unit {
+export interface SweepUnit {
   readonly scenario: string;
   readonly seed: number;
 }
 
 /**
- * The runs of a plan, in the order in which they are begun: the first seed of every scenario, then the
- * second, so that a sweep that ends early has looked at all of them.
+ * Lists the runs of a plan in start order: the first seed of every scenario, then the second, and
+ * so on. A sweep that ends early has therefore covered every scenario.
  */
-export function unitsOf({ scenarios, seeds, shard = whole }: Plan): readonly Unit[] {
-  const units: Unit[] = [];
-  let place = 0;
+export function listPlanUnits({
+  scenarios,
+  seeds,
+  shard = singleShard,
+}: SweepPlan): readonly SweepUnit[] {
+  const units: SweepUnit[] = [];
+  let position = 0;
   for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
     for (const scenario of scenarios) {
-      if (place % shard.of === shard.index - 1) units.push({ scenario, seed });
-      place += 1;
+      if (position % shard.of === shard.index - 1) units.push({ scenario, seed });
+      position += 1;
     }
   }
   return units;
 }
 
-const whole: Shard = { index: 1, of: 1 };
+const singleShard: Shard = { index: 1, of: 1 };
 
-/** Whether a plan that has both begins `one` first. */
-export const isBefore = (one: Unit, other: Unit): boolean =>
+/** True if `one` starts before `other` in a plan that contains both. */
+export const isBefore = (one: SweepUnit, other: SweepUnit): boolean =>
   one.seed < other.seed || (one.seed === other.seed && one.scenario < other.scenario);
 
-/** How many runs it would be without shards. */
-export const sizeOf = ({ scenarios, seeds }: Plan): number =>
+/** Returns the total number of runs across all shards. */
+export const countPlannedRuns = ({ scenarios, seeds }: SweepPlan): number =>
   scenarios.length * (seeds.last - seeds.first + 1);
 
-/** Tells one unit from another in one text. */
-export const unitName = ({ scenario, seed }: Unit): string => `${scenario} ${seed}`;
+/** Returns a unique key for a run. */
+export const unitName = ({ scenario, seed }: SweepUnit): string => `${scenario} ${seed}`;
 
-/** Tells plans apart, for the names of folders. */
-export const planName = (plan: Plan): string => {
+/** Returns a folder name that is unique to the plan. */
+export const planName = (plan: SweepPlan): string => {
   const first = plan.scenarios[0] ?? "nothing";
-  const many = plan.scenarios.length;
-  const what = many === 1 ? inFileNames(first) : `${many}-scenarios`;
+  const scenarioCount = plan.scenarios.length;
+  const prefix = scenarioCount === 1 ? toFileNamePart(first) : `${scenarioCount}-scenarios`;
   const hash = createHash("sha256").update(JSON.stringify(plan)).digest("hex");
-  return `${what}-${hash.slice(0, 8)}`;
+  return `${prefix}-${hash.slice(0, 8)}`;
 };
 
-/** "2/4": the second quarter. */
+/** Parses a shard such as "2/4", the second of four. */
 export function parseShard(text: string): Shard {
   const [, index, of] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
   const shard = { index: Number(index), of: Number(of) };
   if (shard.index >= 1 && shard.index <= shard.of) return shard;
   throw new UsageError(
-    `--shard is "${text}": expected its number and how many there are, as in 2/4`,
+    `invalid --shard "${text}": expected the shard number and the number of shards, such as 2/4`,
   );
 }

@@ -1,39 +1,48 @@
-/** Runs the units of a sweep on as many workers as asked for. */
+/** A pool of worker threads that perform the runs of a sweep. */
 
 import { extname } from "node:path";
 import type { Io } from "../../io.ts";
-import { judgeUnit, type Order, type Task } from "./judge-unit.ts";
-import type { SharedOptions, Unit } from "./plan.ts";
+import type { SharedOptions, SweepUnit } from "./plan.ts";
+import { type RunOrder, runUnit, type WorkerTask } from "./run-unit.ts";
 import type { SeedLine } from "./seed-line.ts";
 
 export interface Pool {
-  judge(task: Task): Promise<SeedLine>;
+  judge(task: WorkerTask): Promise<SeedLine>;
   close(): Promise<void>;
 }
 
 /** Callbacks from the workers to the sweep. */
 export interface SweepCallbacks {
-  /** Told every line, in the order in which they come. */
+  /** Receives each result line as it arrives. */
   take(line: SeedLine): void;
-  /** Whether a unit should still be begun: a failure or the end of the time may have come between. */
-  wants(unit: Unit): boolean;
+  /**
+   * Returns whether a run should still start. A failure or the time limit may have made it
+   * unnecessary.
+   */
+  wants(unit: SweepUnit): boolean;
 }
 
-/** Workers that judge runs: threads of this process, or workers on other machines. */
-export interface Judges {
-  /** Hands orders out in their order, so many at a time; those that have been handed out are finished. */
-  judgeAll(orders: readonly Order[], callbacks: SweepCallbacks): Promise<void>;
+/** The workers that perform runs: threads of this process, or processes on other machines. */
+export interface SweepWorkers {
+  /**
+   * Dispatches the orders in sequence, several at a time, and waits for all dispatched runs to
+   * finish.
+   */
+  judgeAll(orders: readonly RunOrder[], callbacks: SweepCallbacks): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Twice what V8 gives: a run makes much garbage, and collecting it less often saves up to a tenth of the time. */
+/**
+ * Twice V8's default young generation size. Runs create much garbage, and collecting it less often
+ * saves up to 10% of the time.
+ */
 const youngMegabytes = 96;
 
-/** Threads of their own, so that this one stays free. */
+/** Starts worker threads, which keep the main thread free. */
 export async function openPool(threads: number): Promise<Pool> {
   const { Piscina } = await import("piscina");
   const file = extname(import.meta.url) === ".ts" ? "worker-from-sources.js" : "worker.js";
-  const pool = new Piscina<Task, SeedLine>({
+  const pool = new Piscina<WorkerTask, SeedLine>({
     filename: new URL(file, import.meta.url).href,
     minThreads: threads,
     maxThreads: threads,
@@ -42,34 +51,34 @@ export async function openPool(threads: number): Promise<Pool> {
   return { judge: (task) => pool.run(task), close: () => pool.close({ force: true }) };
 }
 
-/** Threads of this process that judge: one job needs none beside this one. */
-export async function judgesHere(
+/** Creates workers in this process. With one job, runs execute on the main thread. */
+export async function openLocalWorkers(
   io: Pick<Io, "scenarios"> & Partial<Pick<Io, "directory">>,
-  manner: SharedOptions,
+  options: SharedOptions,
   jobs: number,
-): Promise<Judges> {
-  const pool = jobs === 1 ? inLine : await openPool(jobs);
+): Promise<SweepWorkers> {
+  const pool = jobs === 1 ? mainThreadPool : await openPool(jobs);
   const {
     scenarios: { href: scenarios },
     directory,
   } = io;
   return {
     async judgeAll(orders, callbacks) {
-      // An order more for each worker, so that none waits for this thread.
+      // Queue one extra order per worker, so that no worker waits for the main thread.
       const lanes = jobs === 1 ? 1 : Math.min(2 * jobs, orders.length);
       let next = 0;
-      const walk = async (): Promise<void> => {
+      const runLane = async (): Promise<void> => {
         while (next < orders.length) {
           const order = orders[next]!;
           next += 1;
           if (!callbacks.wants(order)) continue;
-          callbacks.take(await pool.judge({ ...order, manner, scenarios, directory }));
+          callbacks.take(await pool.judge({ ...order, manner: options, scenarios, directory }));
         }
       };
-      await Promise.all(Array.from({ length: lanes }, walk));
+      await Promise.all(Array.from({ length: lanes }, runLane));
     },
     close: () => pool.close(),
   };
 }
 
-const inLine: Pool = { judge: judgeUnit, close: async () => {} };
+const mainThreadPool: Pool = { judge: runUnit, close: async () => {} };

@@ -1,35 +1,46 @@
 /**
- * `results.jsonl`: what a sweep came to, a line for its plan and a line for every run, in the order of
- * scenario and seed. The same plan gives the same bytes, however often the sweep was interrupted, on
- * however many workers it ran, and in whatever parts.
+ * Reads and writes `results.jsonl`, which has one line for the sweep's plan and one per run, sorted
+ * by scenario and seed. The same plan produces identical bytes regardless of interruptions, worker
+ * count and sharding.
  */
 
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
-import { linesIn } from "../../../sim/parts/lines.ts";
-import { count, listOf, objectOf, partsOf, text } from "../../reading/stored-parts.ts";
-import { textPieces } from "../../reading/text-file.ts";
-import { runOptionParts } from "../../run-store/run-file.ts";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { splitIntoLines } from "../../../sim/parts/lines.ts";
+import {
+  count,
+  listOf,
+  looseObjectSchema,
+  parseWithSchema,
+  text,
+} from "../../reading/file-schemas.ts";
+import { readTextChunks } from "../../reading/text-file.ts";
+import { runOptionSchemas } from "../../run-store/run-file.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { readVersion } from "../../version.ts";
-import type { Plan } from "./plan.ts";
+import type { SweepPlan } from "./plan.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 
-/** The first line. */
-export interface Head extends Plan {
+/** The first line of the file. */
+export interface ResultsHeader extends SweepPlan {
   readonly tool: "quorate";
   readonly is: "sweep";
   readonly version: string;
   readonly commit?: string;
 }
 
-export interface Results {
-  readonly head: Head;
+export interface SweepResults {
+  readonly head: ResultsHeader;
   readonly lines: readonly SeedLine[];
 }
 
-/** @throws Error of the system when the disk refuses */
-export function headOf({ scenarios, seeds, manner, ...plan }: Plan): Head {
+/** Creates the header line for a plan. */
+export function createResultsHeader({
+  scenarios,
+  seeds,
+  manner,
+  ...plan
+}: SweepPlan): ResultsHeader {
   const { number, commit } = readVersion();
   return {
     tool: "quorate",
@@ -43,19 +54,19 @@ export function headOf({ scenarios, seeds, manner, ...plan }: Plan): Head {
   };
 }
 
-/** Into place in one step: a file of this name is whole. */
-export function writeResults(path: string, { head, lines }: Results): void {
-  const texts = [head, ...inOrder(lines)].map((part) => `${JSON.stringify(part)}\n`);
+/** Writes the file atomically, so that it is never seen incomplete. */
+export function writeResults(path: string, { head, lines }: SweepResults): void {
+  const texts = [head, ...sortByScenarioAndSeed(lines)].map((part) => `${JSON.stringify(part)}\n`);
   replaceFile(path, texts);
 }
 
-export const inOrder = (lines: readonly SeedLine[]): readonly SeedLine[] =>
+export const sortByScenarioAndSeed = (lines: readonly SeedLine[]): readonly SeedLine[] =>
   [...lines].sort(
     (one, other) => compare(one.scenario, other.scenario) || compare(one.seed, other.seed),
   );
 
-/** The order in which runs are begun: the first seed of every scenario, then the second. */
-export const inPlanOrder = (lines: readonly SeedLine[]): readonly SeedLine[] =>
+/** Sorts lines in start order: the first seed of every scenario, then the second, and so on. */
+export const sortInPlanOrder = (lines: readonly SeedLine[]): readonly SeedLine[] =>
   [...lines].sort(
     (one, other) => compare(one.seed, other.seed) || compare(one.scenario, other.scenario),
   );
@@ -64,11 +75,11 @@ function compare<T extends string | number>(one: T, other: T): number {
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
-/** @throws UsageError for a file that is no sweep's, or is damaged */
-export function readResults(path: string, name: string): Results {
+/** @throws UsageError if the file is invalid or is not a sweep's results */
+export function readResults(path: string, name: string): SweepResults {
   const [first = "", ...rest] = readLines(path, name);
-  const head = parseHead(first, name);
-  // Behind the last line's end there is nothing; editors take that end away, or add empty lines.
+  const head = parseResultsHeader(first, name);
+  // Skip blank lines. Editors may add them or remove the final newline.
   const lines = rest.flatMap((text, index) =>
     text.trim() === "" ? [] : [parseLine(text, `${name}, line ${index + 2},`)],
   );
@@ -78,27 +89,27 @@ export function readResults(path: string, name: string): Results {
 /** The results of a large sweep do not fit into one string. */
 function readLines(path: string, name: string): readonly string[] {
   try {
-    return [...linesIn(textPieces(path))].flat();
+    return [...splitIntoLines(readTextChunks(path))].flat();
   } catch (error) {
     throw new UsageError(
-      `cannot read ${name}: ${systemReason(error)}; expected the results.jsonl of a sweep`,
+      `cannot read ${name}: ${describeSystemError(error)}; expected the results.jsonl of a sweep`,
     );
   }
 }
 
-const headParts = objectOf({
+const headerSchema = looseObjectSchema({
   version: text,
   scenarios: listOf(text),
-  seeds: objectOf({ first: count, last: count }),
-  manner: objectOf(runOptionParts),
+  seeds: looseObjectSchema({ first: count, last: count }),
+  manner: looseObjectSchema(runOptionSchemas),
 });
 
-/** @throws UsageError for a line that no sweep's results begin with */
-export function parseHead(first: string, name: string): Head {
-  const head = jsonIn(first);
+/** @throws UsageError if the line is not the header of a sweep's results */
+export function parseResultsHeader(first: string, name: string): ResultsHeader {
+  const head = tryParseJson(first);
   if (!isObject(head) || head.tool !== "quorate" || head.is !== "sweep") {
-    throw new UsageError(`${name} is not the results of a sweep: expected a results.jsonl`);
+    throw new UsageError(`${name} is not a sweep results file: expected a results.jsonl`);
   }
-  partsOf(headParts, head, `${name}, line 1,`);
-  return head as unknown as Head;
+  parseWithSchema(headerSchema, head, `${name}, line 1,`);
+  return head as unknown as ResultsHeader;
 }

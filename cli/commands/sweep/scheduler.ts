@@ -1,103 +1,117 @@
 import type { Io } from "../../io.ts";
-import { progressOn } from "../../terminal/progress.ts";
-import { barText } from "./bar-text.ts";
-import { endingOf, fails } from "./ending.ts";
-import { guidedFaults } from "./guided-faults.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";
+import { generateGuidedFaults } from "./guided-faults.ts";
 import type { Journal } from "./journal.ts";
-import type { Order } from "./judge-unit.ts";
-import { type KnownRuns, knownRuns } from "./known-runs.ts";
-import { isBefore, type Unit, unitsOf } from "./plan.ts";
-import type { Judges, SweepCallbacks } from "./pool.ts";
+import { isBefore, listPlanUnits, type SweepUnit } from "./plan.ts";
+import type { SweepCallbacks, SweepWorkers } from "./pool.ts";
+import { formatProgressBar } from "./progress-bar.ts";
+import type { RunOrder } from "./run-unit.ts";
 import type { SeedLine } from "./seed-line.ts";
+import { createStopFinder, isFailedRun } from "./stop-conditions.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 
-export interface Swept {
-  /** Everything that has been judged, by this sweep and those before it, in the order of the plan. */
+export interface SweepOutcome {
+  /** All finished runs, including those from before a resume, in plan order. */
   readonly lines: readonly SeedLine[];
-  /** How many of them this time. */
+  /** The number of runs that this invocation performed. */
   readonly fresh: number;
-  /** Nothing of the plan is left to do. */
+  /** True if no planned run remains. */
   readonly isWhole: boolean;
 }
 
-/** Has judged what the journal does not have yet, and journals it. */
-export async function sweep(
+/** Performs the runs that are not yet in the journal, and appends their results to it. */
+export async function scheduleRuns(
   io: Io,
   request: SweepRequest,
   journal: Journal,
-  judges: Judges,
-): Promise<Swept> {
+  workers: SweepWorkers,
+): Promise<SweepOutcome> {
   const { plan, budget = Number.POSITIVE_INFINITY, flags } = request;
-  const units = unitsOf(plan);
-  const known = knownRuns(units, journal.before);
+  const units = listPlanUnits(plan);
+  const finished = trackFinishedRuns(units, journal.before);
   const onFailure = flags.stopOnFailure === true;
-  const ending = endingOf(known, { onFailure, plateau: plan.untilPlateau });
-  const progress = progressOn(io, !flags.quiet);
+  const findLastRun = createStopFinder(finished, { onFailure, plateau: plan.untilPlateau });
+  const progress = createProgress(io, !flags.quiet);
   const started = io.now().getTime();
-  const spent = (): number => io.now().getTime() - started;
+  const elapsed = (): number => io.now().getTime() - started;
   const left = units.length - journal.before.length;
   let fresh = 0;
   let broken = 0;
-  /** The first failure so far: what comes before it is still wanted. */
-  let failure: Unit | undefined;
-  const note = (line: SeedLine): void => {
-    if (!fails(line)) return;
+  /** The earliest failure so far. Runs before it in the plan are still needed. */
+  let failure: SweepUnit | undefined;
+  const recordFailure = (line: SeedLine): void => {
+    if (!isFailedRun(line)) return;
     broken += 1;
     if (failure === undefined || isBefore(line, failure)) failure = line;
   };
-  for (const line of journal.before) note(line);
-  const isOver = (): boolean => spent() >= budget || ending() !== undefined;
+  for (const line of journal.before) recordFailure(line);
+  const isOver = (): boolean => elapsed() >= budget || findLastRun() !== undefined;
   const callbacks: SweepCallbacks = {
     wants: (unit) => !isOver() && !(onFailure && failure !== undefined && isBefore(failure, unit)),
     take(line) {
-      journal.append(known.take(line));
+      journal.append(finished.take(line));
       fresh += 1;
-      note(line);
+      recordFailure(line);
       progress.show(() => {
-        const milliseconds = spent();
-        const inTime = Math.max(fresh, Math.round((fresh * budget) / Math.max(1, milliseconds)));
-        return barText({ done: fresh, of: Math.min(left, inTime), broken, milliseconds });
+        const milliseconds = elapsed();
+        const runsWithinBudget = Math.max(
+          fresh,
+          Math.round((fresh * budget) / Math.max(1, milliseconds)),
+        );
+        return formatProgressBar({
+          done: fresh,
+          of: Math.min(left, runsWithinBudget),
+          broken,
+          milliseconds,
+        });
       });
     },
   };
-  for (const orders of intervalsOf(request, units, known)) {
+  for (const orders of listRemainingBatches(request, units, finished)) {
     if (isOver()) break;
-    await judges.judgeAll(orders, callbacks);
+    await workers.judgeAll(orders, callbacks);
   }
   progress.done();
-  return { fresh, ...outcome(units, known, ending()) };
+  return { fresh, ...collectOutcome(units, finished, findLastRun()) };
 }
 
-/** What is not known yet: at once, or, where each run may depend on others, one part after another. */
-function* intervalsOf(
+/**
+ * Yields the remaining runs, all at once or, in a guided search, in batches that depend on earlier
+ * results.
+ */
+function* listRemainingBatches(
   { plan, asked }: SweepRequest,
-  units: readonly Unit[],
-  known: KnownRuns,
-): Generator<readonly Order[]> {
-  const special = plan.coverage === undefined ? {} : { coverage: plan.coverage };
-  const isLeft = (_: unknown, place: number): boolean => known.at(place) === undefined;
+  units: readonly SweepUnit[],
+  finished: FinishedRuns,
+): Generator<readonly RunOrder[]> {
+  const coverageOption = plan.coverage === undefined ? {} : { coverage: plan.coverage };
+  const isRemaining = (_: unknown, position: number): boolean =>
+    finished.at(position) === undefined;
   if (!plan.guided) {
-    yield units.filter(isLeft).map((unit) => ({ ...unit, ...special }));
+    yield units.filter(isRemaining).map((unit) => ({ ...unit, ...coverageOption }));
     return;
   }
-  for (const { first, faults } of guidedFaults(asked, units, known)) {
+  for (const { first, faults } of generateGuidedFaults(asked, units, finished)) {
     yield faults.flatMap((each, index) => {
-      const place = first + index;
-      return isLeft(each, place) ? [{ ...units[place]!, ...special, faults: each }] : [];
+      const position = first + index;
+      return isRemaining(each, position)
+        ? [{ ...units[position]!, ...coverageOption, faults: each }]
+        : [];
     });
   }
 }
 
 /**
- * Runs go on while the one that ends the sweep is on its way here. What was judged behind it is left
- * out, so that where a sweep stops does not depend on how fast its workers are.
+ * Workers may finish later runs before the run that ends the sweep is reported. Those runs are
+ * dropped, so that the result does not depend on the speed of the workers.
  */
-function outcome(
-  units: readonly Unit[],
-  known: KnownRuns,
+function collectOutcome(
+  units: readonly SweepUnit[],
+  finished: FinishedRuns,
   last: number | undefined,
-): Pick<Swept, "lines" | "isWhole"> {
+): Pick<SweepOutcome, "lines" | "isWhole"> {
   const range = units.slice(0, last === undefined ? units.length : last + 1);
-  const lines = range.flatMap((_, place) => known.at(place) ?? []);
+  const lines = range.flatMap((_, position) => finished.at(position) ?? []);
   return { lines, isWhole: lines.length === range.length };
 }

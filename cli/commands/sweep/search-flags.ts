@@ -10,13 +10,13 @@ export const withSearchFlags = (command: Command): Command =>
     .option("--pct <n>", "delay messages by random server priorities that change n - 1 times")
     .option("--jobs <n>", "the number of parallel runs; default: one per core")
     .option("--coverage", "report which protocol states and code paths the runs reached")
-    .option("--bug <name>", "switch on an injected bug, like --set bug=<name>")
+    .option("--bug <name>", "enable an injected bug; same as --set bug=<name>")
     .addOption(sdkOption())
     .option("--set <name=value>", "change a setting; may be repeated", collect)
     .option("--no-shrink", "do not shrink failing runs")
     .option("--stop-on-failure", "stop after the first seed that fails a check")
     .option("--out <dir>", "the folder for the results; default: a folder in store/sweeps")
-    .option("--json", "one JSON document on standard output and nothing else")
+    .option("--json", "print only one JSON document on standard output")
     .option("--quiet", "print only the verdict");
 
 export const withAdvancedSearchFlags = (command: Command): Command =>
@@ -27,4 +27,4 @@ export const withAdvancedSearchFlags = (command: Command): Command =>
     .option("--shard <i/n>", "run only part i of n; `quorate merge` combines the parts")
     .option("--redis <url>", "distribute the runs to `quorate work` processes through this server")
     .option("--max-events <n>", "stop a case after n events, with the verdict unknown")
-    .option("--no-color", "no colors, as with NO_COLOR in the environment");
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable");

@@ -1,4 +1,4 @@
-/** What one run of a sweep came to: one line of a journal and of a result file. */
+/** The result of one run of a sweep, stored as one line of the journal and of the results file. */
 
 import * as v from "valibot";
 import { type SeedEvidence, seedEvidence } from "../../../properties/evidence.ts";
@@ -11,65 +11,81 @@ import {
   count,
   flag,
   listOf,
-  objectOf,
+  looseObjectSchema,
   oneOfThese,
   parseJson,
-  partsOf,
+  parseWithSchema,
   text,
-} from "../../reading/stored-parts.ts";
-import type { Unit } from "./plan.ts";
+} from "../../reading/file-schemas.ts";
+import type { SweepUnit } from "./plan.ts";
 
-/** No wall clock and no machine in it: the same unit gives the same line everywhere. */
-export interface SeedLine extends Unit {
-  /** Of what must hold on every seed; a control run need not break on each. */
+/**
+ * Contains no wall-clock time or machine details, so the same run produces the same line
+ * everywhere.
+ */
+export interface SeedLine extends SweepUnit {
+  /**
+   * The verdict of the checks that must hold on every seed. A control run need not fail on every
+   * seed.
+   */
   readonly verdict: Verdict;
   readonly configHash: string;
   readonly fingerprint: string;
   readonly events: number;
-  /** Promises that broke, and that could not be judged. */
+  /** The checks that failed (`broken`) and those that were undecided (`unknown`). */
   readonly broken: readonly Failure[];
   readonly unknown: readonly Failure[];
-  /** Control runs that broke, as they are to do on some seed, and that did not. */
-  readonly shown: readonly Place[];
-  readonly idle: readonly Place[];
+  /** The control runs that failed as intended (`shown`) and those that did not (`idle`). */
+  readonly shown: readonly CaseProperty[];
+  readonly idle: readonly CaseProperty[];
   /** Absent after a crash, and in results stored by version 0.1.0. */
   readonly evidence?: SeedEvidence;
-  /** What the protocol came to, and no run before this one in the plan had; absent: not asked for. */
+  /**
+   * The coverage features that no earlier run in the plan reached. Absent if coverage was not
+   * requested.
+   */
   readonly reached?: readonly string[];
-  /** *Sometimes* of the scenario, with those that this run did not meet. */
-  readonly sometimes?: readonly Sometimes[];
-  /** The faults that guided search chose, on top of the scenario's own. */
+  /** The scenario's `sometimes` properties, including those that this run did not satisfy. */
+  readonly sometimes?: readonly SometimesResult[];
+  /** The faults that guided search added to the scenario's own. */
   readonly faults?: readonly FaultSpec[];
-  /** The run failed by a mistake of ours: the error, in one line. */
+  /** The one-line error message, if the run threw an exception. */
   readonly crash?: string;
   /** True if the exception came from the user's scenario or protocol. */
   readonly inUserCode?: boolean;
 }
 
-export interface Sometimes extends Place {
+export interface SometimesResult extends CaseProperty {
   readonly met: boolean;
 }
 
-/** A property of a case. */
-export interface Place {
+/** Identifies a property within a case. */
+export interface CaseProperty {
   readonly case: string;
   readonly property: string;
 }
 
-export interface Failure extends Place {
+export interface Failure extends CaseProperty {
   readonly reason: string;
-  /** Virtual time in µs: when it went wrong, or else when the run ended. The shorter, the clearer. */
+  /**
+   * The simulated time of the failure in microseconds, or else the end of the run. Earlier failures
+   * are easier to debug.
+   */
   readonly at: number;
 }
 
-/** @param reached what the run came to, if that was asked for */
-export function seedLine(
+/**
+ * Converts a run's result to its line.
+ *
+ * @param reached the run's coverage features, if coverage was requested
+ */
+export function createSeedLine(
   { scenario, seed, ...result }: RunResult,
   reached?: readonly string[],
 ): SeedLine {
   const { configHash, fingerprint, events, cases } = result;
-  const failures = found(cases, ({ expected }) => expected === "holds");
-  const counterRuns = found(cases, ({ expected }) => expected === "broken");
+  const failures = selectProperties(cases, ({ expected }) => expected === "holds");
+  const counterRuns = selectProperties(cases, ({ expected }) => expected === "broken");
   return {
     scenario,
     seed,
@@ -79,22 +95,22 @@ export function seedLine(
     events,
     broken: failures("broken"),
     unknown: failures("unknown"),
-    shown: counterRuns("broken").map(placeOf),
-    idle: [...counterRuns("holds"), ...counterRuns("unknown")].map(placeOf),
+    shown: counterRuns("broken").map(toCaseProperty),
+    idle: [...counterRuns("holds"), ...counterRuns("unknown")].map(toCaseProperty),
     evidence: seedEvidence(cases),
-    ...(reached === undefined ? {} : { reached, sometimes: sometimesIn(cases) }),
+    ...(reached === undefined ? {} : { reached, sometimes: listSometimesResults(cases) }),
   };
 }
 
-const sometimesIn = (cases: readonly CaseResult[]): readonly Sometimes[] =>
+const listSometimesResults = (cases: readonly CaseResult[]): readonly SometimesResult[] =>
   cases.flatMap(({ name, properties }) =>
     properties
       .filter(({ kind }) => kind === "sometimes")
       .map(({ name: property, verdict }) => ({ case: name, property, met: verdict === "holds" })),
   );
 
-/** The line of a run that our own mistake ended. */
-export const crashLine = ({ scenario, seed }: Unit, error: unknown): SeedLine => ({
+/** Creates the line for a run that threw an exception. */
+export const createCrashLine = ({ scenario, seed }: SweepUnit, error: unknown): SeedLine => ({
   scenario,
   seed,
   verdict: "unknown",
@@ -108,13 +124,13 @@ export const crashLine = ({ scenario, seed }: Unit, error: unknown): SeedLine =>
   crash: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
 });
 
-/** The properties of all cases that are asked for, by what became of them. */
-const found =
+/** Returns a function that lists the selected properties of all cases that have a given verdict. */
+const selectProperties =
   (cases: readonly CaseResult[], isWanted: (property: PropertyResult) => boolean) =>
-  (wanted: Verdict): Failure[] =>
+  (wantedVerdict: Verdict): Failure[] =>
     cases.flatMap(({ name, virtualTime, properties }) =>
       properties
-        .filter((each) => each.verdict === wanted && isWanted(each))
+        .filter((each) => each.verdict === wantedVerdict && isWanted(each))
         .map(({ name: property, reason, at = virtualTime }) => ({
           case: name,
           property,
@@ -123,13 +139,18 @@ const found =
         })),
     );
 
-const placeOf = ({ case: name, property }: Failure): Place => ({ case: name, property });
+const toCaseProperty = ({ case: name, property }: Failure): CaseProperty => ({
+  case: name,
+  property,
+});
 
-const place = { case: text, property: text };
-const failures = listOf(objectOf({ ...place, reason: text, at: v.number("a time in µs") }));
+const casePropertyFields = { case: text, property: text };
+const failures = listOf(
+  looseObjectSchema({ ...casePropertyFields, reason: text, at: v.number("a time in µs") }),
+);
 
-/** In the order in which they are written. */
-const lineParts = objectOf({
+/** The fields are in the order in which they are written. */
+const lineSchema = looseObjectSchema({
   scenario: text,
   seed: count,
   verdict: oneOfThese(["holds", "broken", "unknown"]),
@@ -138,34 +159,34 @@ const lineParts = objectOf({
   events: count,
   broken: failures,
   unknown: failures,
-  shown: listOf(objectOf(place)),
-  idle: listOf(objectOf(place)),
+  shown: listOf(looseObjectSchema(casePropertyFields)),
+  idle: listOf(looseObjectSchema(casePropertyFields)),
   evidence: v.exactOptional(
-    objectOf({
+    looseObjectSchema({
       faults: count,
       requestsServed: count,
       writesAttempted: count,
       writesAcknowledged: count,
       writesReadBack: count,
       checks: listOf(text),
-      skipped: listOf(objectOf({ name: text, reason: text })),
+      skipped: listOf(looseObjectSchema({ name: text, reason: text })),
     }),
   ),
   reached: v.exactOptional(listOf(text)),
-  sometimes: v.exactOptional(listOf(objectOf({ ...place, met: flag }))),
+  sometimes: v.exactOptional(listOf(looseObjectSchema({ ...casePropertyFields, met: flag }))),
   faults: v.exactOptional(v.custom<readonly FaultSpec[]>(isSchedule, "a list of faults")),
   crash: v.exactOptional(text),
   inUserCode: v.exactOptional(flag),
 });
 
 /**
- * A line as it was written.
+ * Parses a stored line.
  *
- * @param where it stands, for messages
- * @throws UsageError for a text that is none, such as one cut off half way
+ * @param where the line's location, for error messages
+ * @throws UsageError if the line is invalid or truncated
  */
-export function parseLine(written: string, where: string): SeedLine {
-  return partsOf(lineParts, parseJson(written, where), where);
+export function parseLine(json: string, where: string): SeedLine {
+  return parseWithSchema(lineSchema, parseJson(json, where), where);
 }
 
 function isSchedule(value: unknown): boolean {

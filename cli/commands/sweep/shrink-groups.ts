@@ -1,40 +1,43 @@
 import { join } from "node:path";
 import { findScenario } from "../../catalog/catalog.ts";
 import type { Io } from "../../io.ts";
-import { progressOn } from "../../terminal/progress.ts";
-import { fileNameOf, type ScenarioFile, writeScenarioFile } from "../shrink/scenario-file.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { type ScenarioFile, scenarioFileName, writeScenarioFile } from "../shrink/scenario-file.ts";
 import { shrinkFailure } from "../shrink/shrink-failure.ts";
-import type { Group } from "./groups.ts";
+import type { FailureGroup } from "./failure-groups.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 
-/** A failure with as little as possible around it, and the file that has it. */
+/** A shrunk failure and the path of its file. */
 export interface ShrunkGroup {
   readonly path: string;
   readonly file: ScenarioFile;
 }
 
-/** Events of all trials for one failure: less than for one that somebody asked for by name. */
+/**
+ * The event budget for shrinking one failure. It is smaller than the budget of an explicit `quorate
+ * shrink`.
+ */
 const budget = 10_000_000;
 
 /** Fuzz runs are short, so this allows a few hundred trials. */
 const fuzzBudget = 1_500_000;
 
-/** The first failures of as many kinds are shrunk. */
-const mostGroups = 5;
+/** At most this many kinds of failure are shrunk. */
+const maxGroups = 5;
 
 /** Shrinks the shortest example of each kind of failure, and writes it into the sweep's folder. */
 export async function shrinkGroups(
   io: Io,
   folder: string,
   { plan, flags }: SweepRequest,
-  groups: readonly Group[],
+  groups: readonly FailureGroup[],
 ): Promise<readonly ShrunkGroup[]> {
   if (flags.shrink === false) return [];
   const shrunk: ShrunkGroup[] = [];
-  const progress = progressOn(io, !flags.quiet);
+  const progress = createProgress(io, !flags.quiet);
   for (const group of groups
     .filter(({ kind, follows }) => kind === "broken" && follows === undefined)
-    .slice(0, mostGroups)) {
+    .slice(0, maxGroups)) {
     const { seed, at, faults } = group.shortest;
     progress.show(() => `shrinking ${group.property} of seed ${seed}`);
     const scenario = await findScenario(io, group.scenario);
@@ -43,7 +46,7 @@ export async function shrinkGroups(
     const events = scenario.generate === undefined ? budget : fuzzBudget;
     const file = shrinkFailure(scenario, plan.manner, failure, events);
     if (file === undefined) continue;
-    const path = join(folder, fileNameOf(file));
+    const path = join(folder, scenarioFileName(file));
     writeScenarioFile(io, path, file);
     shrunk.push({ path, file });
   }

@@ -1,21 +1,21 @@
-/** What the runs of a sweep amount to. A function of its lines alone. */
+/** Summarizes a sweep from its plan and result lines alone. */
 
 import type { SearchEvidence } from "../../../properties/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { type FailureShare, failureShare } from "../../failure-share.ts";
-import { type Coverage, coverageOf } from "./coverage.ts";
-import { type Group, groupsOf } from "./groups.ts";
-import { type Plan, sizeOf } from "./plan.ts";
-import type { Place, SeedLine } from "./seed-line.ts";
+import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
+import { type Coverage, computeCoverage } from "./coverage.ts";
+import { type FailureGroup, groupFailures } from "./failure-groups.ts";
+import { countPlannedRuns, type SweepPlan } from "./plan.ts";
+import type { CaseProperty, SeedLine } from "./seed-line.ts";
 
-/** `quorate sweep --json` and `summary.json`. */
+/** The contents of `quorate sweep --json` and `summary.json`. */
 export interface Summary {
   readonly verdict: Verdict;
   readonly sentence: string;
-  /** How many were judged, and how many the plan has, all shards together. */
+  /** The number of finished runs (`runs`) and of planned runs across all shards (`planned`). */
   readonly runs: number;
   readonly planned: number;
   readonly broken: number;
@@ -23,18 +23,18 @@ export interface Summary {
   readonly crashed: number;
   /** How many of the crashes came from the user's scenario or protocol. Absent if none did. */
   readonly crashedInUserCode?: number;
-  /** 95 % confidence: of all seeds, the share on which a check breaks. */
-  readonly failureShare: FailureShare;
+  /** The 95% confidence interval for the fraction of all seeds on which a check fails. */
+  readonly failureShare: FailureRateInterval;
   readonly events: number;
   /** Absent if no run recorded any, as in results stored by version 0.1.0. */
   readonly evidence?: SearchEvidence;
   readonly scenarios: readonly ScenarioCount[];
-  /** Failures of one kind together, the shortest first. */
-  readonly groups: readonly Group[];
-  /** What runs came to; absent: not asked for. */
+  /** Failures grouped by kind, with the shortest first. */
+  readonly groups: readonly FailureGroup[];
+  /** Absent if coverage was not requested. */
   readonly coverage?: Coverage;
-  /** Control runs that broke on no seed, and so have shown nothing. */
-  readonly idle: readonly (Place & { readonly scenario: string })[];
+  /** Control runs that did not fail on any seed and therefore prove nothing. */
+  readonly idle: readonly (CaseProperty & { readonly scenario: string })[];
 }
 
 export interface ScenarioCount {
@@ -42,12 +42,12 @@ export interface ScenarioCount {
   readonly runs: number;
   readonly broken: number;
   readonly unknown: number;
-  readonly failureShare: FailureShare;
+  readonly failureShare: FailureRateInterval;
 }
 
-export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
-  const groups = groupsOf(plan, lines);
-  const counts = countOf(lines);
+export function summarizeSweep(plan: SweepPlan, lines: readonly SeedLine[]): Summary {
+  const groups = groupFailures(plan, lines);
+  const counts = countVerdicts(lines);
   const crashes = lines.flatMap(({ crash }) => crash ?? []);
   const crashedInUserCode = lines.filter(({ inUserCode }) => inUserCode).length;
   const { verdict, evidence, blocked, idle, emptyReason } = decideSearch(lines);
@@ -57,8 +57,8 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
       emptyReason ??
       (verdict === "holds" && blocked > 0
         ? `no check failed in any of ${counted(lines.length, "run")}; faults left nothing to check in ${blocked}.`
-        : sentenceOf(counts, idle, crashes)),
-    planned: sizeOf(plan),
+        : describeVerdict(counts, idle, crashes)),
+    planned: countPlannedRuns(plan),
     ...counts,
     crashed: crashes.length,
     ...(crashedInUserCode > 0 && { crashedInUserCode }),
@@ -66,10 +66,10 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
     ...(evidence.runs > 0 && { evidence }),
     scenarios: plan.scenarios.map((scenario) => ({
       scenario,
-      ...countOf(lines.filter((line) => line.scenario === scenario)),
+      ...countVerdicts(lines.filter((line) => line.scenario === scenario)),
     })),
     groups,
-    ...(plan.coverage ? { coverage: coverageOf(lines) } : {}),
+    ...(plan.coverage ? { coverage: computeCoverage(lines) } : {}),
     idle,
   };
 }
@@ -81,25 +81,25 @@ export function sweepExitCode({ verdict, crashed, crashedInUserCode = 0 }: Summa
 
 type Counts = Omit<ScenarioCount, "scenario">;
 
-function countOf(lines: readonly SeedLine[]): Counts {
+function countVerdicts(lines: readonly SeedLine[]): Counts {
   const runs = lines.length;
   const broken = lines.filter(({ verdict }) => verdict === "broken").length;
   const unknown = lines.filter(({ verdict }) => verdict === "unknown").length;
-  return { runs, broken, unknown, failureShare: failureShare(broken, runs) };
+  return { runs, broken, unknown, failureShare: estimateFailureRate(broken, runs) };
 }
 
-function sentenceOf(
+function describeVerdict(
   { runs, broken, unknown }: Counts,
   [idle]: Summary["idle"],
   crashes: readonly string[],
 ): string {
-  if (runs === 0) return "nothing was run.";
+  if (runs === 0) return "no runs were performed.";
   if (broken > 0) return `a check failed in ${broken} of ${counted(runs, "run")}.`;
   if (crashes.length > 0)
-    return `${crashes.length} of ${counted(runs, "run")} threw an exception, first ${crashes[0]}`;
-  if (unknown > 0) return `a check could not be judged in ${unknown} of ${counted(runs, "run")}.`;
+    return `${crashes.length} of ${counted(runs, "run")} threw an exception; the first was ${crashes[0]}`;
+  if (unknown > 0) return `a check was undecided in ${unknown} of ${counted(runs, "run")}.`;
   if (idle !== undefined) {
-    return `${idle.property} was expected to fail in ${idle.scenario}, and failed on no seed.`;
+    return `${idle.property} was expected to fail in ${idle.scenario}, but did not fail on any seed.`;
   }
   return `no check failed in any of ${counted(runs, "run")}.`;
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const stormy = ["sweep", "all-well", "--weather", "20", "--quiet"];
 
@@ -12,9 +12,9 @@ const linesOf = (text: string) =>
     .slice(1)
     .map((line) => JSON.parse(line));
 
-test("a guided search is the same on any number of workers, and when it was interrupted [long]", async (t) => {
+test("a guided search gives the same results with any number of workers and after an interruption [long]", async (t) => {
   let now = 0;
-  const { type, directory } = desk(t).with({ now: () => new Date((now += 400)) });
+  const { type, directory } = createTestCli(t).with({ now: () => new Date((now += 400)) });
   const results = (folder: string): string =>
     readFileSync(join(directory, folder, "results.jsonl"), "utf8");
   const guided = [...stormy, "--guided", "--seeds", "1..36"];
@@ -30,15 +30,15 @@ test("a guided search is the same on any number of workers, and when it was inte
   t.is(new Set(reached).size, reached.length);
   t.true(reached.includes("move replica candidate on promised > waiting"));
 
-  // The first runs of the search have the faults of their seeds.
+  // The first runs of the search use the faults generated from their seeds.
   const plain = [...stormy, "--coverage", "--seeds", "1..4", "--jobs", "1", "--out", "plain"];
   t.is((await type(...plain)).code, 0);
   const told = ({ fingerprint, reached: first }: (typeof lines)[number]) => [fingerprint, first];
   t.deepEqual(linesOf(results("plain")).map(told), lines.slice(0, 4).map(told));
 });
 
-test("a sweep stops at its plateau, and says what was never reached", async (t) => {
-  const { type } = desk(t);
+test("a sweep stops at its coverage plateau and lists what it never reached", async (t) => {
+  const { type } = createTestCli(t);
   const words = ["sweep", "all-well", "--seeds", "1..60", "--until-plateau", "3", "--jobs", "1"];
   const { code, out } = await type(...words, "--json");
   t.is(code, 0);
@@ -59,8 +59,8 @@ test("a sweep stops at its plateau, and says what was never reached", async (t) 
   ]);
 });
 
-test("what a guided search finds is a file that runs again without the search", async (t) => {
-  const { type } = desk(t);
+test("a failure from a guided search is saved as a file that replays without the search", async (t) => {
+  const { type } = createTestCli(t);
   const words = ["sweep", "all-well", "--guided", "--seeds", "1..2", "--bug", "ack-before-quorum"];
   const { code, out } = await type(...words, "--jobs", "1", "--json");
   t.is(code, 1);
@@ -74,14 +74,20 @@ test("what a guided search finds is a file that runs again without the search", 
   t.regex(again.out, /^reproduced — /);
 });
 
-test("a search that goes by all runs cannot be done in shards", async (t) => {
-  const { code, err } = await desk(t).type("sweep", "all-well", "--guided", "--shard", "1/2");
+test("a search that depends on all earlier runs cannot be sharded", async (t) => {
+  const { code, err } = await createTestCli(t).type(
+    "sweep",
+    "all-well",
+    "--guided",
+    "--shard",
+    "1/2",
+  );
   t.is(code, 254);
   t.is(err, "quorate: --guided goes by what all runs before came to: expected no --shard\n");
 });
 
 test("--coverage lists the coverage points that no run reached", async (t) => {
-  const { out } = await desk(t).type(
+  const { out } = await createTestCli(t).type(
     "sweep",
     "all-well",
     "--seeds",

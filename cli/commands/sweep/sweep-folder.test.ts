@@ -1,22 +1,22 @@
-/** What a sweep does to the folder that it writes into, and to what others have there. */
+/** Tests how a sweep treats its output folder and other files in it. */
 
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
-import { self } from "../../run-store/temp-paths.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { currentProcess } from "../../run-store/temp-paths.ts";
 import { lockFolder } from "./folder-lock.ts";
 
 const words = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet", "--out", "mine"];
 const files = ["results.jsonl", "summary.json", "sweep.html", "timing.json"];
 
-/** The id of a process that has ended. */
-const ended = (): number => spawnSync(process.execPath, ["--version"]).pid;
+/** Returns the ID of a process that has exited. */
+const exitedProcessId = (): number => spawnSync(process.execPath, ["--version"]).pid;
 
 for (const name of ["journal.jsonl", ...files]) {
-  test(`somebody's own ${name} is neither replaced nor taken away`, async (t) => {
-    const { type, directory } = desk(t);
+  test(`a user's own ${name} is neither replaced nor deleted`, async (t) => {
+    const { type, directory } = createTestCli(t);
     mkdirSync(join(directory, "mine"));
     writeFileSync(join(directory, "mine", name), "dear diary\n");
     const { code, err } = await type(...words);
@@ -27,8 +27,8 @@ for (const name of ["journal.jsonl", ...files]) {
   });
 }
 
-test("files of other names stay, and an earlier sweep is replaced", async (t) => {
-  const { type, directory } = desk(t);
+test("unrelated files are kept, and an earlier sweep is replaced", async (t) => {
+  const { type, directory } = createTestCli(t);
   mkdirSync(join(directory, "mine"));
   writeFileSync(join(directory, "mine", "notes.txt"), "dear diary\n");
   t.is((await type(...words)).code, 0);
@@ -36,8 +36,8 @@ test("files of other names stay, and an earlier sweep is replaced", async (t) =>
   t.deepEqual(readdirSync(join(directory, "mine")), ["notes.txt", ...files]);
 });
 
-test("a folder has one sweep at a time", async (t) => {
-  const { type, directory } = desk(t);
+test("only one sweep can use a folder at a time", async (t) => {
+  const { type, directory } = createTestCli(t);
   mkdirSync(join(directory, "mine"));
   const lock = await lockFolder(join(directory, "mine"));
   if (!("release" in lock)) return t.fail("nobody else is there");
@@ -45,7 +45,7 @@ test("a folder has one sweep at a time", async (t) => {
   t.is(code, 254);
   t.is(
     err,
-    `quorate: mine is in use by another sweep, process ${process.pid} on ${self.host}: expected another --out, or to wait for its end\n`,
+    `quorate: mine is in use by another sweep, process ${process.pid} on ${currentProcess.host}: expected another --out, or to wait for its end\n`,
   );
   lock.release();
   t.is((await type(...words)).code, 0);
@@ -53,15 +53,17 @@ test("a folder has one sweep at a time", async (t) => {
 });
 
 for (const [who, lock] of [
-  ["here", { tool: "quorate", host: self.host, pid: ended(), count: 7 }],
+  ["here", { tool: "quorate", host: currentProcess.host, pid: exitedProcessId(), count: 7 }],
   ["on another machine", { tool: "quorate", host: "elsewhere", pid: 1, count: 7 }],
 ] as const) {
-  test(`what a sweep that was killed ${who} left is cleared away`, async (t) => {
-    const { type, directory } = desk(t);
+  test(`the leftovers of a sweep that was killed ${who} are removed`, async (t) => {
+    const { type, directory } = createTestCli(t);
     const mine = join(directory, "mine");
-    mkdirSync(join(mine, `.quorate-${self.host}-${ended()}-0123456789ab`), { recursive: true });
+    mkdirSync(join(mine, `.quorate-${currentProcess.host}-${exitedProcessId()}-0123456789ab`), {
+      recursive: true,
+    });
     writeFileSync(join(mine, "sweep.lock"), JSON.stringify(lock));
-    // It did not come to more than this.
+    // The killed sweep wrote only this much.
     writeFileSync(join(mine, "journal.jsonl"), '{"tool":"quor');
     const { code, err } = await type(...words);
     t.is(code, 0, err);
@@ -69,9 +71,9 @@ for (const [who, lock] of [
   });
 }
 
-test("a folder that is taken away meanwhile is made again for the results", async (t) => {
+test("a folder that is deleted during the sweep is recreated for the results", async (t) => {
   let asked = 0;
-  const made = desk(t);
+  const made = createTestCli(t);
   const mine = join(made.directory, "mine");
   const now = () => {
     asked += 1;
@@ -84,8 +86,8 @@ test("a folder that is taken away meanwhile is made again for the results", asyn
   t.deepEqual(readdirSync(mine), files);
 });
 
-test("a file in the folder's place is refused in a sentence", async (t) => {
-  const { type, directory } = desk(t);
+test("a file at the folder's path is rejected with one sentence", async (t) => {
+  const { type, directory } = createTestCli(t);
   writeFileSync(join(directory, "mine"), "");
   const { code, err } = await type(...words);
   t.is(code, 254);
@@ -93,8 +95,8 @@ test("a file in the folder's place is refused in a sentence", async (t) => {
 });
 
 if (existsSync("/dev/full")) {
-  test("a full disk is a sentence, and devices stay what they are", async (t) => {
-    const { type } = desk(t);
+  test("a full disk is reported in one sentence, and device files are not replaced", async (t) => {
+    const { type } = createTestCli(t);
     await type(...words);
     const { code, err } = await type("merge", "mine/results.jsonl", "--out", "/dev/full");
     t.is(code, 254);

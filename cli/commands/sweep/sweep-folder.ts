@@ -1,86 +1,95 @@
-/** The folder of a sweep: its journal while it runs, then its results and what they amount to. */
+/**
+ * Manages a sweep's folder, which holds the journal during the sweep and the results and summary
+ * afterward.
+ */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { sweepPageSign } from "../../../reports/sweep/sweep-page.ts";
-import { filePath, inFileNames, isFile } from "../../catalog/user-scenario/path.ts";
+import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
+import { filePath, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
-import { checkFolder, shown, writingInto } from "../../run-store/store.ts";
+import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { clearLeftovers } from "../../run-store/temp-paths.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
-import { addressOf, foldersIn, jsonFile, textOf } from "../stored/folders.ts";
+import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../stored/folders.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
-import { type Plan, planName } from "./plan.ts";
-import { programMark } from "./program-mark.ts";
-import { headOf, readResults, writeResults } from "./results-file.ts";
-import type { Swept } from "./scheduler.ts";
+import { planName, type SweepPlan } from "./plan.ts";
+import { hashProgram } from "./program-hash.ts";
+import { createResultsHeader, readResults, writeResults } from "./results-file.ts";
+import type { SweepOutcome } from "./scheduler.ts";
 import type { Summary } from "./summary.ts";
-import { pageOfSweep } from "./sweep-page.ts";
+import { renderSweepResults } from "./sweep-page.ts";
 
 export interface SweepFolder {
-  /** Whole path. */
+  /** The absolute path. */
   readonly path: string;
   readonly journal: Journal;
-  /** Lets other sweeps have it. */
+  /** Unlocks the folder for other sweeps. */
   release(): void;
 }
 
-/** What depends on the moment and the machine: kept apart, so that the other files do not. */
+/**
+ * Data that depends on the machine and the wall clock. It has its own file so that the other files
+ * are deterministic.
+ */
 export interface Timing {
   readonly seconds: number;
-  /** Missing when workers elsewhere did it. */
+  /** Absent if remote workers performed the runs. */
   readonly jobs?: number;
-  /** Judged in this time; the others were there before. */
+  /** The number of runs performed in this time, excluding resumed ones. */
   readonly runs: number;
 }
 
 /**
- * The folder `out`, or one named after the plan, with the journal of an earlier sweep of the same plan
- * by the same program, if that one was interrupted.
+ * Opens the folder `out`, or a folder named after the plan. If a sweep of the same plan and program
+ * was interrupted there, its journal is resumed.
  *
- * @throws UsageError when it cannot be written, is in use, or has files that are no sweep's
+ * @throws UsageError if the folder is not writable, is in use, or has conflicting files that no
+ * sweep wrote
  */
-export async function openFolder(
+export async function openSweepFolder(
   io: Io,
-  plan: Plan,
+  plan: SweepPlan,
   out: string | undefined,
 ): Promise<SweepFolder> {
   const path = resolve(io.directory, out ?? join("store", "sweeps", planName(plan)));
-  const name = shown(io, path);
+  const name = displayPath(io, path);
   checkFolder(io, path);
-  if (existsSync(path)) refuseOthersFiles(path, name);
-  writingInto(io, path, () => mkdirSync(path, { recursive: true }));
+  if (existsSync(path)) rejectForeignFiles(path, name);
+  withFolderWriteError(io, path, () => mkdirSync(path, { recursive: true }));
   clearLeftovers(path);
   const lock = await lockFolder(path).catch((error: unknown) =>
-    writingInto(io, path, () => {
+    withFolderWriteError(io, path, () => {
       throw error;
     }),
   );
   if ("pid" in lock) {
     throw new UsageError(
-      `${name} is in use by another sweep, process ${lock.pid} on ${lock.host}: expected another --out, or to wait for its end`,
+      `${name} is in use by another sweep (process ${lock.pid} on ${lock.host}): wait for it to finish, or choose another --out`,
     );
   }
   try {
     const head = JSON.stringify({
-      ...headOf(plan),
+      ...createResultsHeader(plan),
       is: "journal",
-      program: programMark(
+      program: hashProgram(
         io.scenarios,
         plan.scenarios.filter(isFile).map((file) => resolve(io.directory, filePath(file))),
       ),
     });
-    const journal = writingInto(io, path, () => openJournal(join(path, names.journal), head));
+    const journal = withFolderWriteError(io, path, () =>
+      openJournal(join(path, fileNames.journal), head),
+    );
     return {
       path,
       journal: {
         before: journal.before,
-        append: (line) => writingInto(io, path, () => journal.append(line)),
-        close: () => writingInto(io, path, () => journal.close()),
-        discard: () => writingInto(io, path, () => journal.discard()),
+        append: (line) => withFolderWriteError(io, path, () => journal.append(line)),
+        close: () => withFolderWriteError(io, path, () => journal.close()),
+        discard: () => withFolderWriteError(io, path, () => journal.discard()),
       },
       release: lock.release,
     };
@@ -90,7 +99,7 @@ export async function openFolder(
   }
 }
 
-const names = {
+const fileNames = {
   results: "results.jsonl",
   journal: "journal.jsonl",
   summary: "summary.json",
@@ -98,91 +107,102 @@ const names = {
   page: "sweep.html",
 };
 
-/** Files of an earlier sweep may be replaced; anybody else's may not. */
-function refuseOthersFiles(path: string, name: string): void {
+/** Files from an earlier sweep may be replaced, but other files must not be. */
+function rejectForeignFiles(path: string, name: string): void {
   const has = (file: string): boolean => existsSync(join(path, file));
-  if (has(names.results)) readResults(join(path, names.results), join(name, names.results));
-  const isSwept = has(names.results) || has(names.journal);
-  refuseOthersPage(path, name);
-  const others =
-    has(names.journal) && !isJournal(join(path, names.journal)) ? names.journal : undefined;
-  const clash = others ?? (isSwept ? undefined : [names.summary, names.timing].find(has));
-  if (clash !== undefined) throw notOurs(name, clash);
+  if (has(fileNames.results))
+    readResults(join(path, fileNames.results), join(name, fileNames.results));
+  const isSwept = has(fileNames.results) || has(fileNames.journal);
+  rejectForeignPage(path, name);
+  const foreignJournal =
+    has(fileNames.journal) && !isJournal(join(path, fileNames.journal))
+      ? fileNames.journal
+      : undefined;
+  const clash =
+    foreignJournal ?? (isSwept ? undefined : [fileNames.summary, fileNames.timing].find(has));
+  if (clash !== undefined) throw foreignFileError(name, clash);
 }
 
-const notOurs = (name: string, clash: string): UsageError =>
-  new UsageError(`${name} holds a ${clash} that is no sweep's: expected an empty or new folder`);
+const foreignFileError = (name: string, clash: string): UsageError =>
+  new UsageError(
+    `${name} contains a ${clash} that was not written by a sweep: expected an empty or new folder`,
+  );
 
-function refuseOthersPage(path: string, name: string): void {
-  const page = textOf(join(path, names.page));
-  if (page !== undefined && !page.includes(sweepPageSign)) throw notOurs(name, names.page);
+function rejectForeignPage(path: string, name: string): void {
+  const page = tryReadFile(join(path, fileNames.page));
+  if (page !== undefined && !page.includes(sweepPageMarker))
+    throw foreignFileError(name, fileNames.page);
 }
 
-/** Writes results, summary and timing. */
-export function keepSweep(
+/** Writes the results, summary and timing files. */
+export function storeSweep(
   io: Io,
   { path }: SweepFolder,
-  plan: Plan,
-  { lines }: Swept,
+  plan: SweepPlan,
+  { lines }: SweepOutcome,
   summary: Summary,
   timing: Timing,
 ): void {
   const text = (value: object): readonly string[] => [`${JSON.stringify(value, undefined, 2)}\n`];
-  writingInto(io, path, () => {
-    // Somebody may have taken the folder away meanwhile.
+  withFolderWriteError(io, path, () => {
+    // The folder may have been deleted during the sweep.
     mkdirSync(path, { recursive: true });
-    writeResults(join(path, names.results), { head: headOf(plan), lines });
-    replaceFile(join(path, names.summary), text(summary));
-    replaceFile(join(path, names.timing), text(timing));
+    writeResults(join(path, fileNames.results), { head: createResultsHeader(plan), lines });
+    replaceFile(join(path, fileNames.summary), text(summary));
+    replaceFile(join(path, fileNames.timing), text(timing));
   });
 }
 
-export const isSweepFolder = (path: string): boolean => existsSync(join(path, names.results));
+export const isSweepFolder = (path: string): boolean => existsSync(join(path, fileNames.results));
 
 /**
- * Makes `sweep.html` of what the folder has.
+ * Writes `sweep.html` from the folder's contents.
  *
- * @throws UsageError for results that are damaged or no sweep's, and where somebody else's page is there
+ * @throws UsageError if the results are invalid, or if the folder has a `sweep.html` that Quorate
+ * did not write
  */
-export function keepPage(io: Io, path: string): void {
-  refuseOthersPage(path, shown(io, path));
-  const results = readResults(join(path, names.results), shown(io, join(path, names.results)));
+export function writeSweepPage(io: Io, path: string): void {
+  rejectForeignPage(path, displayPath(io, path));
+  const results = readResults(
+    join(path, fileNames.results),
+    displayPath(io, join(path, fileNames.results)),
+  );
   const shrunk = readdirSync(path)
-    .filter((name) => name.endsWith(".json") && !Object.values(names).includes(name))
+    .filter((name) => name.endsWith(".json") && !Object.values(fileNames).includes(name))
     .map((name) => [name, readFileSync(join(path, name), "utf8")] as const)
     .filter(([, text]) => isScenarioFile(text))
     .flatMap(([name, text]) => {
       try {
         return [[name, parseScenarioFile(text, name)] as const];
       } catch {
-        // Somebody has edited it: the page does without.
+        // The file was edited and is no longer valid, so the page omits it.
         return [];
       }
     });
-  const page = pageOfSweep(results, {
-    place: shown(io, path),
+  const page = renderSweepResults(results, {
+    place: displayPath(io, path),
     shrunk: new Map(shrunk),
-    reports: storedReports(join(io.directory, "store"), results.head.scenarios, path),
+    reports: findStoredReports(join(io.directory, "store"), results.head.scenarios, path),
   });
-  writingInto(io, path, () => replaceFile(join(path, names.page), [page]));
+  withFolderWriteError(io, path, () => replaceFile(join(path, fileNames.page), [page]));
 }
 
 /**
- * Reports of runs of these scenarios in a store: their addresses, seen from the folder `from`, by the
- * fingerprints of the runs.
+ * Finds the stored reports of these scenarios. Returns their URLs, relative to the folder `from`,
+ * keyed by run fingerprint.
  */
-function storedReports(
+function findStoredReports(
   store: string,
   scenarios: readonly string[],
   from: string,
 ): ReadonlyMap<string, string> {
   const found = scenarios.flatMap((scenario) => {
-    const folder = join(store, inFileNames(scenario));
-    return foldersIn(folder).flatMap((name) => {
-      const run = jsonFile(join(folder, name, "config.json"));
+    const folder = join(store, toFileNamePart(scenario));
+    return listSubfolders(folder).flatMap((name) => {
+      const run = readQuorateJson(join(folder, name, "config.json"));
       const report = join(folder, name, "report.html");
       if (typeof run?.fingerprint !== "string" || !existsSync(report)) return [];
-      return [[run.fingerprint, addressOf(from, report)] as const];
+      return [[run.fingerprint, relativeUrl(from, report)] as const];
     });
   });
   return new Map(found);

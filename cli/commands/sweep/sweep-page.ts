@@ -1,80 +1,91 @@
-/** A sweep's results, and what lies beside them, as a page. */
+/** Renders a sweep's results and related files as an HTML page. */
 
 import { join } from "node:path";
-import { sweepPage } from "../../../reports/sweep/sweep-page.ts";
+import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
 import type {
   FailureKind,
   SeedRun,
   SweepView,
   SweptScenario,
 } from "../../../reports/sweep/sweep-view.ts";
-import { operationText } from "../../../scenarios/engine/shrinking/operation-text.ts";
-import { shareRange } from "../../failure-share.ts";
-import { quoted, sweepCommand } from "../../run-store/replay-command.ts";
+import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
+import { formatFailureRate } from "../../failure-rate.ts";
+import { formatSweepCommand, shellQuote } from "../../run-store/replay-command.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
-import { commandFor, failuresOf, type Group, groupId } from "./groups.ts";
-import type { Plan } from "./plan.ts";
-import { inPlanOrder, type Results } from "./results-file.ts";
+import {
+  type FailureGroup,
+  formatReproCommand,
+  groupId,
+  listRunFailures,
+} from "./failure-groups.ts";
+import type { SweepPlan } from "./plan.ts";
+import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
-import { summaryOf } from "./summary.ts";
+import { summarizeSweep } from "./summary.ts";
 
-/** What lies around a sweep's results. */
-export interface Surroundings {
-  /** The folder, as a user would type it. */
+/** The files related to a sweep's results. */
+export interface SweepPageContext {
+  /** The sweep's folder, as it is shown to the user. */
   readonly place: string;
-  /** Shrunk scenarios by the names of their files in it. */
+  /** The shrunk scenarios in the folder, by file name. */
   readonly shrunk: ReadonlyMap<string, ScenarioFile>;
-  /** Addresses of stored reports, seen from it, by their runs' fingerprints. */
+  /** The URLs of stored reports, relative to the folder, by run fingerprint. */
   readonly reports: ReadonlyMap<string, string>;
 }
 
-export function pageOfSweep({ head, lines }: Results, around: Surroundings): string {
-  const { groups, failureShare, ...summary } = summaryOf(head, lines);
+export function renderSweepResults(
+  { head, lines }: SweepResults,
+  context: SweepPageContext,
+): string {
+  const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
   const { verdict, runs, planned, broken, idle, coverage, evidence } = summary;
-  const places = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
+  const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
   const view: SweepView = {
     version: `${head.tool} ${head.version}`,
-    command: sweepCommand(head),
+    command: formatSweepCommand(head),
     seeds: head.seeds,
     verdict,
     runs,
     planned,
-    share: shareRange(broken, failureShare),
+    share: formatFailureRate(broken, failureShare),
     scenarios: head.scenarios.map(
       (name): SweptScenario => ({
         name,
-        replay: aroundSeed(name, head),
+        replay: splitReplayCommand(name, head),
         runs: lines
           .filter(({ scenario }) => scenario === name)
-          .map((line) => runView(line, places, around)),
+          .map((line) => runView(line, groupIndexes, context)),
       }),
     ),
-    failures: groups.map((group) => failureView(group, around)),
+    failures: groups.map((group) => failureView(group, context)),
     idle,
     ...(evidence && { evidence }),
-    ...(coverage && { coverage: { ...coverage, growth: growthOf(lines) } }),
+    ...(coverage && { coverage: { ...coverage, growth: computeCoverageGrowth(lines) } }),
   };
-  return sweepPage(view);
+  return renderSweepPage(view);
 }
 
 function runView(
   line: SeedLine,
-  places: ReadonlyMap<string, number>,
-  { reports }: Surroundings,
+  groupIndexes: ReadonlyMap<string, number>,
+  { reports }: SweepPageContext,
 ): SeedRun {
   const { scenario, seed, verdict, fingerprint, crash } = line;
   const page = reports.get(fingerprint);
   return {
     seed,
     result: crash === undefined ? verdict : "crash",
-    failures: failuresOf(line).map((each) => places.get(groupId(scenario, each))!),
+    failures: listRunFailures(line).map((each) => groupIndexes.get(groupId(scenario, each))!),
     ...(page === undefined ? {} : { page }),
   };
 }
 
-/** What commands for two seeds have in common. */
-function aroundSeed(scenario: string, plan: Plan): readonly [string, string] {
-  const [one, other] = [1, 2].map((seed) => commandFor({ scenario, seed }, plan)) as [
+/**
+ * Returns the text before and after the seed in a replay command, by comparing the commands for two
+ * seeds.
+ */
+function splitReplayCommand(scenario: string, plan: SweepPlan): readonly [string, string] {
+  const [one, other] = [1, 2].map((seed) => formatReproCommand({ scenario, seed }, plan)) as [
     string,
     string,
   ];
@@ -82,7 +93,7 @@ function aroundSeed(scenario: string, plan: Plan): readonly [string, string] {
   return [one.slice(0, at), one.slice(at + 1)];
 }
 
-function failureView(group: Group, { place, shrunk }: Surroundings): FailureKind {
+function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): FailureKind {
   const { kind, scenario, case: inCase, property, runs, seeds, shortest } = group;
   const found = [...shrunk].find(
     ([, file]) =>
@@ -91,10 +102,10 @@ function failureView(group: Group, { place, shrunk }: Surroundings): FailureKind
       file.case === inCase &&
       file.breaks.property === property,
   );
-  const least = found && {
+  const minimalRun = found && {
     file: encodeURIComponent(found[0]),
-    replay: `npx quorate replay ${quoted(join(place, found[0]))}`,
-    operations: found[1].operations.map(operationText),
+    replay: `npx quorate replay ${shellQuote(join(place, found[0]))}`,
+    operations: found[1].operations.map(formatScriptOperation),
     faults: found[1].faults.map(({ says }) => says),
   };
   return {
@@ -105,12 +116,12 @@ function failureView(group: Group, { place, shrunk }: Surroundings): FailureKind
     runs,
     smallestSeed: seeds[0]!,
     soonest: shortest,
-    ...(least && { shrunk: least }),
+    ...(minimalRun && { shrunk: minimalRun }),
   };
 }
 
-/** How many features had been reached after each run. */
-function growthOf(lines: readonly SeedLine[]): readonly number[] {
+/** Returns the cumulative number of coverage features after each run. */
+function computeCoverageGrowth(lines: readonly SeedLine[]): readonly number[] {
   let count = 0;
-  return inPlanOrder(lines).map(({ reached = [] }) => (count += reached.length));
+  return sortInPlanOrder(lines).map(({ reached = [] }) => (count += reached.length));
 }

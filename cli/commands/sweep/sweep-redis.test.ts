@@ -5,12 +5,12 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { Redis } from "ioredis";
 import { cliArguments } from "../../../scripts/node-arguments.ts";
-import { type Desk, desk, type Said } from "../../commands.test-helper.ts";
+import { type CommandOutput, createTestCli, type TestCli } from "../../commands.test-helper.ts";
 import { announce } from "./redis/open-sweeps.ts";
 import { freePort, startServer, until } from "./redis/server.test-helper.ts";
 
-/** The program in a process of its own, with the scenarios of the project. */
-const typedElsewhere = (directory: string, words: readonly string[]): ChildProcess =>
+/** Runs the CLI in a separate process, with the built-in scenarios. */
+const spawnCli = (directory: string, words: readonly string[]): ChildProcess =>
   spawn(process.execPath, [...cliArguments, ...words], {
     cwd: directory,
     stdio: "ignore",
@@ -22,12 +22,12 @@ async function killed(child: ChildProcess): Promise<void> {
   await gone;
 }
 
-/** A worker in this process, until it is asked to end. */
-function workerAt(t: ExecutionContext, place: Desk, url: string) {
+/** Runs a worker in this process until shutdown is requested. */
+function startWorker(t: ExecutionContext, place: TestCli, url: string) {
   const end = new AbortController();
   const askedToEnd = async () => void (await once(end.signal, "abort"));
   const said = place.with({ askedToEnd }).type("work", "--jobs", "1", "--redis", url);
-  const ended = (): Promise<Said> => {
+  const ended = (): Promise<CommandOutput> => {
     end.abort();
     return said;
   };
@@ -35,30 +35,30 @@ function workerAt(t: ExecutionContext, place: Desk, url: string) {
   return ended;
 }
 
-const results = ({ directory }: Desk, folder: string): string =>
+const results = ({ directory }: TestCli, folder: string): string =>
   readFileSync(join(directory, folder, "results.jsonl"), "utf8");
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 const words = ["sweep", "healthy-day", "--seeds", "1..200", "--for", "100ms", "--quiet"];
 
-test("whoever is killed, worker, coordinator or server, the results are those of a local sweep [needs redis-server]", async (t) => {
+test("results match a local sweep even if a worker, the coordinator or the server is killed [needs redis-server]", async (t) => {
   t.timeout(300_000);
   const server = await startServer(t);
-  const place = desk(t).with({ scenarios });
+  const place = createTestCli(t).with({ scenarios });
   const journal = join(place.directory, "far/journal.jsonl");
   const lines = (): number =>
     existsSync(journal) ? readFileSync(journal, "utf8").split("\n").length - 2 : 0;
   const far = [...words, "--out", "far", "--redis", server.url];
 
-  const worker = typedElsewhere(place.directory, ["work", "--jobs", "1", "--redis", server.url]);
-  const coordinator = typedElsewhere(place.directory, far);
+  const worker = spawnCli(place.directory, ["work", "--jobs", "1", "--redis", server.url]);
+  const coordinator = spawnCli(place.directory, far);
   await until(() => lines() > 3);
   await killed(worker);
   await killed(coordinator);
   const before = lines();
   t.true(before < 100, `${before} lines`);
 
-  const endOther = workerAt(t, place, server.url);
+  const endOther = startWorker(t, place, server.url);
   const client = new Redis(server.url);
   await announce(client, { session: "s", program: "other", version: "quorate 99" });
   client.disconnect();
@@ -84,8 +84,8 @@ test("whoever is killed, worker, coordinator or server, the results are those of
   t.false(existsSync(journal));
 });
 
-test("where no server is, nothing is written and no password shown", async (t) => {
-  const { type, directory } = desk(t);
+test("if the server is unreachable, nothing is written and no password is shown", async (t) => {
+  const { type, directory } = createTestCli(t);
   const port = await freePort();
   const url = `redis://somebody:secret@127.0.0.1:${port}`;
   for (const line of [["sweep", "all-well"], ["work"]]) {
@@ -108,8 +108,8 @@ test("where no server is, nothing is written and no password shown", async (t) =
 
 test("fuzzing through Redis workers gives the same results as locally [needs redis-server]", async (t) => {
   const server = await startServer(t);
-  const place = desk(t);
-  const stopWorker = workerAt(t, place, server.url);
+  const place = createTestCli(t);
+  const stopWorker = startWorker(t, place, server.url);
   const fuzz = ["fuzz", "cassandra", "--seeds", "1..6", "--quiet"];
   t.is((await place.type(...fuzz, "--out", "far", "--redis", server.url)).code, 0);
   await stopWorker();

@@ -3,18 +3,18 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration, parseDuration } from "../../../sim/parts/duration-text.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
-import { chosenFaults, type FaultFlags, refuseLateFaults } from "../../options/chosen-faults.ts";
-import { parseLength, scenarioAsked } from "../../options/scenario-asked.ts";
+import { type FaultFlags, readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
+import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { parseSeedRange } from "../../options/seed.ts";
 import { checkChanges, parseChanges } from "../../options/settings.ts";
-import { type LoadFlags, tableAndLoad } from "../../options/workload/load-flags.ts";
+import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseDepth, parseLimit } from "../run/run-request.ts";
-import { type Plan, parseShard, type SharedOptions } from "./plan.ts";
+import { parseShard, type SharedOptions, type SweepPlan } from "./plan.ts";
 import { parseRedisUrl, type RedisAddress } from "./redis/address.ts";
 
-/** Flags that decide a run, but for its scenario and seed. */
+/** The flags that determine a run, apart from its scenario and seed. */
 export interface SharedFlags extends FaultFlags, LoadFlags, SdkFlag {
   readonly pct?: string;
   readonly bug?: string;
@@ -24,7 +24,7 @@ export interface SharedFlags extends FaultFlags, LoadFlags, SdkFlag {
   readonly maxEvents?: string;
 }
 
-/** The flags of `quorate sweep`, as commander hands them over. */
+/** The flags of `quorate sweep`, as parsed by Commander. */
 export interface SweepFlags extends SharedFlags {
   readonly seeds?: string;
   readonly jobs?: string;
@@ -36,52 +36,62 @@ export interface SweepFlags extends SharedFlags {
   readonly shard?: string;
   readonly redis?: string;
   readonly out?: string;
-  /** False: `--no-shrink`. */
+  /** Set to false by `--no-shrink`. */
   readonly shrink: boolean;
   readonly json?: true;
   readonly quiet?: true;
   readonly color: boolean;
 }
 
-/** A sweep that was asked for, with every word of it checked. */
+/** A validated request for a sweep. */
 export interface SweepRequest {
-  readonly plan: Plan;
-  /** The scenarios of the plan, as they are to be run. */
+  readonly plan: SweepPlan;
+  /** The plan's scenarios, with the flags applied. */
   readonly asked: readonly Scenario[];
   readonly jobs: number;
-  /** Where workers take runs from; undefined: this process does them. */
+  /**
+   * The Redis server that distributes runs to workers. If it is undefined, this process performs
+   * them.
+   */
   readonly redis: RedisAddress | undefined;
-  /** Real time in ms; undefined: as long as it takes. */
+  /** The wall-clock time limit in ms, or undefined for no limit. */
   readonly budget: number | undefined;
   /** The time budget decides how many seeds run. The plan is only an upper bound. */
   readonly isOpenEnded?: boolean;
   readonly flags: SweepFlags;
 }
 
-/** Throws a UsageError for whatever cannot be. */
+/**
+ * Validates the flags and builds the plan.
+ *
+ * @throws UsageError for invalid input
+ */
 export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFlags): SweepRequest {
-  const manner = sharedOptionsOf(io, flags);
-  const asked = scenarios.map((scenario) => scenarioAsked(scenario, manner));
+  const manner = readSharedOptions(io, flags);
+  const asked = scenarios.map((scenario) => applyScenarioOptions(scenario, manner));
   for (const scenario of asked) {
     const loadEnds = checkChanges(scenario, manner.changes);
-    if (manner.schedule !== undefined) refuseLateFaults(manner.schedule, loadEnds);
+    if (manner.schedule !== undefined) rejectLateFaults(manner.schedule, loadEnds);
   }
   const generated = scenarios.find(({ generate }) => generate !== undefined);
   if (flags.guided && generated !== undefined) {
     throw new UsageError(
-      `--guided varies the faults of one deployment, but ${generated.name} draws a new one for each seed`,
+      `--guided varies the faults of one deployment, but ${generated.name} generates a new deployment for each seed`,
     );
   }
-  // Refuses those of which random faults leave nothing.
-  if (flags.guided) for (const each of scenarios) scenarioAsked(each, { weather: 1, ...manner });
-  if (flags.out === "") throw new UsageError('--out is "": expected the path of a folder');
+  // This throws for scenarios that have no cases left under random faults.
+  if (flags.guided)
+    for (const each of scenarios) applyScenarioOptions(each, { weather: 1, ...manner });
+  if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   if (flags.redis !== undefined && flags.jobs !== undefined) {
-    throw new UsageError("--jobs does not go with --redis: expected it of each `quorate work`");
-  }
-  const own = scenarios.find(({ name }) => isFile(name));
-  if (flags.redis !== undefined && own !== undefined) {
     throw new UsageError(
-      `${own.name} is on this machine alone: expected scenarios of \`quorate list\` with --redis`,
+      "--jobs cannot be used with --redis: pass it to each `quorate work` instead",
+    );
+  }
+  const userScenario = scenarios.find(({ name }) => isFile(name));
+  if (flags.redis !== undefined && userScenario !== undefined) {
+    throw new UsageError(
+      `${userScenario.name} is a local file, which remote workers cannot load: --redis requires scenarios from \`quorate list\``,
     );
   }
   return {
@@ -89,7 +99,7 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
       scenarios: scenarios.map(({ name }) => name).sort((one, other) => (one < other ? -1 : 1)),
       seeds: parseSeedRange(flags.seeds ?? "1..100"),
       manner,
-      ...explorationOf(flags),
+      ...readCoverageOptions(flags),
       ...(flags.shard === undefined ? {} : { shard: parseShard(flags.shard) }),
     },
     asked,
@@ -101,19 +111,22 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
   };
 }
 
-/** What runs have to tell of what they came to, and what follows from it. */
-function explorationOf({
+/** Reads the coverage options. `--until-plateau` and `--guided` imply `--coverage`. */
+function readCoverageOptions({
   coverage,
   untilPlateau,
   guided,
   shard,
-}: SweepFlags): Pick<Plan, "coverage" | "untilPlateau" | "guided"> {
-  const wanted = untilPlateau !== undefined ? "--until-plateau" : guided ? "--guided" : undefined;
-  if (wanted !== undefined && shard !== undefined) {
-    throw new UsageError(`${wanted} goes by what all runs before came to: expected no --shard`);
+}: SweepFlags): Pick<SweepPlan, "coverage" | "untilPlateau" | "guided"> {
+  const coverageFlag =
+    untilPlateau !== undefined ? "--until-plateau" : guided ? "--guided" : undefined;
+  if (coverageFlag !== undefined && shard !== undefined) {
+    throw new UsageError(
+      `${coverageFlag} cannot be used with --shard, because it depends on the results of all earlier runs`,
+    );
   }
   return {
-    ...(coverage || wanted !== undefined ? { coverage: true } : {}),
+    ...(coverage || coverageFlag !== undefined ? { coverage: true } : {}),
     ...(untilPlateau === undefined ? {} : { untilPlateau: parsePlateau(untilPlateau) }),
     ...(guided ? { guided } : {}),
   };
@@ -122,10 +135,10 @@ function explorationOf({
 function parsePlateau(text: string): number {
   const runs = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   if (runs >= 1) return runs;
-  throw new UsageError(`--until-plateau is "${text}": expected a number of runs, from 1`);
+  throw new UsageError(`invalid --until-plateau "${text}": expected a number of runs, at least 1`);
 }
 
-export function sharedOptionsOf(io: Io, flags: SharedFlags): SharedOptions {
+export function readSharedOptions(io: Io, flags: SharedFlags): SharedOptions {
   const { set = [], bug, pct, mainOnly, maxEvents, for: length } = flags;
   return {
     changes: parseChanges([
@@ -133,8 +146,8 @@ export function sharedOptionsOf(io: Io, flags: SharedFlags): SharedOptions {
       ...set,
       ...(bug === undefined ? [] : [`bug=${bug}`]),
     ]),
-    ...tableAndLoad(io, flags),
-    ...chosenFaults(io, flags),
+    ...readTableAndWorkload(io, flags),
+    ...readFaultFlags(io, flags),
     ...(pct === undefined ? {} : { pct: parseDepth(pct) }),
     ...(length === undefined ? {} : { for: formatDuration(parseLength(length)) }),
     ...(mainOnly ? { mainOnly } : {}),
@@ -142,20 +155,20 @@ export function sharedOptionsOf(io: Io, flags: SharedFlags): SharedOptions {
   };
 }
 
-/** Each takes some 100 MB of memory. */
-const mostJobs = 1_024;
+/** Each job uses about 100 MB of memory. */
+const maxJobs = 1_024;
 
-/** One for each core, unless somebody knows better. */
+/** Defaults to one job per core. */
 export function parseJobs(text: string | undefined): number {
   if (text === undefined) return availableParallelism();
   const jobs = /^\d{1,4}$/.test(text) ? Number(text) : 0;
-  if (jobs >= 1 && jobs <= mostJobs) return jobs;
-  throw new UsageError(`--jobs is "${text}": expected a whole number from 1 to ${mostJobs}`);
+  if (jobs >= 1 && jobs <= maxJobs) return jobs;
+  throw new UsageError(`invalid --jobs "${text}": expected an integer from 1 to ${maxJobs}`);
 }
 
-/** Real time, in ms. */
+/** Parses a wall-clock duration into milliseconds. */
 export function parseRealTime(flag: string, text: string): number {
   const length = parseDuration(text) ?? 0;
   if (length > 0) return length / 1_000;
-  throw new UsageError(`${flag} is "${text}": expected a length of time such as 90s or 10min`);
+  throw new UsageError(`invalid ${flag} "${text}": expected a duration such as 90s or 10min`);
 }

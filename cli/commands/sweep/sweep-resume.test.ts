@@ -12,8 +12,8 @@ const words = ["sweep", "healthy-day", "--seeds", "1..16", "--for", "100ms", "--
 const linesIn = (file: string): number =>
   existsSync(file) ? readFileSync(file, "utf8").split("\n").length - 1 : 0;
 
-/** Runs the sweep in a process of its own and kills it, without a warning, when it has begun well. */
-function killedHalfWay(directory: string, journal: string): Promise<NodeJS.Signals | null> {
+/** Runs the sweep in a separate process and kills it abruptly once it has made some progress. */
+function killMidSweep(directory: string, journal: string): Promise<NodeJS.Signals | null> {
   const child = spawn(
     process.execPath,
     [...cliArguments, ...words, "--jobs", "1", "--out", "killed"],
@@ -30,15 +30,15 @@ function killedHalfWay(directory: string, journal: string): Promise<NodeJS.Signa
   });
 }
 
-test("a sweep that is killed and started again gives the same file as one that was not [long]", async (t) => {
+test("a killed and resumed sweep produces the same file as an uninterrupted one [long]", async (t) => {
   t.timeout(300_000);
   const directory = mkdtempSync(join(tmpdir(), "quorate-resume-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const journal = join(directory, "killed/journal.jsonl");
-  t.is(await killedHalfWay(directory, journal), "SIGKILL");
+  t.is(await killMidSweep(directory, journal), "SIGKILL");
   const before = linesIn(journal);
   t.true(before > 3 && before < 17, `${before} lines`);
-  // As if the kill had cut a line in two.
+  // Simulate a line that was only partly written when the process was killed.
   appendFileSync(journal, '{"scenario":"healthy-day","seed":16,"verd');
 
   const io = memoryIo({ directory });

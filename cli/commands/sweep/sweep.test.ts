@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), "utf8");
 
-test("seeds that all hold bound the share of those that do not", async (t) => {
-  const { type, directory } = desk(t);
+test("if all seeds pass, the output gives an upper bound on the failure rate", async (t) => {
+  const { type, directory } = createTestCli(t);
   const { code, out } = await type("sweep", "all-well", "--seeds", "1..6", "--jobs", "1");
   t.is(code, 0);
   t.regex(out, /\nall-well +6 +0 +0 +fewer than 50 %\n/);
@@ -16,8 +16,8 @@ test("seeds that all hold bound the share of those that do not", async (t) => {
   t.deepEqual(files, ["results.jsonl", "summary.json", "sweep.html", "timing.json"]);
 });
 
-test("failures are gathered by check and case, with the command that shows the shortest", async (t) => {
-  const { type } = desk(t);
+test("failures are grouped by check and case, with the command for the shortest one", async (t) => {
+  const { type } = createTestCli(t);
   const words = [
     "sweep",
     "goes-wrong",
@@ -38,8 +38,8 @@ test("failures are gathered by check and case, with the command that shows the s
   t.false(out.includes("\u001b"));
 });
 
-test("one document says the same to programs, without the wall clock", async (t) => {
-  const { type } = desk(t);
+test("--json prints the same results as one document, without wall-clock times", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type(
     "sweep",
     "cannot-tell",
@@ -60,8 +60,8 @@ test("one document says the same to programs, without the wall clock", async (t)
   t.is(seconds, undefined);
 });
 
-test("a crash of ours is a line like others, and its own exit code", async (t) => {
-  const { type } = desk(t);
+test("an internal crash is recorded as a result line and has its own exit code", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type(
     "sweep",
     "crashes",
@@ -75,8 +75,8 @@ test("a crash of ours is a line like others, and its own exit code", async (t) =
   t.true(out.includes("✖ crash crashes: TypeError: a mistake of ours\n  in 2 runs: seeds 1, 2\n"));
 });
 
-test("a control run need break on some seed only, and is told of when it does on none [long]", async (t) => {
-  const { type, directory } = desk(t);
+test("a control run must fail on at least one seed, and is reported if it never does [long]", async (t) => {
+  const { type, directory } = createTestCli(t);
   await type("sweep", "two-cases", "--seeds", "1..8", "--jobs", "1", "--out", "all");
   const lines = read(directory, "all/results.jsonl").trim().split("\n").slice(1);
   const idle = lines.map((line) => JSON.parse(line)).find((line) => line.idle.length > 0);
@@ -94,8 +94,8 @@ test("a control run need break on some seed only, and is told of when it does on
   t.is((await type("sweep", "two-cases", ...words)).code, 0);
 });
 
-test("a sweep that stops at a failure has all before it and none behind, on any number of jobs", async (t) => {
-  const { type, directory } = desk(t);
+test("a sweep that stops at a failure includes all earlier runs and no later ones, with any number of jobs", async (t) => {
+  const { type, directory } = createTestCli(t);
   const words = [
     "sweep",
     "all-well",
@@ -114,8 +114,8 @@ test("a sweep that stops at a failure has all before it and none behind, on any 
   t.false(existsSync(join(directory, "one/journal.jsonl")));
 });
 
-test("shards put together are, byte for byte, what one sweep would have written [long]", async (t) => {
-  const { type, directory } = desk(t);
+test("merged shards are byte for byte identical to an unsharded sweep [long]", async (t) => {
+  const { type, directory } = createTestCli(t);
   const words = ["sweep", "all-well", "two-cases", "--seeds", "1..3", "--jobs", "1"];
   await type(...words, "--out", "whole");
   await type(...words, "--out", "a", "--shard", "1/2");
@@ -129,8 +129,8 @@ test("shards put together are, byte for byte, what one sweep would have written 
   t.true(part.out.includes("\n3 of 6 planned runs are not among these\n"));
 });
 
-test("parts of different sweeps are not put together", async (t) => {
-  const { type } = desk(t);
+test("shards of different sweeps cannot be merged", async (t) => {
+  const { type } = createTestCli(t);
   await type("sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--out", "a");
   await type("sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--out", "b", "--for", "1s");
   const { code, err } = await type("merge", "a/results.jsonl", "b/results.jsonl");
@@ -158,8 +158,8 @@ for (const [words, message] of [
   [["--time-budget", "x"], '--time-budget is "x": expected a length of time such as 90s or 10min'],
   [["--seeds", "9"], '--seeds is "9": expected a first and a last seed such as 1..1000'],
 ] as const) {
-  test(`${words.join(" ")} is refused before anything is written`, async (t) => {
-    const { type, directory } = desk(t);
+  test(`${words.join(" ")} is rejected before anything is written`, async (t) => {
+    const { type, directory } = createTestCli(t);
     const { code, err } = await type("sweep", "all-well", ...words);
     t.is(code, 254);
     t.is(err, `quorate: ${message}\n`);
@@ -167,9 +167,9 @@ for (const [words, message] of [
   });
 }
 
-test("a time budget that is over leaves the rest for the next time", async (t) => {
+test("when the time budget expires, the remaining runs are left for the next invocation", async (t) => {
   let now = 0;
-  const { type, directory } = desk(t).with({ now: () => new Date((now += 250)) });
+  const { type, directory } = createTestCli(t).with({ now: () => new Date((now += 250)) });
   const words = ["sweep", "all-well", "--seeds", "1..4", "--jobs", "1", "--out", "a"];
   const first = await type(...words, "--time-budget", "1s");
   t.regex(first.out, /\n[12] of 4 planned runs are not among these\n/);

@@ -1,40 +1,40 @@
-import { allScenarios, findScenario } from "../../catalog/catalog.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { runSweep } from "./run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "./search-flags.ts";
 import { sweepExitCode } from "./summary.ts";
 import { readSweep, type SweepFlags } from "./sweep-request.ts";
 
-/** `quorate sweep`: judges many seeds of one scenario or several, on many workers. */
-export const sweepCommand: CommandFile = (io, done) => {
-  const sweep = command(
+/** `quorate sweep`: runs many seeds of one or more scenarios on parallel workers. */
+export const sweepCommand: CommandFactory = (io, done) => {
+  const sweep = createCommand(
     io,
     "sweep",
-    "run scenarios on many seeds and cores; a sweep that was stopped goes on",
+    "run scenarios with many seeds in parallel; an interrupted sweep resumes",
   )
-    .argument("<scenarios...>", "their names, as `quorate list` shows them, or `all`")
+    .argument("<scenarios...>", "scenario names from `quorate list`, or `all`")
     .usage("[options] <scenario>...")
     .optionsGroup("Options:")
     .option("--seeds <a..b>", "run every seed from a to b; default 1..100")
-    .option("--for <length>", "shorten the workload to this virtual length")
-    .option("--main-only", "leave out the control runs, which are expected to fail")
-    .option("--guided", "vary the faults of runs that reached something new")
+    .option("--for <length>", "shorten the workload to this simulated time")
+    .option("--main-only", "skip control runs, which are expected to fail")
+    .option("--guided", "mutate the faults of runs that reached new coverage")
     .option(
       "--faults <which>",
-      "random, random:3 (three times as many) or a file: see docs/faults.md",
+      "inject faults: random, random:3 (three times as many) or a file; see docs/faults.md",
     );
   return withAdvancedSearchFlags(withLoadFlags(withSearchFlags(sweep)))
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate sweep leader-crash --seeds 1..4 --for 1s --jobs 1",
         get: ["…", "verdict: holds — no check failed in any of 4 runs."],
       }),
     )
     .action(async (names: readonly string[], flags: SweepFlags) => {
       const scenarios = names.includes("all")
-        ? await allScenarios(io)
+        ? await loadAllScenarios(io)
         : await Promise.all([...new Set(names)].map((name) => findScenario(io, name)));
       const summary = await runSweep(io, readSweep(io, scenarios, flags));
       done(sweepExitCode(summary));

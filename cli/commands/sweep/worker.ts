@@ -1,5 +1,5 @@
-/** What a worker thread of a sweep's pool runs. */
+/** The entry point of a sweep's worker threads. */
 
-import { judgeUnit } from "./judge-unit.ts";
+import { runUnit } from "./run-unit.ts";
 
-export default judgeUnit;
+export default runUnit;

@@ -1,35 +1,42 @@
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const linesOf = (out: string): readonly string[] => out.trimEnd().split("\n");
 
-test("a trace names its run, and then tells it", async (t) => {
-  const { code, out } = await desk(t).type("trace", "all-well", "--seed", "7", "--until", "10ms");
+test("a trace starts with a header that names its run, followed by the events", async (t) => {
+  const { code, out } = await createTestCli(t).type(
+    "trace",
+    "all-well",
+    "--seed",
+    "7",
+    "--until",
+    "10ms",
+  );
   t.is(code, 0);
   const [first, ...rest] = linesOf(out);
   t.is(first, "# all-well, seed 7");
   t.true(rest.length > 3);
 });
 
-test("it can be narrowed to one role", async (t) => {
+test("a trace can be filtered to one role", async (t) => {
   const words = ["trace", "all-well", "--seed", "7", "--until", "1s"];
-  const whole = linesOf((await desk(t).type(...words)).out);
-  const narrow = linesOf((await desk(t).type(...words, "--role", "storage-b")).out);
+  const whole = linesOf((await createTestCli(t).type(...words)).out);
+  const narrow = linesOf((await createTestCli(t).type(...words, "--role", "storage-b")).out);
   t.true(narrow.length < whole.length);
   t.true(narrow.slice(1).every((line) => whole.includes(line)));
   t.true(narrow.slice(1).some((line) => line.includes("storage-b")));
 });
 
-test("it can be narrowed to one request", async (t) => {
-  const { type } = desk(t);
+test("a trace can be filtered to one request", async (t) => {
+  const { type } = createTestCli(t);
   const { code, out } = await type("trace", "all-well", "--seed", "7", "--request", "r4");
   t.is(code, 0);
   t.true(linesOf(out).length > 3);
   t.is((await type("trace", "all-well", "--seed", "7", "--request", "4")).out, out);
 });
 
-test("a request that never was is wrong usage", async (t) => {
-  const { code, out, err } = await desk(t).type(
+test("an unknown request is a usage error", async (t) => {
+  const { code, out, err } = await createTestCli(t).type(
     "trace",
     "all-well",
     "--seed",
@@ -42,19 +49,19 @@ test("a request that never was is wrong usage", async (t) => {
   t.regex(err, /^quorate: nothing in all-well with seed 7 matches: expected .+\n$/);
 });
 
-test("another case can be followed", async (t) => {
+test("another case can be traced", async (t) => {
   const words = ["trace", "two-cases", "--seed", "7", "--case", "dynamodb, slow heartbeat"];
-  const { code, out } = await desk(t).type(...words);
+  const { code, out } = await createTestCli(t).type(...words);
   t.is(code, 0);
-  t.is((await desk(t).type(...words.slice(0, 5), "slow heartbeat")).out, out);
-  t.not(out, (await desk(t).type(...words.slice(0, 4))).out);
+  t.is((await createTestCli(t).type(...words.slice(0, 5), "slow heartbeat")).out, out);
+  t.not(out, (await createTestCli(t).type(...words.slice(0, 4))).out);
 });
 
-test("it stops running when its reader has gone, and that is no error", async (t) => {
+test("the run stops without an error when the output pipe is closed", async (t) => {
   const pages: string[] = [];
   const out = {
     write: (text: string) => void pages.push(text),
-    // As `head` does once it has its lines.
+    // Close the pipe as `head` does after reading enough lines.
     get isClosed() {
       return pages.length > 0;
     },
@@ -62,8 +69,8 @@ test("it stops running when its reader has gone, and that is no error", async (t
     columns: undefined,
   };
   const words = ["trace", "all-well", "--seed", "7"];
-  const whole = (await desk(t).type(...words)).out;
-  const { code, err } = await desk(t)
+  const whole = (await createTestCli(t).type(...words)).out;
+  const { code, err } = await createTestCli(t)
     .with({ out })
     .type(...words);
   t.is(code, 0);
@@ -72,9 +79,9 @@ test("it stops running when its reader has gone, and that is no error", async (t
   t.true(whole.startsWith(pages[0]!) && whole.length > 2 * pages[0]!.length);
 });
 
-test("it takes the load that a run takes", async (t) => {
+test("trace accepts the same workload flags as run", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
-  const { type } = desk(t).with({ scenarios });
+  const { type } = createTestCli(t).with({ scenarios });
   const load = ["--rate", "500/s", "--writes", "1", "--batch", "3", "--length", "1s"];
   const { out } = await type("trace", "my-table", "--seed", "1", ...load, "--until", "60ms");
   t.regex(out, /send balancer-\w+: batch-write r\d+ put r\d+ my-table\/key-\d+=\d+, put r\d+ /);

@@ -5,7 +5,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { type SdkFlag, sdkOption } from "../../options/sdk-flag.ts";
@@ -30,27 +30,30 @@ interface Flags extends LoadFlags, SdkFlag {
 
 type Selection = Parameters<typeof traceScenario>[1];
 
-/** `quorate trace`: what happened, event by event, with what each role asked for. */
-export const traceCommand: CommandFile = (io, done) =>
+/** `quorate trace`: prints the events of a run and the effects that each role requested. */
+export const traceCommand: CommandFactory = (io, done) =>
   withLoadFlags(
-    command(io, "trace", "show what happened, event by event")
-      .argument("<scenario>", "its name, as `quorate list` shows it")
+    createCommand(io, "trace", "show the events of a run in order")
+      .argument("<scenario>", "a scenario name from `quorate list`")
       .optionsGroup("Options:")
-      .option("--seed <n>", "decimal, 0x… or a commit hash; default $QUORATE_SEED, else drawn")
-      .option("--request <r>", "only what concerns this request, such as r42")
-      .option("--role <name>", "only what happens to this role, such as storage-a")
-      .option("--from <time>", "only from this virtual time on, such as 9.9s")
-      .option("--until <time>", "only up to this virtual time"),
+      .option(
+        "--seed <n>",
+        "the random seed: decimal, 0x… or a commit hash; default $QUORATE_SEED, else random",
+      )
+      .option("--request <r>", "show only the events of this request, such as r42")
+      .option("--role <name>", "show only the events of this role, such as storage-a")
+      .option("--from <time>", "start at this simulated time, such as 9.9s")
+      .option("--until <time>", "end at this simulated time"),
   )
     .optionsGroup("Advanced options:")
-    .option("--case <name>", "the case to follow; default the first")
+    .option("--case <name>", "the case to trace; default the first")
     .option("--set <name=value>", "change a setting; may be repeated", collect)
     .addOption(sdkOption())
     .option("--workload <file>", "replay a recorded request log, or preset:<name>")
     .option("--scale <x>", "replay the log x times as fast; default 1")
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate trace leader-crash --seed 7 --request r9",
         get: [
           "# leader-crash, seed 7",
@@ -65,53 +68,56 @@ export const traceCommand: CommandFile = (io, done) =>
       }),
     )
     .action(async (name: string, flags: Flags) => {
-      // As `quorate run` takes them.
+      // Interpret the flags in the same way as `quorate run`.
       const asked = readRequest(io, await findScenario(io, name), {
         ...flags,
         ...{ report: false, color: false },
       });
-      follow(io, asked.scenario, readSelection(asked, flags));
+      printTrace(io, asked.scenario, readSelection(asked, flags));
       done(exitCode.holds);
     });
 
-function follow(io: Io, scenario: Scenario, selection: Selection): void {
-  const pages = paged(io);
-  pages.write(`# ${scenario.name}, seed ${selection.seed}`);
+function printTrace(io: Io, scenario: Scenario, selection: Selection): void {
+  const output = createLineBuffer(io);
+  output.write(`# ${scenario.name}, seed ${selection.seed}`);
   let lines = 0;
   try {
     traceScenario(scenario, selection, (line) => {
       lines += 1;
-      pages.write(printable(line));
+      output.write(printable(line));
     });
   } catch (error) {
-    if (error instanceof ReaderGone) return;
+    if (error instanceof OutputClosedError) return;
     throw new OwnCrash(error, `npx quorate trace ${scenario.name} --seed ${selection.seed}`);
   }
   if (lines === 0) {
     throw new UsageError(
-      `nothing in ${scenario.name} with seed ${selection.seed} matches: expected a request, role and time that occur`,
+      `no event of ${scenario.name} with seed ${selection.seed} matches the filters: check --request, --role, --from and --until`,
     );
   }
-  pages.flush();
+  output.flush();
 }
 
-/** Nobody reads on: the way out of a run that has no other. */
-class ReaderGone extends Error {}
+/**
+ * Thrown to abort the run when the output pipe is closed, because a run cannot be stopped
+ * otherwise.
+ */
+class OutputClosedError extends Error {}
 
-/** Lines gathered into pieces worth a write; `write` throws a ReaderGone once nobody reads them. */
-function paged(io: Io): { write(line: string): void; flush(): void } {
-  let page = "";
+/** Buffers lines into large writes. `write` throws an OutputClosedError once the pipe is closed. */
+function createLineBuffer(io: Io): { write(line: string): void; flush(): void } {
+  let buffer = "";
   const flush = () => {
-    io.out.write(page);
-    page = "";
+    io.out.write(buffer);
+    buffer = "";
   };
   return {
     flush,
     write(line) {
-      page += `${line}\n`;
-      if (page.length <= 1 << 16) return;
+      buffer += `${line}\n`;
+      if (buffer.length <= 1 << 16) return;
       flush();
-      if (io.out.isClosed) throw new ReaderGone();
+      if (io.out.isClosed) throw new OutputClosedError();
     },
   };
 }
@@ -119,11 +125,11 @@ function paged(io: Io): { write(line: string): void; flush(): void } {
 function readSelection({ scenario, asked, input }: RunRequest, flags: Flags): Selection {
   const { seed, changes } = asked;
   const replayed = input === undefined ? {} : { workload: input.workload };
-  const from = timeOf("--from", flags.from);
-  const until = timeOf("--until", flags.until);
+  const from = parseTime("--from", flags.from);
+  const until = parseTime("--until", flags.until);
   if (from !== undefined && until !== undefined && until < from) {
     throw new UsageError(
-      `--until ${flags.until} is before --from ${flags.from}: expected it later`,
+      `--until ${flags.until} is before --from ${flags.from}: expected a later time`,
     );
   }
   const caseName = checkNames(scenario, { seed, changes, ...replayed }, flags);
@@ -134,12 +140,16 @@ function readSelection({ scenario, asked, input }: RunRequest, flags: Flags): Se
     caseName,
     ...(from === undefined ? {} : { from }),
     ...(until === undefined ? {} : { until }),
-    ...(flags.request === undefined ? {} : { request: requestOf(flags.request) }),
+    ...(flags.request === undefined ? {} : { request: parseRequestId(flags.request) }),
     ...(flags.role === undefined ? {} : { role: flags.role }),
   };
 }
 
-/** The case that is meant; throws a UsageError for a case or role that the scenario does not have. */
+/**
+ * Returns the name of the selected case.
+ *
+ * @throws UsageError if the scenario has no such case or role
+ */
 function checkNames(
   scenario: Scenario,
   run: Pick<Selection, "seed" | "changes" | "workload">,
@@ -147,7 +157,7 @@ function checkNames(
 ): string {
   const cases = prepare(scenario, run);
   const wanted = flags.case ?? cases[0]?.name;
-  // "asking off" is as good as "dynamodb, asking off".
+  // Accept a case name with or without its system prefix: "asking off" or "dynamodb, asking off".
   const chosen = cases.find((each) => each.name === wanted || each.chosen.name === wanted);
   if (chosen === undefined) {
     const names = cases.map(({ name }) => name);
@@ -160,15 +170,15 @@ function checkNames(
   return chosen.name;
 }
 
-function timeOf(flag: string, text: string | undefined): Duration | undefined {
+function parseTime(flag: string, text: string | undefined): Duration | undefined {
   if (text === undefined) return undefined;
   const time = parseDuration(text);
   if (time !== undefined) return time;
-  throw new UsageError(`${flag} is "${text}": expected a time such as 9.9s or 150ms`);
+  throw new UsageError(`invalid ${flag} "${text}": expected a time such as 9.9s or 150ms`);
 }
 
-function requestOf(text: string): number {
+function parseRequestId(text: string): number {
   const [, digits] = /^r?(\d{1,15})$/.exec(text) ?? [];
   if (digits !== undefined) return Number(digits);
-  throw new UsageError(`--request is "${text}": expected a request number such as r42`);
+  throw new UsageError(`invalid --request "${text}": expected a request number such as r42`);
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { desk } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const figure = {
   row: "reads that see the write at once",
@@ -14,13 +14,13 @@ const figure = {
 };
 
 async function validated(t: ExecutionContext, content: unknown, ...more: readonly string[]) {
-  const here = desk(t);
+  const here = createTestCli(t);
   const text = typeof content === "string" ? content : JSON.stringify(content);
   writeFileSync(join(here.directory, "mine.json"), text);
   return here.type("validate", "mine.json", ...more);
 }
 
-test("a reader's own row holds; with a wrong parameter it is broken, with few samples unknown", async (t) => {
+test("a user's row holds, is broken with a wrong parameter, and is unknown with too few samples", async (t) => {
   const slowWrites = { ...figure.with, writeDelay: "exponential 5ms" };
   const rows = [figure, { ...figure, with: slowWrites }, { ...figure, samples: 50 }];
   const { code, out, err } = await validated(t, { rows }, "--json");
@@ -36,7 +36,7 @@ test("a reader's own row holds; with a wrong parameter it is broken, with few sa
   t.is((await validated(t, { rows: [{ ...figure, samples: 50 }] })).code, 2);
 });
 
-test("what --json prints under parameters gives the same figures as a file", async (t) => {
+test("the parameters printed by --json give the same results when read from a file", async (t) => {
   const first = await validated(t, { seed: 7, rows: [figure] }, "--json");
   const { parameters, rows } = JSON.parse(first.out);
   t.is((await validated(t, parameters, "--json")).out, first.out);
@@ -44,7 +44,7 @@ test("what --json prints under parameters gives the same figures as a file", asy
   t.true(rows[0].measured.from < rows[0].measured.value);
 });
 
-test("a row may be held against a figure of another model", async (t) => {
+test("a row can be compared with a metric of another model", async (t) => {
   const delay = "exponential 5ms";
   const delays = { writeDelay: delay, acknowledgeDelay: delay, readDelay: delay };
   const model = { ...delays, respondDelay: delay, writerKeepsCopy: true };
@@ -64,7 +64,7 @@ test("a row may be held against a figure of another model", async (t) => {
   t.true(judged.every(({ published: share }) => share > 0.4 && share < 1));
 });
 
-test("what is wrong in a file is told with the part, what was expected and the nearest name", async (t) => {
+test("an error in a file names the field, the expected value and the nearest name", async (t) => {
   const { measure: _, ...unmeasured } = figure;
   for (const [content, sentence] of [
     [{ rows: [{ ...figure, model: "pbz" }] }, /"rows\[0\].model" is "pbz": did you mean pbs\?/],
@@ -95,6 +95,6 @@ test("what is wrong in a file is told with the part, what was expected and the n
     t.is(out, "");
     t.regex(err, sentence);
   }
-  const missing = await desk(t).type("validate", "none.json");
+  const missing = await createTestCli(t).type("validate", "none.json");
   t.is(missing.err, "quorate: cannot read none.json: there is no such file or folder\n");
 });

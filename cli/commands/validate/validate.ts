@@ -1,20 +1,20 @@
 import { Option } from "commander";
 import { countOf } from "../../../properties/number-text.ts";
-import { worst } from "../../../scenarios/engine/runner/judge.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
-import type { JudgedRow } from "../../../scenarios/validation/row.ts";
-import { rowsOf, tables } from "../../../scenarios/validation/tables.ts";
-import { type Parameters, validate } from "../../../scenarios/validation/validate.ts";
+import type { CheckedRow } from "../../../scenarios/validation/row.ts";
+import { expandRows, validationTables } from "../../../scenarios/validation/tables.ts";
+import { type ValidationOptions, validate } from "../../../scenarios/validation/validate.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { type CommandFile, command, examples } from "../../command.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { progressOn } from "../../terminal/progress.ts";
-import { type Paint, paintFor, widthOf } from "../../terminal/terminal.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { createPaint, getOutputWidth, type Paint } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { readParameters } from "./validation-file.ts";
-import { validationTable } from "./validation-table.ts";
+import { renderValidationTable } from "./validation-table.ts";
 
 interface Flags {
   readonly tables?: string;
@@ -23,97 +23,110 @@ interface Flags {
   readonly color: boolean;
 }
 
-const names = tables.map(({ name }) => name);
+const names = validationTables.map(({ name }) => name);
 
-/** `quorate validate`: published figures beside ours. */
-export const validateCommand: CommandFile = (io, done) =>
-  command(io, "validate", "measure what others have published, and compare the figures")
+/** `quorate validate`: compares simulated results with published measurements. */
+export const validateCommand: CommandFactory = (io, done) =>
+  createCommand(io, "validate", "compare simulated results with published measurements")
     .argument(
       "[file]",
-      "rows of yours, as --json prints them under parameters; default all of ours",
+      'a file with your own rows, in the format of "parameters" in --json; default the built-in rows',
     )
     .addOption(tablesOption())
-    .option("--json", "one JSON document on standard output and nothing else")
-    .option("--quiet", "the verdict alone")
-    .option("--no-color", "no colours, as with NO_COLOR in the environment")
+    .option("--json", "print only one JSON document on standard output")
+    .option("--quiet", "print only the verdict")
+    .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
-      examples({
+      formatExamples({
         type: "npx quorate validate --tables pbs",
         get: ["PBS: …", "…", "verdict: holds — …"],
       }),
     )
     .action((file: string | undefined, flags: Flags) => {
-      const parameters = file === undefined ? ours(flags.tables) : theirs(io, file, flags);
-      done(showAll(io, flags, parameters));
+      const parameters =
+        file === undefined ? selectBuiltInRows(flags.tables) : readUserRows(io, file, flags);
+      done(validateAndPrint(io, flags, parameters));
     });
 
-/** It says which words there are, for its help and the tab key; there may be several of them. */
+/**
+ * Sets the choices directly, for help and tab completion. Commander's validation would reject a
+ * list of several.
+ */
 function tablesOption(): Option {
-  const option = new Option("--tables <names>", "only these, with commas");
+  const option = new Option("--tables <names>", "validate only these tables, separated by commas");
   option.argChoices = names;
   return option;
 }
 
-function ours(asked: string | undefined): Parameters {
-  const wanted = asked?.split(",").map((name) => name.trim()) ?? names;
+function selectBuiltInRows(tablesFlag: string | undefined): ValidationOptions {
+  const wanted = tablesFlag?.split(",").map((name) => name.trim()) ?? names;
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown !== undefined) {
     throw new UsageError(`unknown table "${unknown}"${didYouMean(unknown, names)}`);
   }
-  return { seed: 1, rows: tables.filter(({ name }) => wanted.includes(name)).flatMap(rowsOf) };
+  return {
+    seed: 1,
+    rows: validationTables.filter(({ name }) => wanted.includes(name)).flatMap(expandRows),
+  };
 }
 
-function theirs(io: Io, file: string, { tables: asked }: Flags): Parameters {
-  if (asked === undefined) return readParameters(io, file);
-  throw new UsageError(`--tables chooses among our own rows: expected it without ${file}`);
+function readUserRows(io: Io, file: string, { tables: tablesFlag }: Flags): ValidationOptions {
+  if (tablesFlag === undefined) return readParameters(io, file);
+  throw new UsageError(`--tables selects built-in rows, so it cannot be used with ${file}`);
 }
 
-function showAll(io: Io, flags: Flags, parameters: Parameters): ExitCode {
-  const progress = progressOn(io, !flags.json);
+function validateAndPrint(io: Io, flags: Flags, parameters: ValidationOptions): ExitCode {
+  const progress = createProgress(io, !flags.json);
   const rows = validate(parameters, ({ table, row }) => progress.show(() => `${table}: ${row}`));
   progress.done();
-  const verdict = worst(rows.map((row) => row.verdict));
-  const sentence = sentenceOf(rows);
-  const paint = paintFor(io.out, io, flags.color);
+  const verdict = worstVerdict(rows.map((row) => row.verdict));
+  const sentence = describeVerdict(rows);
+  const paint = createPaint(io.out, io, flags.color);
   if (flags.json) {
-    const document = { tool, version, verdict, sentence, rows: rows.map(asEntry), parameters };
+    const document = { tool, version, verdict, sentence, rows: rows.map(rowToJson), parameters };
     io.out.write(`${printableJson(document, 2)}\n`);
     return exitCode[verdict];
   }
-  if (!flags.quiet) io.out.write(asText(rows, paint, widthOf(io.out)));
+  if (!flags.quiet) io.out.write(renderTables(rows, paint, getOutputWidth(io.out)));
   io.out.write(
     `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentence)}\n`,
   );
   return exitCode[verdict];
 }
 
-function asText(rows: readonly JudgedRow[], paint: Paint, width: number): string {
+function renderTables(rows: readonly CheckedRow[], paint: Paint, width: number): string {
   const shown = [...new Set(rows.map(({ row }) => row.table))];
   return shown
     .map((name) => {
-      const title = tables.find((table) => table.name === name)?.title ?? printable(name);
-      const own = rows.filter(({ row }) => row.table === name);
-      return `${validationTable(title, own, paint, width)}\n`;
+      const title = validationTables.find((table) => table.name === name)?.title ?? printable(name);
+      const tableRows = rows.filter(({ row }) => row.table === name);
+      return `${renderValidationTable(title, tableRows, paint, width)}\n`;
     })
     .join("");
 }
 
-const asEntry = ({ row, unit, expected, measured, verdict }: JudgedRow): unknown => {
+const rowToJson = ({ row, unit, expected, measured, verdict }: CheckedRow): unknown => {
   const { table, row: name, tolerance, side, source } = row;
   const published = expected?.value ?? null;
-  const given = { table, row: name, published, tolerance, ...(side === undefined ? {} : { side }) };
-  return { ...given, unit, measured: measured ?? null, verdict, source };
+  const inputs = {
+    table,
+    row: name,
+    published,
+    tolerance,
+    ...(side === undefined ? {} : { side }),
+  };
+  return { ...inputs, unit, measured: measured ?? null, verdict, source };
 };
 
-function sentenceOf(rows: readonly JudgedRow[]): string {
+function describeVerdict(rows: readonly CheckedRow[]): string {
   const count = (wanted: string): number => rows.filter(({ verdict }) => verdict === wanted).length;
   const [broken, unknown] = [count("broken"), count("unknown")];
   const holding = count("holds");
   const are = (figures: number): string => (figures === 1 ? "is" : "are");
   return [
-    `${holding} of ${countOf(rows.length, "figure")} ${are(holding)} as published`,
+    `${holding} of ${countOf(rows.length, "metric")} ${are(holding)} within tolerance of the published value`,
     ...(broken === 0 ? [] : [`${broken} ${are(broken)} not`]),
-    ...(unknown === 0 ? [] : [`${unknown} had too few samples to tell`]),
+    ...(unknown === 0 ? [] : [`${unknown} had too few samples to decide`]),
   ].join(", ");
 }

@@ -1,136 +1,158 @@
-/** Rows that a reader brings: what `quorate validate --json` prints under `parameters`. */
+/**
+ * Reads a user's validation rows, in the format that `quorate validate --json` prints under
+ * `parameters`.
+ */
 
 import { resolve } from "node:path";
 import * as v from "valibot";
 import { isObject } from "../../../scenarios/inputs/parsing.ts";
-import { mostSamples } from "../../../scenarios/validation/model.ts";
-import { models } from "../../../scenarios/validation/models.ts";
-import type { Figure, Row } from "../../../scenarios/validation/row.ts";
-import { configOf, type Parameters } from "../../../scenarios/validation/validate.ts";
+import { maxSamples } from "../../../scenarios/validation/model.ts";
+import { validationModels } from "../../../scenarios/validation/models.ts";
+import type { Measurement, Row } from "../../../scenarios/validation/row.ts";
+import {
+  resolveModelConfig,
+  type ValidationOptions,
+} from "../../../scenarios/validation/validate.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import type { Io } from "../../io.ts";
 import {
   count,
+  integerInRange,
   listOf,
+  objectSchema,
   oneOfThese,
-  onlyOf,
   parseJson,
-  partsOf,
+  parseWithSchema,
   text,
-  wholeFrom,
-} from "../../reading/stored-parts.ts";
+} from "../../reading/file-schemas.ts";
 import { readText } from "../../reading/text-file.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
+import { describeSystemError, UsageError } from "../../usage-error.ts";
 
 const finite = v.custom<number>((value) => Number.isFinite(value), "a number");
 
-const figure = {
-  model: oneOfThese(Object.keys(models)),
-  with: v.optional(v.custom<Figure["with"]>(isSettings, "an object of texts and numbers"), {}),
+const metricFields = {
+  model: oneOfThese(Object.keys(validationModels)),
+  with: v.optional(
+    v.custom<Measurement["with"]>(isSettings, "an object whose values are strings or numbers"),
+    {},
+  ),
   measure: text,
-  samples: v.exactOptional(wholeFrom(1, mostSamples)),
+  samples: v.exactOptional(integerInRange(1, maxSamples)),
 };
 
-const rowParts = {
-  ...figure,
+const rowFields = {
+  ...metricFields,
   table: v.optional(text, "your rows"),
   row: text,
-  published: v.union([finite, onlyOf(figure)], "a number, or a figure of another model"),
-  tolerance: v.custom<number>((value) => Number(value) >= 0, "a number from 0"),
+  published: v.union([finite, objectSchema(metricFields)], "a number or a metric of another model"),
+  tolerance: v.custom<number>((value) => Number(value) >= 0, "a number of at least 0"),
   side: v.exactOptional(oneOfThese(["above", "below"])),
   source: v.optional(text, "your own"),
 };
 
-const parts = { seed: v.optional(count, 1), rows: listOf(onlyOf(rowParts)) };
+const fileFields = { seed: v.optional(count, 1), rows: listOf(objectSchema(rowFields)) };
 
-/** @throws UsageError that says which part of the file is wrong, what it should be, and the nearest name */
-export function readParameters(io: Io, path: string): Parameters {
-  const document = parseJson(textOf(io, path), path);
-  // The whole of what `--json` prints will do, too.
-  const asked =
+/**
+ * @throws UsageError that names the invalid field, the expected value and the nearest valid name
+ */
+export function readParameters(io: Io, path: string): ValidationOptions {
+  const document = parseJson(readFile(io, path), path);
+  // The complete output of `--json` is also accepted.
+  const input =
     isObject(document) && isObject(document.parameters) ? document.parameters : document;
-  if (Array.isArray(asked)) {
-    throw new UsageError(`${path} is a list: expected an object with that list under "rows"`);
+  if (Array.isArray(input)) {
+    throw new UsageError(
+      `${path} contains an array: expected an object with that array under "rows"`,
+    );
   }
-  const { seed, rows } = partsOf(onlyOf(parts), asked, path);
-  if (rows.length === 0) throw new UsageError(`${path} has no rows: expected some under "rows"`);
-  refuseOthers(asked, parts, path);
+  const { seed, rows } = parseWithSchema(objectSchema(fileFields), input, path);
+  if (rows.length === 0)
+    throw new UsageError(`${path} has no rows: expected at least one under "rows"`);
+  rejectUnknownFields(input, fileFields, path);
   return {
     seed,
     rows: rows.map((each, index) => {
       const where = `${path}: rows[${index}], "${each.row}"`;
-      refuseOthers((asked as { readonly rows: readonly unknown[] }).rows[index], rowParts, where);
-      const own = checked(each, where);
-      return { ...each, ...own, published: expectedOf(each, own, where) };
+      rejectUnknownFields(
+        (input as { readonly rows: readonly unknown[] }).rows[index],
+        rowFields,
+        where,
+      );
+      const metric = validateMetric(each, where);
+      return { ...each, ...metric, published: validatePublished(each, metric, where) };
     }),
   };
 }
 
-/** A misspelt part that may be left out would otherwise be left out unseen. */
-function refuseOthers(given: unknown, known: object, where: string): void {
-  const unknown = Object.keys(given as object).find((name) => !Object.hasOwn(known, name));
+/** Rejects unknown fields. Otherwise a misspelled optional field would be silently ignored. */
+function rejectUnknownFields(values: unknown, known: object, where: string): void {
+  const unknown = Object.keys(values as object).find((name) => !Object.hasOwn(known, name));
   if (unknown === undefined) return;
   throw new UsageError(
-    `${where}: there is no part "${unknown}"${didYouMean(unknown, Object.keys(known))}`,
+    `${where}: unknown field "${unknown}"${didYouMean(unknown, Object.keys(known))}`,
   );
 }
 
-const unitOf = ({ model, measure }: Figure): string => models[model]!.measures[measure]!.unit;
+const getUnit = ({ model, measure }: Measurement): string =>
+  validationModels[model]!.measures[measure]!.unit;
 
-/** What is published, if it can be a figure of this measure. */
-function expectedOf(
-  { published, tolerance }: { readonly published: number | Asked; readonly tolerance: number },
-  own: Figure,
+/** Returns the published value after checking that it is valid for the metric's unit. */
+function validatePublished(
+  { published, tolerance }: { readonly published: number | MetricSpec; readonly tolerance: number },
+  metric: Measurement,
   where: string,
 ): Row["published"] {
-  const unit = unitOf(own);
+  const unit = getUnit(metric);
   if (typeof published !== "number") {
-    const other = checked(published, `${where}, published`);
-    if (unitOf(other) === unit) return other;
+    const other = validateMetric(published, `${where}, published`);
+    if (getUnit(other) === unit) return other;
     throw new UsageError(
-      `${where}: ${own.measure} cannot be held against ${other.measure}: expected a figure of the same unit`,
+      `${where}: cannot compare ${metric.measure} with ${other.measure}: expected metrics with the same unit`,
     );
   }
   for (const [name, value] of Object.entries({ published, tolerance })) {
     if (unit !== "share" || (value >= 0 && value <= 1)) continue;
     throw new UsageError(
-      `${where}: "${name}" is ${value}, and ${own.measure} is a share: expected a number from 0 to 1`,
+      `${where}: "${name}" is ${value}, but ${metric.measure} is a fraction: expected a number from 0 to 1`,
     );
   }
   return published;
 }
 
-function textOf(io: Io, path: string): string {
+function readFile(io: Io, path: string): string {
   try {
     return readText(resolve(io.directory, path));
   } catch (error) {
-    throw new UsageError(`cannot read ${path}: ${systemReason(error)}`);
+    throw new UsageError(`cannot read ${path}: ${describeSystemError(error)}`);
   }
 }
 
-type Asked = Omit<Figure, "samples"> & Partial<Pick<Figure, "samples">>;
+type MetricSpec = Omit<Measurement, "samples"> & Partial<Pick<Measurement, "samples">>;
 
-/** The figure alone, with as many samples as the model usually takes if it does not say. */
-function checked({ model: name, with: given, measure, samples }: Asked, where: string): Figure {
-  const model = models[name]!;
+/** Validates a metric specification. The number of samples defaults to that of the model. */
+function validateMetric(
+  { model: name, with: values, measure, samples }: MetricSpec,
+  where: string,
+): Measurement {
+  const model = validationModels[name]!;
   const { measures, settings, usualSamples } = model;
   if (!Object.hasOwn(measures, measure)) {
     throw new UsageError(
       `${where}: ${name} has no measure "${measure}"${didYouMean(measure, Object.keys(measures))}`,
     );
   }
-  const unknown = Object.keys(given).find((each) => !Object.hasOwn(settings, each));
+  const unknown = Object.keys(values).find((each) => !Object.hasOwn(settings, each));
   if (unknown !== undefined) {
     const hint = didYouMean(unknown, Object.keys(settings));
     throw new UsageError(`${where}: ${name} has no setting "${unknown}"${hint}`);
   }
   try {
-    configOf(model, given);
+    resolveModelConfig(model, values);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new UsageError(`${where}: ${error.message}`);
   }
-  return { model: name, with: given, measure, samples: samples ?? usualSamples };
+  return { model: name, with: values, measure, samples: samples ?? usualSamples };
 }
 
 function isSettings(value: unknown): boolean {

@@ -1,10 +1,19 @@
-import type { JudgedRow } from "../../../scenarios/validation/row.ts";
-import { type Cell, drawn, type Paint, shape, widest } from "../../terminal/terminal.ts";
+import type { CheckedRow } from "../../../scenarios/validation/row.ts";
+import {
+  type Cell,
+  type Paint,
+  renderColumns,
+  verdictSymbols,
+  widestCell,
+} from "../../terminal/terminal.ts";
 
-/** A line for each row: what others say, what came out, and whether that is near enough. */
-export function validationTable(
+/**
+ * Renders one line per row: the published value, the measured value, and whether they agree within
+ * the tolerance.
+ */
+export function renderValidationTable(
   title: string,
-  rows: readonly JudgedRow[],
+  rows: readonly CheckedRow[],
   paint: Paint,
   width: number,
 ): string {
@@ -12,45 +21,46 @@ export function validationTable(
   const cells = rows.map((each): readonly Cell[] => {
     const { row, unit, expected, measured, verdict } = each;
     const { published, tolerance, side, source } = row;
-    const own = digitsOf(tolerance, unit);
-    const given = typeof published === "number" ? digitsOf(published, unit) : own + 1;
-    const digits = Math.max(own, Math.min(given, own + 1));
-    const shown = (value: number): string => figureText(value, unit, digits);
+    const toleranceDigits = countDecimals(tolerance, unit);
+    const input =
+      typeof published === "number" ? countDecimals(published, unit) : toleranceDigits + 1;
+    const digits = Math.max(toleranceDigits, Math.min(input, toleranceDigits + 1));
+    const format = (value: number): string => formatValue(value, unit, digits);
     const sign = side === undefined ? "±" : side === "above" ? "+" : "−";
-    const doubt = verdict === "unknown" && measured !== undefined;
+    const isUndecided = verdict === "unknown" && measured !== undefined;
     return [
       { text: row.row },
-      { text: expected === undefined ? "nothing" : shown(expected.value) },
+      { text: expected === undefined ? "none" : format(expected.value) },
       {
         text:
           measured === undefined
-            ? "nothing"
-            : doubt
-              ? `${shown(measured.from)} to ${shown(measured.until)}`
-              : shown(measured.value),
+            ? "none"
+            : isUndecided
+              ? `${format(measured.from)} to ${format(measured.until)}`
+              : format(measured.value),
       },
-      { text: `${sign} ${figureText(tolerance, unit, own)}` },
-      { text: `${shape[verdict]} ${verdict}`, paint: paint.verdict[verdict] },
+      { text: `${sign} ${formatValue(tolerance, unit, toleranceDigits)}` },
+      { text: `${verdictSymbols[verdict]} ${verdict}`, paint: paint.verdict[verdict] },
       { text: source, paint: paint.dim },
     ];
   });
   const all = [head.map((text) => ({ text, paint: paint.dim })), ...cells];
-  const [first = 0, ...others] = head.map((_, column) => widest(all, column) + 2);
-  // What a figure is of is wrapped, so that every row stays one.
-  const room = width + 2 - others.reduce((sum, each) => sum + each, 0);
-  return `${paint.bold(title)}\n${drawn(all, [Math.min(first, Math.max(20, room)), ...others])}`;
+  const [first = 0, ...others] = head.map((_, column) => widestCell(all, column) + 2);
+  // Only the description column wraps, so that the numbers of a row stay on one line.
+  const availableWidth = width + 2 - others.reduce((sum, each) => sum + each, 0);
+  return `${paint.bold(title)}\n${renderColumns(all, [Math.min(first, Math.max(20, availableWidth)), ...others])}`;
 }
 
-/** How many digits a figure has after its point, as it was given; six at most. */
-function digitsOf(given: number, unit: string): number {
-  const size = unit === "share" ? given * 100 : given;
+/** Returns the number of decimal places in a value, up to six. */
+function countDecimals(input: number, unit: string): number {
+  const size = unit === "share" ? input * 100 : input;
   return String(Number(size.toFixed(6))).split(".")[1]?.length ?? 0;
 }
 
-function figureText(value: number, unit: string, digits: number): string {
+function formatValue(value: number, unit: string, digits: number): string {
   if (unit === "share") {
     const text = (value * 100).toFixed(digits);
-    // Nothing that is not everything reads as all.
+    // A fraction below 1 must not be rounded up to 100 %.
     return `${value < 1 && Number(text) === 100 ? `> ${(100 - 1 / Number(`1${"0".repeat(digits)}`)).toFixed(digits)}` : text} %`;
   }
   return `${value.toFixed(digits)}${unit === "" ? "" : ` ${unit}`}`;

@@ -1,11 +1,11 @@
 import { countOf } from "../../../properties/number-text.ts";
-import { type CommandFile, command } from "../../command.ts";
+import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import { printable } from "../../terminal/printable.ts";
 import { formatVersion, readVersion } from "../../version.ts";
-import { addressText, parseRedisUrl } from "../sweep/redis/address.ts";
-import { connectTo } from "../sweep/redis/connect.ts";
-import { work } from "../sweep/redis/work.ts";
+import { formatRedisAddress, parseRedisUrl } from "../sweep/redis/address.ts";
+import { connectToRedis } from "../sweep/redis/connect.ts";
+import { runRedisWorker } from "../sweep/redis/work.ts";
 import { parseJobs, parseRealTime } from "../sweep/sweep-request.ts";
 
 interface Flags {
@@ -15,17 +15,21 @@ interface Flags {
   readonly quiet?: true;
 }
 
-/** `quorate work`: a worker for sweeps that were started elsewhere. */
-export const workCommand: CommandFile = (io, done) =>
-  command(io, "work", "do a share of a `quorate sweep --redis` on this machine, until stopped")
-    .requiredOption("--redis <url>", "the server that the sweep names")
-    .option("--jobs <n>", "how many runs at a time; default: one for each core")
-    .option("--until-idle <length>", "end when there was nothing to do for so long, such as 1min")
-    .option("--quiet", "say nothing but what is wrong")
+/** `quorate work`: runs a worker for sweeps that are distributed through Redis. */
+export const workCommand: CommandFactory = (io, done) =>
+  createCommand(
+    io,
+    "work",
+    "run a worker for `quorate sweep --redis` on this machine until stopped",
+  )
+    .requiredOption("--redis <url>", "the Redis server that the sweep uses")
+    .option("--jobs <n>", "the number of parallel runs; default one per core")
+    .option("--until-idle <length>", "exit after being idle for this long, such as 1min")
+    .option("--quiet", "print only errors and warnings")
     .addHelpText(
       "after",
       [
-        "\nSIGINT and SIGTERM end it after the runs in hand; what it leaves goes to other workers.",
+        "\nOn SIGINT or SIGTERM, the worker finishes its current runs and leaves the rest to other workers.",
         "\nExamples:",
         "  $ npx quorate work --redis redis://localhost:6379",
         "  $ npx quorate work --redis rediss://queue:6380 --jobs 8 --until-idle 1min",
@@ -36,13 +40,15 @@ export const workCommand: CommandFile = (io, done) =>
       const slots = parseJobs(jobs);
       const patience =
         untilIdle === undefined ? undefined : parseRealTime("--until-idle", untilIdle);
-      const where = addressText(address);
-      const say = (sentence: string): void => io.err.write(`quorate: ${printable(sentence)}\n`);
-      const client = await connectTo(address, "wait");
+      const where = formatRedisAddress(address);
+      const notify = (sentence: string): void => io.err.write(`quorate: ${printable(sentence)}\n`);
+      const client = await connectToRedis(address, "wait");
       if (!quiet) {
-        io.out.write(`${formatVersion(readVersion())}, ${slots} at a time, for ${where}\n`);
+        io.out.write(
+          `${formatVersion(readVersion())}, connected to ${where}, running ${slots} at a time\n`,
+        );
       }
-      const runs = await work(io, { client, jobs: slots, patience }, say);
-      if (!quiet) io.out.write(`judged ${countOf(runs, "run")}\n`);
+      const runs = await runRedisWorker(io, { client, jobs: slots, patience }, notify);
+      if (!quiet) io.out.write(`completed ${countOf(runs, "run")}\n`);
       done(exitCode.holds);
     });

@@ -1,7 +1,7 @@
 import test from "ava";
 import { readFunction } from "../../../scenarios/inputs/workload/stream-function.ts";
 
-test("a function's mapping is read word by word, within Lambda's limits", (t) => {
+test("an event source mapping is parsed option by option, within Lambda's limits", (t) => {
   t.deepEqual(readFunction("batch=500,window=5s,parallel=10,only=expired,retries=3,bisect"), {
     batch: 500,
     window: 5_000_000 as never,

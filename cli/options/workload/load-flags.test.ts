@@ -2,23 +2,23 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
-import { withQuantities } from "../../../scenarios/inputs/workload/table-quantities.ts";
-import { readTold } from "../../../scenarios/inputs/workload/told-load.ts";
-import { desk } from "../../commands.test-helper.ts";
+import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
+import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("a rate may be even, rise, or come in parts", (t) => {
-  t.deepEqual(readTold({ rate: "5k/s" }).load.rate, [{ from: 5_000, to: 5_000 }]);
-  t.deepEqual(readTold({ rate: "0..600/min" }).load.rate, [{ from: 0, to: 10 }]);
-  t.deepEqual(readTold({ rate: "0/s:5min,80/s:10s" }).load.rate, [
+test("a rate can be constant, a ramp, or a series of phases", (t) => {
+  t.deepEqual(parseWorkloadFlags({ rate: "5k/s" }).load.rate, [{ from: 5_000, to: 5_000 }]);
+  t.deepEqual(parseWorkloadFlags({ rate: "0..600/min" }).load.rate, [{ from: 0, to: 10 }]);
+  t.deepEqual(parseWorkloadFlags({ rate: "0/s:5min,80/s:10s" }).load.rate, [
     { from: 0, to: 0, length: 300_000_000 },
     { from: 80, to: 80, length: 10_000_000 },
   ]);
 });
 
-test("what says no such quantity gets a sentence with one that does", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("an invalid value is rejected with an example of a valid one", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   for (const [flag, text, expected] of [
     ["--rate", "fast", "requests a second such as 5000/s"],
     ["--rate", "5/s:x", "requests a second such as 5000/s"],
@@ -34,8 +34,8 @@ test("what says no such quantity gets a sentence with one that does", async (t) 
   }
 });
 
-test("a run under a told load says so, and is run again by what it prints [long]", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a run with workload flags shows them, and its printed command reproduces it [long]", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const load = ["--rate", "100/s", "--writes", "1", "--item-bytes", "2KB", "--length", "2s"];
   const first = await type("run", "my-table", "--seed", "1", ...load, "--json", "--out", "here");
   t.is(first.code, 0);
@@ -47,8 +47,8 @@ test("a run under a told load says so, and is run again by what it prints [long]
   t.regex((await type("replay", "here")).out, /\nidentical — /);
 });
 
-test("requests come at the rate that was told, at its time", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("requests arrive at the configured rate in each phase", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--json", "--no-report"];
   const written = async (...rate: readonly string[]): Promise<number> =>
     JSON.parse((await type(...words, ...rate)).out).cases[0].measures.acknowledged.value;
@@ -58,20 +58,22 @@ test("requests come at the rate that was told, at its time", async (t) => {
   t.true(burst > 340 && burst < 460, `${burst} of some 400`);
 });
 
-test("requests are of the kinds that were told, in their shares", (t) => {
-  const mixOf = (requests: string) => readTold({ requests }).load.requests?.mix;
+test("requests follow the configured mix", (t) => {
+  const mixOf = (requests: string) => parseWorkloadFlags({ requests }).load.requests?.mix;
   t.deepEqual(mixOf("query"), { query: 1 });
   t.deepEqual(mixOf("get=7, put-if-absent=3"), { get: 7, putIfAbsent: 3 });
-  const { load, table } = readTold({ requests: "transact-add-one" });
+  const { load, table } = parseWorkloadFlags({ requests: "transact-add-one" });
   t.like(load.requests?.transactions, { items: 2, hot: 1, writes: "update" });
   t.deepEqual(table, { transactions: true });
   for (const wrong of ["", "gets", "put,put", "put=0", "put=x", "transact-put,transact-add-one"]) {
-    t.throws(() => readTold({ requests: wrong }), { message: /expected one or more of get, / });
+    t.throws(() => parseWorkloadFlags({ requests: wrong }), {
+      message: /expected one or more of get, /,
+    });
   }
 });
 
-test("a table whose load asks for transactions has them", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a table supports transactions if its workload uses them", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = ["--requests", "transact-put,transact-get", "--rate", "20/s", "--length", "1s"];
   const { code, out } = await type(
     "run",
@@ -88,8 +90,8 @@ test("a table whose load asks for transactions has them", async (t) => {
   t.is(requestsServed.value, 1);
 });
 
-test("clients of a global table may be in all of its Regions, and only of one [long]", async (t) => {
-  const { type, directory } = desk(t).with({ scenarios });
+test("clients can run in all Regions, but only for a global table [long]", async (t) => {
+  const { type, directory } = createTestCli(t).with({ scenarios });
   const files = new URL("../../../docs/example", import.meta.url);
   cpSync(files, join(directory, "docs"), { recursive: true });
   const words = [
@@ -113,15 +115,15 @@ test("clients of a global table may be in all of its Regions, and only of one [l
   t.regex(alone.err, /--all-regions is about a global table: expected a --table with Regions/);
 });
 
-test("a scenario whose load is not one says which is", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("workload flags are rejected for a scenario without a single workload, with the reason", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const { code, err } = await type("run", "hot-partition", "--rate", "5/s");
   t.is(code, 254);
   t.regex(err, /tenants with loads of their own.*expected a scenario such as my-table/);
 });
 
-test("flags say of a table what no file does, and its indexes follow its mode [long]", async (t) => {
-  const { type, directory } = desk(t).with({ scenarios });
+test("flags configure a table without a file, and its indexes take its capacity mode [long]", async (t) => {
+  const { type, directory } = createTestCli(t).with({ scenarios });
   const table = {
     TableName: "orders",
     KeySchema: [{ AttributeName: "pk", KeyType: "HASH" }],
@@ -143,22 +145,22 @@ test("flags say of a table what no file does, and its indexes follow its mode [l
   t.is(wrong.err, 'quorate: no index is by the attribute "stat": expected one of state\n');
 });
 
-test("a table on demand is refused above its own maximum, and takes at once what it was warmed up for", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("an on-demand table throttles above its maximum and serves its warm throughput immediately", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report", "--quiet"];
   const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--length", "5s");
   t.regex(most.out, /refused \(TableWriteMaxOnDemandThroughputExceeded\)/);
   const both = await type(...words, "--max-wcu", "20", "--wcu", "20");
   t.is(both.code, 254);
   const bare: Partial<DescribedTable> = {};
-  const { capacity } = withQuantities(bare, { warmWcu: 6_000 });
+  const { capacity } = applyTableOverrides(bare, { warmWcu: 6_000 });
   t.deepEqual(capacity, { mode: "on-demand", warmWrite: 6_000 });
-  const bought = withQuantities(bare, { wcu: { least: 5, most: 5 }, warmWcu: 6_000 }).capacity;
+  const bought = applyTableOverrides(bare, { wcu: { least: 5, most: 5 }, warmWcu: 6_000 }).capacity;
   t.deepEqual(bought, { mode: "provisioned", write: 5, read: 5, warmWrite: 6_000 });
 });
 
-test("--sdk says whose retries clients have", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("--sdk selects the clients' retry policy", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = [
     "run",
     "my-table",
@@ -178,8 +180,8 @@ test("--sdk says whose retries clients have", async (t) => {
   t.regex(err, /"jave": expected one of javascript, java, botocore-1\.43; the nearest is java\n$/);
 });
 
-test("items have the size that was told, with keys and attributes [long]", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("items have the configured size, including keys and attributes [long]", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = ["--rate", "50/s", "--writes", "1", "--length", "2s", "--item-bytes", "1KB"];
   for (const sorts of ["20", "time", "random"]) {
     const run = await type(
@@ -196,8 +198,8 @@ test("items have the size that was told, with keys and attributes [long]", async
   }
 });
 
-test("the rate stays that of items when they come in batches", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("the rate counts items, even when they are batched", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "300/s", "--writes", "1"];
   const run = await type(...words, "--length", "2s", "--batch", "25", "--json", "--no-report");
   const { batches, requests } = JSON.parse(run.out).cases[0].measures;
@@ -205,15 +207,15 @@ test("the rate stays that of items when they come in batches", async (t) => {
   t.true(requests.value > 300 && requests.value < 900, `${requests.value} of some 600`);
 });
 
-test("a filter is for an attribute that items have", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a filter must name an attribute that the items have", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const { code, err } = await type("run", "my-table", "--requests", "scan", "--filter", "state");
   t.is(code, 254);
   t.is(err, 'quorate: no item has the attribute "state": expected a table with an index\n');
 });
 
-test("items that are there when the load begins expire, and are gone for nothing", async (t) => {
-  const { type, directory } = desk(t).with({ scenarios });
+test("initial items expire and are deleted at no cost", async (t) => {
+  const { type, directory } = createTestCli(t).with({ scenarios });
   cpSync(new URL("../../../docs/example/tables.yaml", import.meta.url), join(directory, "t.yaml"));
   const words = ["run", "my-table", "--seed", "1", "--table", "t.yaml#Sessions", "--no-report"];
   const load = ["--keys", "600", "--items", "500", "--attributes", "until=1s", "--writes", "0"];
@@ -226,8 +228,8 @@ test("items that are there when the load begins expire, and are gone for nothing
 
 const twoSeconds = "run my-table --seed 1 --rate 150/s --length 2s --no-report".split(" ");
 
-test("writes may require several attributes, and are paid for where they are refused", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("writes can have conditions on several attributes, and failed conditions still consume capacity", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const load = ["--writes", "1", "--item-bytes", "2KB", "--attributes", "state=3,owner=2"];
   const run = await type(...twoSeconds, ...load, "--condition", "state,owner", "--json");
   const { requests, conditionsFailed, billedWriteUnits } = JSON.parse(run.out).cases[0].measures;
@@ -239,8 +241,8 @@ test("writes may require several attributes, and are paid for where they are ref
   t.regex(unknown.err, /nobody says what values "shop" has: expected it among --attributes/);
 });
 
-test("who is told what the item is need not read it before the next try", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a client that receives the old item does not read it again before retrying", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const load = ["--requests", "put-if-unchanged", "--keys", "20", "--json"];
   const failed = async (...more: readonly string[]): Promise<number> =>
     JSON.parse((await type(...twoSeconds, ...load, ...more)).out).cases[0].measures.conditionsFailed
@@ -249,8 +251,8 @@ test("who is told what the item is need not read it before the next try", async 
   t.true(told < 0.9 * blind, `${told} and ${blind}`);
 });
 
-test("a function that waits for its batches to fill is called less often [long]", async (t) => {
-  const { type } = desk(t).with({ scenarios });
+test("a function with a batching window is invoked less often [long]", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "100/s", "--writes", "1", "--json"];
   const measuresWith = async (mapping: string) => {
     const run = await type(...words, "--length", "3s", "--no-report", "--function", mapping);
@@ -264,9 +266,9 @@ test("a function that waits for its batches to fill is called less often [long]"
   t.is((await type(...words, ...lanes)).code, 0);
 });
 
-test("callers who still write when a run ends do not make its replicas differ [long]", async (t) => {
-  const { type } = desk(t).with({ scenarios });
-  // These retries wait up to 25 s, and two of them come 3 ms before the end.
+test("writes still in flight at the end of a run do not make its replicas differ [long]", async (t) => {
+  const { type } = createTestCli(t).with({ scenarios });
+  // These retries wait up to 25 s, and two of them arrive 3 ms before the end.
   const load = ["--wcu", "20", "--rate", "40/s:20s", "--writes", "1", "--sdk", "botocore-1.43"];
   const { code, out } = await type("run", "my-table", "--seed", "1", ...load, "--quiet");
   t.is(code, 0, out);
@@ -278,7 +280,7 @@ test("auto scaling raises a throttled table to its maximum capacity", async (t) 
     "--set",
     `${name}=1s`,
   ]);
-  const { out } = await desk(t)
+  const { out } = await createTestCli(t)
     .with({ scenarios })
     .type("run", "my-table", "--seed", "1", ...workload, ...settings, "--json", "--no-report");
   t.is(JSON.parse(out).cases[0].measures.writeUnitsBought.value, 2);

@@ -1,10 +1,14 @@
 import { type Command, Option } from "commander";
-import { flagOf, type LoadTexts, loadNames } from "../../../scenarios/inputs/workload/told-load.ts";
+import {
+  toFlagName,
+  type WorkloadFlagValues,
+  workloadFlagNames,
+} from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Io } from "../../io.ts";
 import { readTable } from "../../reading/read-table.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 
-/** The flags that tell a load, as commander hands them over. */
+/** The table and workload flags, as parsed by Commander. */
 export interface LoadFlags {
   readonly table?: string;
   readonly onDemand?: true;
@@ -41,87 +45,108 @@ export interface LoadFlags {
   readonly length?: string;
 }
 
-const told: readonly (readonly [flags: string, meaning: string])[] = [
-  ["--wcu <n>", "provisioned, with so many write units a second; 1..25: auto scaling between them"],
-  ["--rcu <n>", "the same of read units"],
-  ["--on-demand", "on demand, whatever the file says"],
+const flagDefinitions: readonly (readonly [flags: string, meaning: string])[] = [
+  ["--wcu <n>", "provisioned mode with this many WCU; a range such as 1..25 enables auto scaling"],
+  ["--rcu <n>", "provisioned mode with this many RCU; a range such as 1..25 enables auto scaling"],
+  ["--on-demand", "on-demand mode, overriding the table file"],
   [
     "--update-table <changes>",
-    "changes while the load goes on: 5min:on-demand, or 5min:100 units a second",
+    "change capacity during the run: 5min:on-demand, or 5min:100 for 100 WCU and RCU",
   ],
-  ["--all-regions", "clients in every Region of a global table, not in the first alone"],
-  ["--index-wcu <n>", "write units a second of each global index"],
-  ["--index-rcu <n>", "the same of read units"],
-  ["--projection <what>", "what indexes hold beside keys: all, or keys-only"],
-  ["--max-wcu <n>", "on demand, and refused above so many write units a second"],
-  ["--max-rcu <n>", "the same of read units"],
-  ["--warm-wcu <n>", "warm throughput: write units a second that it takes at once"],
-  ["--warm-rcu <n>", "the same of read units"],
-  ["--stored <size>", "what the table holds when the load begins, such as 25GB"],
-  ["--function <mapping>", "a Lambda function reads the stream: batch=100,window=5s,parallel=10"],
-  ["--rate <rate>", "requests a second: 5000/s, a ramp 0..4000/s, or parts 0/s:5min,80/s:1min"],
+  ["--all-regions", "send requests from every Region of a global table, not only the first"],
+  ["--index-wcu <n>", "provisioned WCU of each GSI"],
+  ["--index-rcu <n>", "provisioned RCU of each GSI"],
+  ["--projection <what>", "the projection of every index: all or keys-only"],
+  ["--max-wcu <n>", "on-demand mode; throttle above n write units per second"],
+  ["--max-rcu <n>", "on-demand mode; throttle above n read units per second"],
+  ["--warm-wcu <n>", "warm throughput, in write units per second"],
+  ["--warm-rcu <n>", "warm throughput, in read units per second"],
+  ["--stored <size>", "the initial size of the table, such as 25GB"],
+  [
+    "--function <mapping>",
+    "attach a Lambda function to the stream, such as batch=100,window=5s,parallel=10",
+  ],
+  ["--rate <rate>", "the request rate: 5000/s, a ramp 0..4000/s, or phases 0/s:5min,80/s:1min"],
   [
     "--requests <kinds>",
-    "what they ask for: get=7,put=3, query, put-if-absent, transact-put and others",
+    "the request mix, such as get=7,put=3, query, put-if-absent or transact-put",
   ],
-  ["--writes <share>", "the share of requests that write, such as 0.3"],
-  ["--item-bytes <size>", "size of an item, such as 900B or 2KB"],
-  ["--keys <keys>", "how many: 100k, zipf:0.99:1e6, hot:0.9:1000 (90 % go to one key)"],
-  ["--items <n>", "how many of these items the table has when the load begins"],
-  ["--shards <n>", "spread each partition key over so many"],
-  ["--sort-keys <n>", "how many each partition key has; time or random: new ones"],
-  ["--attributes <list>", "how many values attributes of indexes have, such as state=3"],
-  ["--condition <attributes>", "writes go through where these have one value of theirs"],
-  ["--sets <attributes>", "add-one sets these, too"],
-  ["--old-item", "a failed condition is answered with the item, and the next try goes by it"],
-  ["--batch <n>", "so many items at once, as BatchWriteItem and BatchGetItem do"],
-  ["--filter <attribute>", "queries and scans want one value of this attribute"],
-  ["--segments <n>", "a scan reads so many parts of the table at a time"],
-  ["--reads <consistency>", "strong or eventual"],
-  ["--clients <n>", "how many clients share the load"],
-  ["--length <time>", "how long the load lasts, in virtual time, such as 10min"],
+  ["--writes <share>", "the fraction of requests that are writes, such as 0.3"],
+  ["--item-bytes <size>", "the item size, such as 900B or 2KB"],
+  [
+    "--keys <keys>",
+    "the key count and distribution: 100k, zipf:0.99:1e6, hot:0.9:1000 (90 % to one key)",
+  ],
+  ["--items <n>", "the number of the workload's items that exist at the start"],
+  ["--shards <n>", "split each partition key into n shards"],
+  [
+    "--sort-keys <n>",
+    "the number of sort keys per partition key; time or random generates new ones",
+  ],
+  [
+    "--attributes <list>",
+    "the number of distinct values of each indexed attribute, such as state=3",
+  ],
+  [
+    "--condition <attributes>",
+    "make writes conditional on these attributes each having one particular value",
+  ],
+  ["--sets <attributes>", "other attributes that add-one requests set"],
+  ["--old-item", "return the item when a condition fails, and use it for the next attempt"],
+  ["--batch <n>", "send n items per request, like BatchWriteItem and BatchGetItem"],
+  ["--filter <attribute>", "filter queries and scans on one value of this attribute"],
+  ["--segments <n>", "the number of parallel scan segments"],
+  ["--reads <consistency>", "the read consistency: strong or eventual"],
+  ["--clients <n>", "the number of clients that share the workload"],
+  ["--length <time>", "the duration of the workload in simulated time, such as 10min"],
 ];
 
-/** Metrics say how much was asked for, and not of which keys, nor how large they are. */
-const isOfMetrics = (flags: string): boolean =>
+/**
+ * True for flags that can be combined with CloudWatch metrics, which give request volume but not
+ * keys, item sizes or table settings.
+ */
+const isAllowedWithMetrics = (flags: string): boolean =>
   /^--(?:keys|item-bytes|(?:max-|warm-|index-)?[wr]cu|projection|on-demand|update-table|stored)\b/.test(
     flags,
   );
 
-/** Adds the flags that tell a load, under a heading of their own. */
-export function withLoadFlags(made: Command): Command {
-  made.optionsGroup("Table and load, in place of the scenario's own:");
-  made.option(
+/** Adds the table and workload flags to a command, under their own heading. */
+export function withLoadFlags(command: Command): Command {
+  command.optionsGroup("Table and workload options (override the scenario):");
+  command.option(
     "--table <file>",
-    "a table of yours: what describe-table prints, a template or a plan",
+    "your table: describe-table output, a CloudFormation template or a Terraform plan",
   );
-  for (const [flags, meaning] of told) {
-    const others = isOfMetrics(flags) ? ["claims"] : ["claims", "workload"];
-    if (/^--(?:on-demand|max-)/.test(flags)) others.push("wcu", "rcu");
-    made.addOption(new Option(flags, meaning).conflicts(others));
+  for (const [flags, description] of flagDefinitions) {
+    const conflicting = isAllowedWithMetrics(flags) ? ["claims"] : ["claims", "workload"];
+    if (/^--(?:on-demand|max-)/.test(flags)) conflicting.push("wcu", "rcu");
+    command.addOption(new Option(flags, description).conflicts(conflicting));
   }
-  return made;
+  return command;
 }
 
-/** The table and the load that were asked for; what was not is absent. */
-export const tableAndLoad = (io: Io, flags: LoadFlags): Pick<RunFile, "table" | "load"> => ({
+/** Reads the table file and the workload flags. Anything that was not specified is absent. */
+export const readTableAndWorkload = (
+  io: Io,
+  flags: LoadFlags,
+): Pick<RunFile, "table" | "load"> => ({
   ...(flags.table === undefined
     ? {}
     : { table: { from: flags.table, described: readTable(io, flags.table) } }),
-  ...loadIn(flags),
+  ...readWorkloadFlags(flags),
 });
 
-export function loadIn(flags: LoadFlags): Pick<RunFile, "load"> {
-  const typed = loadNames.flatMap((name) => {
+export function readWorkloadFlags(flags: LoadFlags): Pick<RunFile, "load"> {
+  const specified = workloadFlagNames.flatMap((name) => {
     const text = flags[name];
     if (text === undefined) return [];
     return [[name, text === true ? "" : text] as const];
   });
-  return typed.length === 0 ? {} : { load: Object.fromEntries(typed) };
+  return specified.length === 0 ? {} : { load: Object.fromEntries(specified) };
 }
 
-/** The same as words of a command line. */
-export const loadWords = (load: LoadTexts = {}): readonly string[] =>
+/** Converts workload flags back to command-line arguments. */
+export const formatWorkloadArgs = (load: WorkloadFlagValues = {}): readonly string[] =>
   Object.entries(load).flatMap(([name, text]) =>
-    text === "" ? [flagOf(name)] : [flagOf(name), text],
+    text === "" ? [toFlagName(name)] : [toFlagName(name), text],
   );

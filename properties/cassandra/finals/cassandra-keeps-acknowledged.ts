@@ -1,8 +1,8 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { noRow } from "../../../sim/systems/cassandra/rows.ts";
+import { emptyRow } from "../../../sim/systems/cassandra/rows.ts";
 import type { FinalProperty, Finding, World } from "../../property.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
 export const cassandraKeepsAcknowledged: FinalProperty = {
@@ -28,7 +28,7 @@ export function checkCopyCounts(world: World): Finding {
         const rows = world.at(address, node)?.state.rows;
         return rows === undefined
           ? !log.hasStored(address, timestamp)
-          : latestStamp(rows.get(key) ?? noRow) < timestamp;
+          : getLatestTimestamp(rows.get(key) ?? emptyRow) < timestamp;
       });
       if (replicas.length - lacking.length >= required) checked += 1;
       else if (!tracker.mayBePurged(key, timestamp, tracker.setup.config)) {

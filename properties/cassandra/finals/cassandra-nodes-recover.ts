@@ -1,6 +1,6 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { statusOf } from "../../../sim/systems/cassandra/ring-status.ts";
+import { getRingStatus } from "../../../sim/systems/cassandra/ring-status.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { FinalProperty, RoleView, World } from "../../property.ts";
 import { computeRecoveryTime } from "../timing.ts";
@@ -44,7 +44,7 @@ function findStaleView(
   if (world.now - ring.changedAt <= spreadTime) return undefined;
   if (state.ring !== ring.ring || state.nextRing !== ring.nextRing)
     return "has an outdated view of the ring";
-  const status = statusOf(state, state.self);
+  const status = getRingStatus(state, state.self);
   // Streaming is retried once per ring delay, and this check runs only after the recovery time.
   const hadTime =
     3 * config.ringDelay < computeRecoveryTime(config) &&

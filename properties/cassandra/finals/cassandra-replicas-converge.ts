@@ -1,12 +1,12 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
-import { noRow } from "../../../sim/systems/cassandra/rows.ts";
+import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
+import { emptyRow } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { FinalProperty, Finding } from "../../property.ts";
 import { describeRow } from "../copies.ts";
-import { dropPurgeable } from "../rules/later-write.ts";
+import { dropPurgeable } from "../rules/last-write-wins.ts";
 
 /** Former replicas keep stale rows, so only the current ones are compared. Tombstones past their grace period are ignored. */
 export const cassandraReplicasConverge: FinalProperty = {
@@ -31,14 +31,14 @@ export const cassandraReplicasConverge: FinalProperty = {
     const { state } = views[0]!;
     const purgeBefore = Math.max(...views.map(({ clock }) => clock)) - state.setup.config.gcGrace;
     for (const key of keys) {
-      const replicas = replicasOf(state, key);
+      const replicas = getReplicas(state, key);
       const misplaced = checkPlacement(replicas, state);
       if (misplaced !== undefined)
         return broken(`${key} is placed on ${replicas.join(", ")}: ${misplaced}`);
       const rows = replicas.map(
         (address) =>
           describeRow(
-            dropPurgeable(world.at(address, node)?.state.rows.get(key) ?? noRow, purgeBefore),
+            dropPurgeable(world.at(address, node)?.state.rows.get(key) ?? emptyRow, purgeBefore),
           ) || "missing",
       );
       const other = rows.findIndex((row) => row !== rows[0]);

@@ -3,30 +3,36 @@ import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Row } from "../../../sim/systems/cassandra/rows.ts";
 import type { FinalProperty } from "../../property.ts";
 
-/** For loads in which every write is of a whole row. */
+/** Applies to workloads in which every write sets a whole row. */
 export const cassandraRowsAreAsWritten: FinalProperty = {
   kind: "final",
   name: "cassandra-rows-are-as-written",
-  statement: "Every row that a node has was written by one client, all of its columns together.",
+  statement: "All columns of every stored row come from a single client write.",
   source: "Cassandra's manual, Dynamo page: the larger timestamp wins, column by column",
 
   judge(world) {
     let checked = 0;
     for (const { address, state, disk } of world.playing(node)) {
       const written = new Set(
-        disk.flatMap((record) => (record.kind === "row" ? [textOf(record.key, record.row)] : [])),
+        disk.flatMap((record) =>
+          record.kind === "row" ? [formatRow(record.key, record.row)] : [],
+        ),
       );
       for (const [key, row] of state.rows) {
         checked += 1;
-        if (written.has(textOf(key, row))) continue;
-        const reason = `nobody wrote what ${address} has: ${textOf(key, row)}`;
+        if (written.has(formatRow(key, row))) continue;
+        const reason = `${address} has a row that matches no single write: ${formatRow(key, row)}`;
         return { verdict: "broken", checked, reason };
       }
     }
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nothing was ever written" };
-    return { verdict: "holds", checked, reason: `${counted(checked, "row")} as they were written` };
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no row was written" };
+    return {
+      verdict: "holds",
+      checked,
+      reason: `checked ${counted(checked, "row")}; each matches a single write`,
+    };
   },
 };
 
-const textOf = (key: string, { cells }: Row): string =>
+const formatRow = (key: string, { cells }: Row): string =>
   `${key} ${cells.map(({ column, value }) => `${column || "value"}=${value}`).join(", ")}`;

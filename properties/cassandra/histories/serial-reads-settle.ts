@@ -1,38 +1,38 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../../property.ts";
-import { timedOutWrites } from "./timed-out-writes.ts";
+import { findTimedOutWrites } from "./timed-out-writes.ts";
 
 /**
- * How callers find out what became of a time-out. Linearizability would allow the write to take effect at any
- * time later. Puts whose value nobody else writes only.
+ * Clients use a SERIAL read to learn the outcome of a timed-out write, whereas linearizability
+ * would let the write take effect at any later time. Only puts of unique values are checked.
  */
 export const serialReadsSettle: HistoryProperty = {
   kind: "history",
   name: "serial-reads-settle",
   statement:
-    "After a write with a condition has timed out, the next read at SERIAL shows it, or no later one does.",
+    "After a conditional write times out, either the next SERIAL read returns its value or no later read does.",
   source: "Cassandra's manual, lightweight transactions; CASSANDRA-12126",
 
   judge({ operations }) {
     let checked = 0;
-    for (const { write, afterwards } of timedOutWrites(operations)) {
+    for (const { write, afterwards } of findTimedOutWrites(operations)) {
       const { key, argument } = write;
       checked += 1;
-      const without = afterwards.filter(({ result }) => result !== argument);
-      const settled = without.reduce((first, read) => Math.min(first, read.completed!), Infinity);
+      const misses = afterwards.filter(({ result }) => result !== argument);
+      const settled = misses.reduce((first, read) => Math.min(first, read.completed!), Infinity);
       const later = afterwards.find(
         ({ invoked, result }) => invoked > settled && result === argument,
       );
       if (later === undefined) continue;
-      const miss = without.find((read) => read.completed === settled)!;
-      const reason = `r${write.request} wrote ${argument} to ${key} and timed out; r${miss.request} did not show it, r${later.request} did`;
-      const shown = [write, miss, later].map(({ request }) => request);
-      return { verdict: "broken", checked, reason, operations: shown };
+      const miss = misses.find((read) => read.completed === settled)!;
+      const reason = `r${write.request} wrote ${argument} to ${key} and timed out; read r${miss.request} did not return that value, but the later read r${later.request} did`;
+      const evidence = [write, miss, later].map(({ request }) => request);
+      return { verdict: "broken", checked, reason, operations: evidence };
     }
     const reason =
       checked === 0
-        ? "nobody read at SERIAL what had timed out"
-        : `${counted(checked, "write")} that timed out ${checked === 1 ? "was" : "were"} settled by the next read`;
+        ? "no SERIAL read followed a timed-out write"
+        : `the outcome of ${counted(checked, "timed-out write")} was decided by the next SERIAL read`;
     return { verdict: checked === 0 ? "unknown" : "holds", checked, reason };
   },
 };

@@ -1,16 +1,16 @@
-/** Writes with a condition whose callers were told that they had timed out, and what reads showed afterwards. */
+/** Finds conditional writes that returned a timeout error, and the reads that followed them. */
 
 import { isStrong, isWrite, type Operation } from "../../../sim/client/history.ts";
 
 interface TimedOutWrite {
   readonly write: Operation;
-  /** Reads of its key at SERIAL, at least one. */
+  /** The later SERIAL reads of the same key. Never empty. */
   readonly afterwards: readonly Operation[];
 }
 
-export function timedOutWrites(operations: readonly Operation[]): readonly TimedOutWrite[] {
-  const reads = groupedReads(operations);
-  return timedOut(operations)
+export function findTimedOutWrites(operations: readonly Operation[]): readonly TimedOutWrite[] {
+  const reads = groupSerialReads(operations);
+  return findTimedOutPuts(operations)
     .map((write) => ({
       write,
       afterwards: (reads.get(write.key) ?? []).filter(({ invoked }) => invoked > write.completed!),
@@ -18,7 +18,9 @@ export function timedOutWrites(operations: readonly Operation[]): readonly Timed
     .filter(({ afterwards }) => afterwards.length > 0);
 }
 
-function groupedReads(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
+function groupSerialReads(
+  operations: readonly Operation[],
+): ReadonlyMap<string, readonly Operation[]> {
   const reads = new Map<string, Operation[]>();
   for (const operation of operations) {
     const { kind, outcome, key } = operation;
@@ -30,17 +32,21 @@ function groupedReads(operations: readonly Operation[]): ReadonlyMap<string, rea
   return reads;
 }
 
-/** Those whose coordinator said so: after the client's own time-out it may still be at work. */
-function timedOut(operations: readonly Operation[]): readonly Operation[] {
+/**
+ * Includes only timeouts reported by the coordinator. After a client-side timeout, the coordinator
+ * may still be processing the write.
+ */
+function findTimedOutPuts(operations: readonly Operation[]): readonly Operation[] {
   const writers = new Map<string, number>();
   const puts = operations.filter(({ kind }) => isWrite({ kind }));
-  const nameOf = ({ key, argument }: Operation): string => `${key} ${argument}`;
-  for (const put of puts) writers.set(nameOf(put), (writers.get(nameOf(put)) ?? 0) + 1);
+  const identifyWrite = ({ key, argument }: Operation): string => `${key} ${argument}`;
+  for (const put of puts)
+    writers.set(identifyWrite(put), (writers.get(identifyWrite(put)) ?? 0) + 1);
   return puts.filter(
     (put) =>
       put.kind === "put" &&
       put.outcome === "info" &&
       put.error === "write-timeout" &&
-      writers.get(nameOf(put)) === 1,
+      writers.get(identifyWrite(put)) === 1,
   );
 }

@@ -6,7 +6,7 @@ import type { KeyedRow } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState, PaxosCall } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant, Step, Watcher, World } from "../../property.ts";
 import { findLatestProposal } from "../rules/ballots.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import {
   type ClusterTracker,
   getTracker,
@@ -141,7 +141,7 @@ class AgreementWatcher implements Watcher {
       return `${state.self} committed ballot ${ballot} for ${key}, which only ${round.acceptors.size} of ${round.voters} replicas had accepted on disk`;
     }
     const known = this.excuseIfStale(key, round);
-    const agreed = { ballot, timestamp: latestStamp(row) };
+    const agreed = { ballot, timestamp: getLatestTimestamp(row) };
     if (ballot > (known.agreed?.ballot ?? 0)) known.agreed = agreed;
     // A serial read that did not see an unfinished write has ruled it out for good.
     const revived =
@@ -159,7 +159,7 @@ class AgreementWatcher implements Watcher {
     if (paxos?.row === undefined || round === undefined || this.tracker.serialQuorums.size > 1)
       return undefined;
     const known = this.excuseIfStale(key, round);
-    const read = { ballot: paxos.ballot, timestamp: latestStamp(paxos.row) };
+    const read = { ballot: paxos.ballot, timestamp: getLatestTimestamp(paxos.row) };
     if (read.ballot > (known.read?.ballot ?? 0)) known.read = read;
     return known.agreed && this.compare(state, key, known.agreed, read);
   }
@@ -172,10 +172,10 @@ class AgreementWatcher implements Watcher {
     const repeated = Math.max(...promises.map(({ accepted }) => accepted?.ballot ?? 0));
     round.origin = isOthers
       ? this.rounds.get(`${repeated} ${key}`)?.origin
-      : proposal && { ballot, timestamp: latestStamp(proposal) };
+      : proposal && { ballot, timestamp: getLatestTimestamp(proposal) };
     if (proposal === undefined || row === undefined || isOthers) return undefined;
     this.ownProposals.set(paxos, round);
-    const decided = { ballot, timestamp: latestStamp(row) };
+    const decided = { ballot, timestamp: getLatestTimestamp(row) };
     if (ballot > (known.decided?.ballot ?? 0)) known.decided = decided;
     return known.agreed && this.compare(state, key, known.agreed, decided);
   }

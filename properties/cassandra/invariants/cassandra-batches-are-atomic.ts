@@ -3,7 +3,7 @@ import type { CassandraRecord } from "../../../sim/systems/cassandra/messages.ts
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
 type LoggedBatch = Extract<CassandraRecord, { readonly kind: "logged" }>;
@@ -33,7 +33,7 @@ export const cassandraBatchesAreAtomic: Invariant = {
         if (tracker.maxClock - at > setup.config.gcGrace) continue;
         checked += 1;
         const missing = writes.find(
-          ({ key, row }) => !tracker.getLog(key).isOnAnyDisk(latestStamp(row)),
+          ({ key, row }) => !tracker.getLog(key).isOnAnyDisk(getLatestTimestamp(row)),
         );
         if (missing !== undefined)
           return `${self} removed a batch of ${from} from its log before any node had stored the write of ${missing.key}`;

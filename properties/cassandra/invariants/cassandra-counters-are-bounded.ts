@@ -6,7 +6,7 @@ import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Share } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant, Move } from "../../property.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
 
@@ -87,7 +87,7 @@ function checkShareClocks(
           ? effect.record
           : undefined;
     if (write?.kind !== "write" && write?.kind !== "row") continue;
-    timestamps.set(event.message.increment, latestStamp(write.row));
+    timestamps.set(event.message.increment, getLatestTimestamp(write.row));
     const raised = Object.entries<Share>(write.row.cells[0]?.shares ?? {}).filter(
       ([id, { clock }]) => clock > (clocks.get(`${write.key} ${id}`) ?? 0),
     );

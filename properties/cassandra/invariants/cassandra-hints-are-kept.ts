@@ -1,10 +1,10 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { noRow } from "../../../sim/systems/cassandra/rows.ts";
+import { emptyRow } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant, Move } from "../../property.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
 interface OwedHint {
@@ -35,7 +35,8 @@ export const cassandraHintsAreKept: Invariant = {
       if (hint === undefined) return undefined;
       checked += 1;
       const { to, key, timestamp, since } = hint;
-      if (latestStamp(hints.get(to)?.get(key)?.row ?? noRow) >= timestamp) return undefined;
+      if (getLatestTimestamp(hints.get(to)?.get(key)?.row ?? emptyRow) >= timestamp)
+        return undefined;
       owed.get(self)!.delete(name);
       const log = tracker.getLog(key);
       // A tombstone replaces a counter regardless of timestamps.
@@ -62,7 +63,7 @@ export const cassandraHintsAreKept: Invariant = {
           if (record.kind === "kept") {
             const hints = owed.get(address)!;
             const timestamp = Math.max(
-              latestStamp(row),
+              getLatestTimestamp(row),
               hints.get(name)?.timestamp ?? Number.NEGATIVE_INFINITY,
             );
             hints.set(name, {

@@ -1,9 +1,9 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { noRow, type Row } from "../../../sim/systems/cassandra/rows.ts";
+import { emptyRow, type Row } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { dropPurgeable, wronglyKept } from "../rules/later-write.ts";
+import { dropPurgeable, findMergeError } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { listRows } from "../tracking/request-terms.ts";
 
@@ -31,17 +31,17 @@ export const cassandraLatestWriteWins: Invariant = {
     ): string | undefined {
       checked += 1;
       const known = previous.get(self)!;
-      const row = rows.get(key) ?? noRow;
+      const row = rows.get(key) ?? emptyRow;
       const error =
-        wronglyKept(row, written) ??
-        wronglyKept(row, known.get(key) ?? noRow) ??
+        findMergeError(row, written) ??
+        findMergeError(row, known.get(key) ?? emptyRow) ??
         findDeletedCell(row);
-      const before = known.get(key) ?? noRow;
+      const before = known.get(key) ?? emptyRow;
       known.set(key, row);
       if (error === undefined) return undefined;
       if (!mayPurge) return `${self}, ${key}: ${error}`;
       const purgeBefore = tracker.maxClock - setup.config.gcGrace;
-      const lost = wronglyKept(row, dropPurgeable(before, purgeBefore));
+      const lost = findMergeError(row, dropPurgeable(before, purgeBefore));
       return lost && `${self}, ${key}: ${lost} after compaction or a restart`;
     }
 
@@ -58,11 +58,11 @@ export const cassandraLatestWriteWins: Invariant = {
         if (event === undefined) {
           if (tracker.hasLostData || !previous.has(address)) previous.set(address, new Map());
           for (const key of previous.get(address)!.keys())
-            error ??= checkRow(state, key, noRow, true);
+            error ??= checkRow(state, key, emptyRow, true);
         } else if (event.kind === "persisted") {
           const { record } = event;
           if (record.kind === "compacted")
-            for (const key of record.keys) error ??= checkRow(state, key, noRow, true);
+            for (const key of record.keys) error ??= checkRow(state, key, emptyRow, true);
           for (const { key, row } of listRows(record)) error ??= checkRow(state, key, row, false);
         }
         return error;

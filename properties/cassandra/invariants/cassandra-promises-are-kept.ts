@@ -1,9 +1,9 @@
 import type { Address } from "../../../sim/kernel/role.ts";
-import type { CassandraRecord, PromiseGiven } from "../../../sim/systems/cassandra/messages.ts";
+import type { CassandraRecord, PrepareResponse } from "../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { findLatestProposal, isObeyed, timestampIn } from "../rules/ballots.ts";
+import { findLatestProposal, getBallotTimestamp, mayAcceptBallot } from "../rules/ballots.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
 /** The latest ballots for one key that a replica has flushed. */
@@ -63,7 +63,7 @@ export const cassandraPromisesAreKept: Invariant = {
           if (promised === 0) continue;
           checked += 1;
           const { ballot } = record.kind === "accepted" ? record.proposal : record;
-          if (isObeyed(ballot, promised, state.setup.cluster.members.length)) continue;
+          if (mayAcceptBallot(ballot, promised, state.setup.cluster.members.length)) continue;
           return `${address} ${record.kind} ballot ${ballot} for ${record.key} after promising ballot ${promised}`;
         }
         return error;
@@ -120,13 +120,13 @@ function findForgotten(
 /** A proposal that is older than gc_grace_seconds could restore a row whose tombstone has been purged. */
 function findExpired(
   { self, setup }: NodeState,
-  { accepted, committed }: PromiseGiven,
+  { accepted, committed }: PrepareResponse,
   at: number,
 ): string | undefined {
   const expired = [accepted, committed].find(
     (each) =>
       each?.row !== undefined &&
-      timestampIn(each.ballot, setup.cluster.members.length) < at - setup.config.gcGrace,
+      getBallotTimestamp(each.ballot, setup.cluster.members.length) < at - setup.config.gcGrace,
   );
   return (
     expired &&

@@ -1,5 +1,5 @@
 import type { Page, Query } from "../../../sim/client/operation.ts";
-import { placeOf } from "../../../sim/parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../../sim/parts/hash-ring.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant, RoleView } from "../../property.ts";
@@ -167,4 +167,6 @@ const matches = ({ attributes }: Mutation, { index, key }: Query): boolean =>
   String(attributes?.[index!]) === key;
 
 const isAfter = (key: string, other: string): boolean =>
-  placeOf(key) === placeOf(other) ? key > other : placeOf(key) > placeOf(other);
+  getCachedRingPosition(key) === getCachedRingPosition(other)
+    ? key > other
+    : getCachedRingPosition(key) > getCachedRingPosition(other);

@@ -2,7 +2,7 @@ import type { Value } from "../../../sim/parts/condition.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import {
   type ClusterTracker,
   getTracker,
@@ -58,7 +58,7 @@ function checkReadRepair(
   const { key, level, isSerial, read, ring } = tracked;
   if (isSerial || read === undefined || state.setup.config.readRepair === "NONE") return undefined;
   const row = read.merged ?? read.found.find((each) => each.row !== undefined)?.row;
-  const timestamp = row === undefined ? Number.NEGATIVE_INFINITY : latestStamp(row);
+  const timestamp = row === undefined ? Number.NEGATIVE_INFINITY : getLatestTimestamp(row);
   if (timestamp === Number.NEGATIVE_INFINITY) return undefined;
   const holders = tracker.getLog(key).listHolders(timestamp);
   if (!satisfiesLevel(holders, level, state)) {

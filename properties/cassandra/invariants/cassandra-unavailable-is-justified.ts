@@ -1,5 +1,5 @@
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import { isDown } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
@@ -40,7 +40,7 @@ export const cassandraUnavailableIsJustified: Invariant = {
         if (level === "SERIAL" || level === "LOCAL_SERIAL") return undefined;
         checked += 1;
         const key = qualifyKey(request);
-        const live = replicasOf(state, key).filter((address) => !isDown(state, address));
+        const live = getReplicas(state, key).filter((address) => !isDown(state, address));
         if (live.length === 0 || !satisfiesLevel(live, level, state)) return undefined;
         return `${who.address} rejected a ${request.kind} of ${key} at ${level} although it considers ${live.join(", ")} alive`;
       },

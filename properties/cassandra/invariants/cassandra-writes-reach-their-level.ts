@@ -1,6 +1,6 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
 import { getTracker, type TrackedRequest } from "../tracking/cluster-tracker.ts";
@@ -59,7 +59,7 @@ function checkCopies(
   if (ring === nextRing || state.ring !== ring || state.nextRing !== nextRing) return undefined;
   // During a ring change, reads may use either ring.
   for (const each of [ring, nextRing]) {
-    const replicas = replicasOf({ setup: state.setup, ring: each }, key);
+    const replicas = getReplicas({ setup: state.setup, ring: each }, key);
     if (
       satisfiesLevel(
         holders.filter((holder) => replicas.includes(holder)),

@@ -4,13 +4,13 @@ import type { Done, Request, RequestId, Response } from "../../../sim/client/ope
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { WriteLevel } from "../../../sim/systems/cassandra/levels.ts";
 import type {
-  Ask,
   CassandraMessage,
   CassandraRecord,
+  CoordinatorRequest,
 } from "../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Proposal } from "../../../sim/systems/cassandra/paxos/proposal.ts";
-import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import type {
   NodeSetup,
@@ -19,10 +19,10 @@ import type {
   ReadCall,
 } from "../../../sim/systems/cassandra/state.ts";
 import { DiskLosses } from "../../disk-losses.ts";
-import { nowOnDisk } from "../../now-on-disk.ts";
+import { listDurableRecords } from "../../durable-records.ts";
 import type { Move, Step, World } from "../../property.ts";
-import { computeQuorum, countOverlap, type Quorum } from "../rules/enough-copies.ts";
-import { latestStamp } from "../rules/later-write.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
+import { computeQuorum, countOverlap, type Quorum } from "../rules/quorums.ts";
 import {
   type Confirmation,
   isWrittenBy,
@@ -116,7 +116,7 @@ export class ClusterTracker {
     this.ring.observe(move, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(who.address, new Map());
     if (event?.kind !== "message")
-      for (const record of nowOnDisk(move)) this.store(who.address, record);
+      for (const record of listDurableRecords(move)) this.store(who.address, record);
     else if (event.message.kind === "ask") this.begin(move, event.message);
     this.followEffects(move);
     return move;
@@ -129,7 +129,7 @@ export class ClusterTracker {
   }
 
   listReplicas(key: string): readonly Address[] {
-    return replicasOf({ setup: this.setup, ring: this.ring.ring }, key);
+    return getReplicas({ setup: this.setup, ring: this.ring.ring }, key);
   }
 
   /** An upper bound on the copies of a write that may have been destroyed since it began. */
@@ -172,16 +172,16 @@ export class ClusterTracker {
   private store(address: Address, record: CassandraRecord): void {
     if (record.kind === "kept") {
       const log = this.getLog(record.key);
-      log.latestHint = Math.max(log.latestHint, latestStamp(record.row));
+      log.latestHint = Math.max(log.latestHint, getLatestTimestamp(record.row));
     }
     for (const { key, row } of listRows(record)) {
       const log = this.getLog(key);
-      const timestamp = latestStamp(row);
+      const timestamp = getLatestTimestamp(row);
       if (!log.hasStored(address, timestamp)) log.stored.set(address, timestamp);
     }
   }
 
-  private begin({ who, effects }: NodeMove, { request, stamp }: Ask): void {
+  private begin({ who, effects }: NodeMove, { request, stamp }: CoordinatorRequest): void {
     for (const effect of effects) {
       if (effect.kind === "mark" && effect.name === "copy-ignored") return;
       if (effect.kind === "send" && effect.message.kind === "rejected") return;
@@ -267,7 +267,7 @@ export class ClusterTracker {
     if (this.proposed !== undefined || paxos === undefined) return;
     this.proposed = paxos;
     if (row === undefined) return;
-    const timestamp = latestStamp(row);
+    const timestamp = getLatestTimestamp(row);
     if (paxos.isOthers) {
       // An unfinished proposal is repeated with the timestamp of the new ballot.
       const original = this.getLog(paxos.key).mutations.findLast((each) =>

@@ -4,7 +4,7 @@ import type { Attributes } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
 import type { Cell } from "../../../sim/systems/cassandra/rows.ts";
-import type { Quorum } from "../rules/enough-copies.ts";
+import type { Quorum } from "../rules/quorums.ts";
 
 export interface Mutation {
   readonly key: string;

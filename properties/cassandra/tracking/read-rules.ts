@@ -5,7 +5,7 @@ import type { Value } from "../../../sim/parts/condition.ts";
 import type { WriteLevel } from "../../../sim/systems/cassandra/levels.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { RoleView } from "../../property.ts";
-import { areEnough } from "../rules/enough-copies.ts";
+import { hasEnoughReplicas } from "../rules/quorums.ts";
 import type { ClusterTracker, TrackedRequest } from "./cluster-tracker.ts";
 import type { Confirmation, Mutation } from "./key-log.ts";
 
@@ -60,5 +60,10 @@ export function satisfiesLevel(
     const { dataCentre } = cluster.places[address]!;
     seen.set(dataCentre, seen.get(dataCentre)! + 1);
   }
-  return areEnough({ level, copies: config.copies, seen, local: cluster.places[self]!.dataCentre });
+  return hasEnoughReplicas({
+    level,
+    copies: config.copies,
+    seen,
+    local: cluster.places[self]!.dataCentre,
+  });
 }

@@ -5,7 +5,7 @@
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
-import { statusOf } from "../../../sim/systems/cassandra/ring-status.ts";
+import { getRingStatus } from "../../../sim/systems/cassandra/ring-status.ts";
 import type { Cluster, NodeState, RingStatus } from "../../../sim/systems/cassandra/state.ts";
 import type { Move } from "../../property.ts";
 
@@ -29,7 +29,7 @@ export class RingTracker {
   ): void {
     if (this.ring === "") this.rebuild(state.setup.cluster);
     if (state.setup.cluster.joining.length === 0) return;
-    const status = statusOf(state, address);
+    const status = getRingStatus(state, address);
     if (status !== this.statuses.get(address)) {
       this.change(state, status, hasLostData);
       this.changedAt = now;

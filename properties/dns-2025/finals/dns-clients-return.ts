@@ -1,47 +1,56 @@
 import { after, at, between, type Duration, toSeconds } from "../../../sim/kernel/time.ts";
 import type { FinalProperty } from "../../property.ts";
-import { dnsTimelineOf, isFinding, unknown, when } from "./dns-timeline.ts";
+import {
+  buildDnsTimeline,
+  createUnknownFinding,
+  formatLogTime,
+  isFinding,
+} from "./dns-timeline.ts";
 
 /**
- * When the record has been restored, nobody is refused for longer than an empty answer may be
- * believed, and one look-up takes.
+ * After the record is restored, requests may be rejected for at most the negative cache TTL plus
+ * the time of one lookup.
  */
 export const dnsClientsReturn: FinalProperty = {
   kind: "final",
   name: "dns-clients-return",
-  statement: "Once the record is back, clients are served as soon as empty answers have expired.",
+  statement:
+    "After the DNS record is restored, clients are served as soon as their cached empty responses expire.",
   source: "PES25 (restored at 02:25, caches expired by 02:40)",
 
   judge(world) {
-    const timeline = dnsTimelineOf(world);
+    const timeline = buildDnsTimeline(world);
     if (isFinding(timeline)) return timeline;
     const { dns, pools } = timeline;
     const restored = dns.empty.at(-1)?.until;
-    if (restored === undefined) return unknown("no record was emptied and restored");
-    const hurt = pools.filter(({ state }) => state.refused > 0);
-    const checked = hurt.length;
-    if (checked === 0) return unknown("nobody was refused while the record was empty");
+    if (restored === undefined)
+      return createUnknownFinding("no DNS record became empty and was then restored");
+    const affected = pools.filter(({ state }) => state.refused > 0);
+    const checked = affected.length;
+    if (checked === 0)
+      return createUnknownFinding("no request was rejected while the DNS record was empty");
     const { emptyTtl, lookUpLimit } = dns.setup.config;
     const limit = after(restored, (emptyTtl + lookUpLimit) as Duration);
-    const late = hurt.find(({ state }) => state.lastRefusal! > limit);
+    const late = affected.find(({ state }) => state.lastRefusal! > limit);
     if (late !== undefined) {
-      const over = toSeconds(between(restored, late.state.lastRefusal!)).toFixed(1);
-      const reason = `${late.address} still refused ${over} s after the record was back at ${when(restored)}`;
+      const delay = toSeconds(between(restored, late.state.lastRefusal!)).toFixed(1);
+      const reason = `${late.address} was still rejecting requests ${delay} s after the DNS record was restored at ${formatLogTime(restored)}`;
       const first = at(limit as number as Duration);
       return { verdict: "broken", checked, reason, at: first };
     }
     // Each zone has one pool, and load balancers named balancer-ZONE-N.
     const zones = new Set(dns.setup.balancers.map((address) => address.replace(/-\d+$/, "")));
     if (pools.length < zones.size)
-      return unknown("a connection pool is down, so its clients were not checked");
+      return createUnknownFinding("a connection pool is down, so its clients were not checked");
     if (dns.empty.length > 1)
-      return unknown(
+      return createUnknownFinding(
         "the record was emptied several times, and only the last recovery was checked",
       );
-    const idle = hurt.find(({ state }) => (state.cached?.addresses.length ?? 0) === 0);
-    if (idle !== undefined) return unknown(`${idle.address} has not looked the endpoint up again`);
-    const last = hurt.reduce((most, { state }) => Math.max(most, state.lastRefusal!), 0);
-    const reason = `record back at ${when(restored)}, last refusal at ${when(last)}`;
+    const idle = affected.find(({ state }) => (state.cached?.addresses.length ?? 0) === 0);
+    if (idle !== undefined)
+      return createUnknownFinding(`${idle.address} has not resolved the endpoint again`);
+    const last = affected.reduce((max, { state }) => Math.max(max, state.lastRefusal!), 0);
+    const reason = `the DNS record was restored at ${formatLogTime(restored)}, and the last request was rejected at ${formatLogTime(last)}`;
     return { verdict: "holds", checked, reason };
   },
 };

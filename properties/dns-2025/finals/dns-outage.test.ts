@@ -1,4 +1,4 @@
-/** The properties of the DNS outage on worlds whose timeline is known, and on the scenario itself. */
+/** Tests the DNS outage checks on runs with a known timeline, and on the scenario itself. */
 
 import test from "ava";
 import dnsOutage from "../../../scenarios/catalog/operations/dns-outage-of-2025.ts";
@@ -16,13 +16,13 @@ import {
 import type { FinalProperty, Finding } from "../../property.ts";
 import { monitorInvariants } from "../../recorders/invariant-monitor.ts";
 import { activePlanExists } from "../invariants/active-plan-exists.ts";
-import { dnsMeasures } from "../measures.ts";
+import { computeDnsMetrics } from "../metrics.ts";
 import { dnsClientsReturn } from "./dns-clients-return.ts";
 import { dnsRecordsNeverGoBack } from "./dns-records-never-go-back.ts";
 import { dnsRegionalEndpointResolves } from "./dns-regional-endpoint-resolves.ts";
-import { type DnsTimeline, dnsTimelineOf } from "./dns-timeline.ts";
+import { buildDnsTimeline, type DnsTimeline } from "./dns-timeline.ts";
 
-/** Enactor a asks at 43.3 s, and comes to the regional record at 54.1 s. */
+/** Enactor a checks its plan at 43.3 s and updates the regional record at 54.1 s. */
 const held = [slowEnactor("a", 41, 57, ms(380))];
 
 const finals = [dnsRegionalEndpointResolves, dnsRecordsNeverGoBack, dnsClientsReturn];
@@ -38,7 +38,7 @@ function watched(options: WorldOptions, until = seconds(70)): Finding {
   return watch.findings(world)[0]!.finding;
 }
 
-test("a race without a remedy breaks all promises of the record, and says when and how", (t) => {
+test("without a fix, the race violates every check of the record, with the time and cause", (t) => {
   const resolves = judged(dnsRegionalEndpointResolves, { faults: held }, seconds(130));
   t.is(resolves.verdict, "broken");
   t.is(resolves.at! / 1_000_000, 56.02);
@@ -54,7 +54,7 @@ test("a race without a remedy breaks all promises of the record, and says when a
   t.regex(exists.reason, /refers to plan 218, expected one of the \d+ plans in store/);
 });
 
-test("either remedy keeps the plan; only compare-and-set keeps records from going back", (t) => {
+test("either fix preserves the plan, but only compare-and-set prevents a rollback to an older plan", (t) => {
   const compares: WorldOptions = { faults: held, config: { remedy: "compare-and-set" } };
   const keeps: WorldOptions = { faults: held, config: { cleanUp: "keeps-referenced" } };
   for (const options of [compares, keeps]) {
@@ -67,14 +67,14 @@ test("either remedy keeps the plan; only compare-and-set keeps records from goin
   t.regex(judged(dnsRegionalEndpointResolves, keeps).reason, /endpoint 10 .* and was put there$/);
 });
 
-test("where nobody comes late, nothing is known and nothing is measured", (t) => {
+test("if no enactor is late, verdicts are unknown and there are no metrics", (t) => {
   for (const property of finals) t.is(judged(property, {}).verdict, "unknown", property.name);
-  t.deepEqual(dnsMeasures(runDns(seconds(70)).world), {});
+  t.deepEqual(computeDnsMetrics(runDns(seconds(70)).world), {});
   t.is(watched({}, seconds(3)).verdict, "unknown", "no record has been changed yet");
   t.is(watched({}, seconds(30)).verdict, "holds");
 });
 
-test("a DNS service that has lost its log leaves everything unknown", (t) => {
+test("all verdicts are unknown if the DNS service has lost its log", (t) => {
   const faults = [...held, crash({ machine: "dns", from: seconds(60), until: seconds(61) })];
   for (const property of finals) {
     const { verdict, reason } = judged(property, { faults });
@@ -83,26 +83,30 @@ test("a DNS service that has lost its log leaves everything unknown", (t) => {
   }
 });
 
-test("figures of an outage: how long, from which act on, and of a race without one", (t) => {
-  const figures = dnsMeasures(runDns(seconds(130), { faults: held }).world);
+test("reports the metrics of an outage, and of a race that causes no outage", (t) => {
+  const figures = computeDnsMetrics(runDns(seconds(130), { faults: held }).world);
   t.like(figures.emptyRecord, { value: 60.988, unit: "s" });
   t.true(figures.causeToRepair!.value > 62.8 && figures.causeToRepair!.value < 62.9);
   t.true(figures.checkToAct!.value > 10.4 && figures.checkToAct!.value < 10.5);
   t.is(figures.lookUpsFailed, undefined, "nobody has looked it up");
   const config = { remedy: "compare-and-set" } as const;
-  const prevented = dnsMeasures(runDns(seconds(130), { faults: held, config }).world);
+  const prevented = computeDnsMetrics(runDns(seconds(130), { faults: held, config }).world);
   t.like(prevented.emptyRecord, { value: 0 });
   t.is(prevented.causeToRepair, undefined);
   t.true(prevented.checkToAct!.value > 3);
-  const going = dnsMeasures(runDns(seconds(70), { faults: held }).world);
+  const going = computeDnsMetrics(runDns(seconds(70), { faults: held }).world);
   t.true(going.emptyRecord!.value > 13.9 && going.emptyRecord!.value < 14);
 });
 
-/** Enactors b and c do the clean-up that meets a's act, where that takes place at all. */
+/**
+ * The conditions that trigger each bug. Enactors b and c run the cleanup that races with a's
+ * update, if there is one.
+ */
 const ground: Readonly<Record<Exclude<Bug, "empty-answer-kept-for-ever">, WorldOptions>> = {
   "expects-whatever-is-there": { faults: held, config: { remedy: "compare-and-set" } },
   "age-from-the-newest-plan": { config: { remedy: "compare-and-set" } },
-  // One record. Enactor c, slow too, lists plans at 50 s and deletes them at 54 s; a acts at 52 s.
+  // There is one record. Enactor c is also slow: it lists plans at 50 s and deletes them at 54 s.
+  // Enactor a updates the record at 52 s.
   "references-read-too-early": {
     faults: [
       slowEnactor("a", 31, 60, seconds(6.22)),
@@ -134,7 +138,7 @@ for (const name of Object.keys(ground)) {
   });
 }
 
-test("empty-answer-kept-for-ever is caught by dns-clients-return, when clients ask again", (t) => {
+test("empty-answer-kept-for-ever is caught by dns-clients-return when clients retry", (t) => {
   const asIn2025 = { ...dnsOutage, cases: dnsOutage.cases.slice(0, 1) };
   const verdictWith = (changes: Readonly<Record<string, string>>) =>
     runScenario(asIn2025, {
@@ -152,7 +156,7 @@ test("empty-answer-kept-for-ever is caught by dns-clients-return, when clients a
 
 test("recovery is unknown if a pool or an earlier outage could not be checked", (t) => {
   const { world, marks } = runDns(seconds(130), { faults: held });
-  const { dns, pools } = dnsTimelineOf(world) as DnsTimeline;
+  const { dns, pools } = buildDnsTimeline(world) as DnsTimeline;
   const recovered = { refused: 1, lastRefusal: dns.empty[0]!.until, cached: { addresses: ["a"] } };
   const judge = (property: FinalProperty, poolCount: number, changes: object = {}) => {
     const playing = (role: unknown) =>

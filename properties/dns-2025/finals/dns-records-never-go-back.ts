@@ -1,31 +1,36 @@
 import { at, type Duration } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import type { FinalProperty } from "../../property.ts";
-import { dnsTimelineOf, isFinding, unknown, when } from "./dns-timeline.ts";
+import {
+  buildDnsTimeline,
+  createUnknownFinding,
+  formatLogTime,
+  isFinding,
+} from "./dns-timeline.ts";
 
-/** No record ever got a plan older than the one that it had. */
 export const dnsRecordsNeverGoBack: FinalProperty = {
   kind: "final",
   name: "dns-records-never-go-back",
-  statement: "No endpoint's record gets an older plan in place of a newer one.",
+  statement: "A DNS plan never replaces a newer plan in an endpoint's record.",
   source: "claim O4; PES25 (an enactor's check keeps older plans from being applied)",
 
   judge(world) {
-    const timeline = dnsTimelineOf(world);
+    const timeline = buildDnsTimeline(world);
     if (isFinding(timeline)) return timeline;
-    if (timeline.dns.late.length === 0) return unknown("no enactor came late");
+    if (timeline.dns.late.length === 0)
+      return createUnknownFinding("no DNS enactor tried to apply an outdated plan");
     const { acts: checked, late } = timeline.dns;
-    const made = late.filter(({ isMade }) => isMade);
-    const [first] = made;
+    const applied = late.filter(({ isMade }) => isMade);
+    const [first] = applied;
     if (first === undefined) {
       const times = late.length === 1 ? "once" : `${late.length} times`;
-      const reason = `an older plan came ${times} and was refused each time`;
+      const reason = `an enactor tried to apply an outdated plan ${times} and was rejected each time`;
       return { verdict: "holds", checked, reason };
     }
     const { by, endpoint, generation, over } = first;
     const reason =
-      `at ${when(first.at)} ${by} put plan ${generation} over plan ${over} at endpoint ` +
-      `${endpoint}, the first of ${counted(made.length, "time")}`;
+      `at ${formatLogTime(first.at)}, ${by} replaced plan ${over} with the older plan ${generation} at endpoint ` +
+      `${endpoint}; this happened ${counted(applied.length, "time")} in total`;
     return { verdict: "broken", checked, reason, at: at(first.at as number as Duration) };
   },
 };

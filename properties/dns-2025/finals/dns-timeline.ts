@@ -1,4 +1,6 @@
-/** What the logs of the DNS service and of connection pools say about an outage, and when. */
+/**
+ * Reconstructs the timeline of an outage from the logs of the DNS service and the connection pools.
+ */
 
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
@@ -6,10 +8,10 @@ import { connectionPool, type PoolState } from "../../../sim/systems/dns-2025/co
 import {
   type DnsState,
   dnsService,
-  type EmptySpell,
-  type LateAct,
+  type EmptyRecordInterval,
+  type StalePlanWrite,
 } from "../../../sim/systems/dns-2025/dns-service.ts";
-import { regionalOf } from "../../../sim/systems/dns-2025/settings.ts";
+import { getRegionalEndpointIndex } from "../../../sim/systems/dns-2025/settings.ts";
 import type { Finding, RoleView, World } from "../../property.ts";
 
 export interface DnsTimeline {
@@ -17,78 +19,95 @@ export interface DnsTimeline {
   readonly pools: readonly RoleView<PoolState, unknown>[];
 }
 
-/** The timeline of a run, or why nothing can be said about it. Logs are by clocks that are right. */
-export function dnsTimelineOf(world: World): DnsTimeline | Finding {
+/**
+ * Returns the timeline of a run, or an unknown verdict that explains why there is none. Assumes
+ * that the clocks behind the logs are accurate.
+ */
+export function buildDnsTimeline(world: World): DnsTimeline | Finding {
   const [dns] = world.playing(dnsService);
   const pools = world.playing(connectionPool);
-  if (dns === undefined) return unknown("no DNS service is up");
-  // Logs are kept in memory: who lost power has forgotten them.
-  const forgetful = [dns, ...pools].find(({ starts }) => starts > 1);
-  if (forgetful !== undefined) return unknown(`${forgetful.address} has been restarted`);
+  if (dns === undefined) return createUnknownFinding("the DNS service is down");
+  // Logs are kept in memory, so a restart loses them.
+  const restarted = [dns, ...pools].find(({ starts }) => starts > 1);
+  if (restarted !== undefined)
+    return createUnknownFinding(`${restarted.address} restarted and lost its log`);
   return { dns: dns.state, pools };
 }
 
-export const unknown = (reason: string): Finding => ({ verdict: "unknown", checked: 0, reason });
+export const createUnknownFinding = (reason: string): Finding => ({
+  verdict: "unknown",
+  checked: 0,
+  reason,
+});
 
 export const isFinding = (found: DnsTimeline | Finding): found is Finding => "verdict" in found;
 
-/** Nobody came late and nothing was emptied: whether the system can bear it, nobody knows. */
-export const nothingHappened = ({ dns }: DnsTimeline): boolean =>
+/** True if no enactor was late and no record became empty, so the run did not exercise the race. */
+export const isRaceUntested = ({ dns }: DnsTimeline): boolean =>
   dns.late.length === 0 && dns.empty.length === 0;
 
-/** The act that put the plan in place whose deletion emptied the record. */
-export const causeOf = ({ dns }: DnsTimeline, spell: EmptySpell): LateAct | undefined =>
+/** Finds the late update that installed the plan whose deletion emptied the record. */
+export const findOutageCause = (
+  { dns }: DnsTimeline,
+  outage: EmptyRecordInterval,
+): StalePlanWrite | undefined =>
   dns.late.findLast(
     ({ at, endpoint, generation, isMade }) =>
       isMade &&
-      at <= spell.from &&
-      endpoint === regionalOf(dns.setup.config) &&
-      generation === spell.generation,
+      at <= outage.from &&
+      endpoint === getRegionalEndpointIndex(dns.setup.config) &&
+      generation === outage.generation,
   );
 
-/** Requests that pools refused for want of a connection: the first and the last one. */
-export function refusals({ pools }: DnsTimeline): { first: number; last: number } | undefined {
+/** The times of the first and last requests that a pool rejected because it had no connection. */
+export function findRejectionPeriod({
+  pools,
+}: DnsTimeline): { first: number; last: number } | undefined {
   const firsts = pools.flatMap(({ state }) => state.firstRefusal ?? []);
   const lasts = pools.flatMap(({ state }) => state.lastRefusal ?? []);
   if (firsts.length === 0) return undefined;
   return { first: Math.min(...firsts), last: Math.max(...lasts) };
 }
 
-/** The whole story in a line, phase by phase, by the clock of the DNS service. */
-export function phasesOf(timeline: DnsTimeline): string {
+/** Summarizes the phases of the outage in one line, using the DNS service's clock. */
+export function describeOutagePhases(timeline: DnsTimeline): string {
   const { dns } = timeline;
-  const [spell] = dns.empty;
-  if (spell === undefined) return `no record was empty: ${lateText(dns)}`;
-  const refused = refusals(timeline);
-  const cause = causeOf(timeline, spell);
-  const { generation, from, until } = spell;
+  const [outage] = dns.empty;
+  if (outage === undefined) return `no DNS record became empty: ${describeLateUpdate(dns)}`;
+  const rejected = findRejectionPeriod(timeline);
+  const cause = findOutageCause(timeline, outage);
+  const { generation, from, until } = outage;
   return [
     ...(cause === undefined
       ? []
       : [
-          `${when(cause.checkedAt)} ${cause.by} checks that plan ${generation} is the newest`,
-          `${when(cause.at)} it puts plan ${generation} over plan ${cause.over}`,
+          `${formatLogTime(cause.checkedAt)} ${cause.by} checks that plan ${generation} is the newest`,
+          `${formatLogTime(cause.at)} it replaces plan ${cause.over} with plan ${generation}`,
         ]),
-    `${when(from)} clean-up deletes plan ${generation}: the record is empty`,
+    `${formatLogTime(from)} cleanup deletes plan ${generation}, which empties the DNS record`,
     ...(dns.inconsistent === 0
       ? []
-      : [counted(dns.inconsistent, "later change fails", "later changes fail")]),
-    ...(refused === undefined ? [] : [`${when(refused.first)} first request without a connection`]),
-    until === undefined ? "never restored" : `${when(until)} restored by hand`,
-    ...(refused === undefined ? [] : [`${when(refused.last)} last request refused`]),
+      : [counted(dns.inconsistent, "later update fails", "later updates fail")]),
+    ...(rejected === undefined
+      ? []
+      : [`${formatLogTime(rejected.first)} first request rejected for lack of a connection`]),
+    until === undefined
+      ? "the record is never restored"
+      : `${formatLogTime(until)} record restored manually`,
+    ...(rejected === undefined ? [] : [`${formatLogTime(rejected.last)} last request rejected`]),
   ].join("; ");
 }
 
-function lateText({ late, setup }: DnsState): string {
-  const regional = regionalOf(setup.config);
+function describeLateUpdate({ late, setup }: DnsState): string {
+  const regional = getRegionalEndpointIndex(setup.config);
   const first = late.find(({ endpoint }) => endpoint === regional) ?? late[0];
-  if (first === undefined) return "nobody came late";
+  if (first === undefined) return "no enactor was late";
   const { at, by, checkedAt, endpoint, generation, over, isMade } = first;
-  const fate = isMade ? "and was put there" : "and was refused";
+  const outcome = isMade ? "and was applied" : "and was rejected";
   return (
-    `plan ${generation}, checked by ${by} at ${when(checkedAt)}, came to endpoint ${endpoint} ` +
-    `at ${when(at)}, where plan ${over} was, ${fate}`
+    `plan ${generation}, which ${by} checked at ${formatLogTime(checkedAt)}, reached endpoint ${endpoint} ` +
+    `at ${formatLogTime(at)}, after the newer plan ${over}, ${outcome}`
   );
 }
 
-export const when = (instant: number): string => `${toSeconds(instant).toFixed(3)} s`;
+export const formatLogTime = (instant: number): string => `${toSeconds(instant).toFixed(3)} s`;

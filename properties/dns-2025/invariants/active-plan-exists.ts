@@ -2,11 +2,11 @@ import { counted } from "../../../sim/parts/counted.ts";
 import { dnsService } from "../../../sim/systems/dns-2025/dns-service.ts";
 import type { Invariant } from "../../property.ts";
 
-/** Looks at the DNS service's store itself, after every change of a record and every clean-up. */
+/** Inspects the DNS service's plan store after every record change and every cleanup. */
 export const activePlanExists: Invariant = {
   kind: "invariant",
   name: "active-plan-exists",
-  statement: "The plan that an endpoint's record refers to is in store: no record is empty.",
+  statement: "Every DNS record refers to a plan that still exists, so no record is empty.",
   source: "claim O4; PES25 (the active plan was deleted)",
   watches: [dnsService],
 
@@ -27,8 +27,8 @@ export const activePlanExists: Invariant = {
         if (endpoint === -1) return undefined;
         const missing = records.filter((generation) => !plans.has(generation)).length;
         return (
-          `the record of endpoint ${endpoint} refers to plan ${records[endpoint]}, expected one of ` +
-          `the ${counted(plans.size, "plan")} in store; records that are empty: ${missing} of ${records.length}`
+          `the DNS record of endpoint ${endpoint} refers to plan ${records[endpoint]}, which is not among ` +
+          `the ${counted(plans.size, "stored plan")}; empty records: ${missing} of ${records.length}`
         );
       },
     };

@@ -1,7 +1,7 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { FinalProperty, Finding } from "../../property.ts";
-import { copiesOf } from "../copies.ts";
+import { describeDynamoCopies } from "../copies.ts";
 
 export const dynamoReplicasConverge: FinalProperty = {
   kind: "final",
@@ -13,7 +13,7 @@ export const dynamoReplicasConverge: FinalProperty = {
 
   judge(world) {
     const views = world.playing(node);
-    const copies = copiesOf(views);
+    const copies = describeDynamoCopies(views);
     const checked = copies.size;
     const broken = (reason: string): Finding => ({ verdict: "broken", checked, reason });
     for (const { address, state } of views) {

@@ -6,7 +6,8 @@ export const dynamoRingIsKnown: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "dynamo-ring-is-known",
-  statement: "After everything has healed, all machines know of each one that has joined the ring.",
+  statement:
+    "After all faults have healed, every machine knows about every machine that joined the ring.",
   source: "DeCandia et al., SOSP 2007, §4.8.1 (an eventually consistent view of membership)",
 
   judge(world) {
@@ -17,16 +18,16 @@ export const dynamoRingIsKnown: FinalProperty = {
       })
       .map(({ address }) => address);
     const checked = joined.length;
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nobody has joined the ring" };
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no machine joined the ring" };
     for (const { address, state } of views) {
       const known = state.joined.split(" ");
-      const unheard = joined.find((each) => !known.includes(each));
-      if (unheard !== undefined) {
-        const reason = `${address} does not know that ${unheard} is on the ring`;
+      const missing = joined.find((each) => !known.includes(each));
+      if (missing !== undefined) {
+        const reason = `${address} does not know that ${missing} joined the ring`;
         return { verdict: "broken", checked, reason };
       }
     }
-    const reason = `all that joined (${checked}) are known to ${counted(views.length, "machine")}`;
+    const reason = `every machine that joined the ring (${checked}) is known to ${counted(views.length, "machine")}`;
     return { verdict: "holds", checked, reason };
   },
 };

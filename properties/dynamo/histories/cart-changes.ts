@@ -1,44 +1,51 @@
 /**
- * Shopping carts as values: "book pen" holds two things. Where a read returns several carts the shop
- * shows all that is in any of them, as Amazon's did (DeCandia et al., SOSP 2007, §4.4).
+ * Interprets values as shopping carts: "book pen" holds two items. If a read returns several carts,
+ * the shop shows their union, as Amazon's did (DeCandia et al., SOSP 2007, §4.4).
  */
 
 import type { History, Operation } from "../../../sim/client/history.ts";
 
-/** What an acknowledged write put into a cart, or took out of it, beside what its client had seen there. */
+/**
+ * An item that an acknowledged write added or removed, relative to the cart that its client last
+ * saw.
+ */
 export interface CartChange {
   readonly thing: string;
   readonly isAdded: boolean;
   readonly write: Operation;
 }
 
-export function shownBy({ result, siblings }: Operation): ReadonlySet<string> {
+export function getCartItems({ result, siblings }: Operation): ReadonlySet<string> {
   const carts = siblings ?? (result === undefined ? [] : [result]);
   return new Set(carts.flatMap((cart) => String(cart).split(" ")).filter((thing) => thing !== ""));
 }
 
-export const isShown = ({ kind, outcome }: Operation): boolean =>
+export const isSuccessfulRead = ({ kind, outcome }: Operation): boolean =>
   kind === "get" && outcome === "ok";
 
-/** By cart. Operations of a client must be one after the other. */
-export function cartChanges({ operations }: History): ReadonlyMap<string, readonly CartChange[]> {
+/** Lists the changes to each cart. Each client's operations must be sequential. */
+export function listCartChanges({
+  operations,
+}: History): ReadonlyMap<string, readonly CartChange[]> {
   const changes = new Map<string, CartChange[]>();
-  const seen = new Map<string, ReadonlySet<string>>();
+  const lastSeenCarts = new Map<string, ReadonlySet<string>>();
   for (const operation of operations) {
     const { key, client, kind, outcome } = operation;
     if (outcome !== "ok" || (kind !== "get" && kind !== "put")) continue;
     const view = `${client} ${key}`;
-    const before = seen.get(view) ?? new Set();
-    const now =
-      kind === "get" ? shownBy(operation) : shownBy({ ...operation, result: operation.argument });
-    seen.set(view, now);
+    const before = lastSeenCarts.get(view) ?? new Set();
+    const current =
+      kind === "get"
+        ? getCartItems(operation)
+        : getCartItems({ ...operation, result: operation.argument });
+    lastSeenCarts.set(view, current);
     if (kind === "get") continue;
     const list = changes.get(key) ?? [];
-    for (const thing of now) {
+    for (const thing of current) {
       if (!before.has(thing)) list.push({ thing, isAdded: true, write: operation });
     }
     for (const thing of before) {
-      if (!now.has(thing)) list.push({ thing, isAdded: false, write: operation });
+      if (!current.has(thing)) list.push({ thing, isAdded: false, write: operation });
     }
     changes.set(key, list);
   }

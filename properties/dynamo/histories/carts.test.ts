@@ -3,7 +3,10 @@ import type { History, Operation } from "../../../sim/client/history.ts";
 import { addedThingsStayIn } from "./added-things-stay-in.ts";
 import { removedThingsStayOut } from "./removed-things-stay-out.ts";
 
-/** "0 put a b" is client 0's write of a cart with a and b; "1 get a|a c" reads two carts; "audit a". */
+/**
+ * Parses a history. In "0 put a b", client 0 writes a cart with a and b. In "1 get a|a c", client 1
+ * reads two sibling carts. "audit a" is a final read.
+ */
 function history(...lines: readonly string[]): History {
   const operations = lines.map((line, index) => {
     const [, client = "2", kind = "audit", cart = ""] = /^(?:(\d) )?(\w+) ?(.*)$/.exec(line)!;
@@ -25,7 +28,7 @@ function history(...lines: readonly string[]): History {
   return { operations } as unknown as History;
 }
 
-test("DY-34: two carts written side by side lose nothing that was put into either", (t) => {
+test("DY-34: concurrent writes to a cart lose no added item", (t) => {
   const both = ["0 put a", "1 get a", "0 put a b", "1 put a c"];
   t.like(addedThingsStayIn.judge(history(...both, "audit a b|a c")), {
     verdict: "holds",
@@ -37,14 +40,14 @@ test("DY-34: two carts written side by side lose nothing that was put into eithe
   });
 });
 
-test("DY-35: what one of them has taken out comes back from the other", (t) => {
+test("DY-35: an item removed in one concurrent write reappears from the other", (t) => {
   const both = ["0 put a b", "1 get a b", "0 put a", "1 put a b c"];
   const merged = removedThingsStayOut.judge(history(...both, "1 get a|a b c"));
   t.like(merged, { verdict: "broken", operations: [2, 4] });
   t.like(removedThingsStayOut.judge(history(...both, "1 get a")), { verdict: "holds", checked: 1 });
 });
 
-test("carts that nobody changed show nothing", (t) => {
+test("the verdict is unknown if no cart was changed", (t) => {
   t.is(addedThingsStayIn.judge(history("0 get ", "audit ")).verdict, "unknown");
   t.is(removedThingsStayOut.judge(history("0 put a", "audit a")).verdict, "unknown");
 });

@@ -2,11 +2,11 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import type { DynamoRecord } from "../../../sim/systems/dynamo/messages.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { NodeState } from "../../../sim/systems/dynamo/state.ts";
-import { nameOf, type Versions } from "../../../sim/systems/dynamo/versions.ts";
+import { formatVersionId, type Versions } from "../../../sim/systems/dynamo/versions.ts";
 import { DiskLosses } from "../../disk-losses.ts";
 import type { Invariant } from "../../property.ts";
 import { listHeld } from "../copies.ts";
-import { findDropped } from "../rules/replaces.ts";
+import { findDropped } from "../rules/version-replacement.ts";
 
 /** Checks each machine on its own, so another replica or anti-entropy cannot hide a loss. */
 export const dynamoDropsOnlyReplacedVersions: Invariant = {
@@ -41,7 +41,7 @@ export const dynamoDropsOnlyReplacedVersions: Invariant = {
       known.set(key, held);
       return (
         dropped &&
-        `${state.self} lacks version ${nameOf(dropped)} of ${key}, which it had stored or confirmed and which nothing replaces`
+        `${state.self} lacks version ${formatVersionId(dropped)} of ${key}, which it had stored or confirmed and which nothing replaces`
       );
     }
 

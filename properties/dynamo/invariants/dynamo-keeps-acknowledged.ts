@@ -1,13 +1,13 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { NodeState } from "../../../sim/systems/dynamo/state.ts";
-import { nameOf, type Version } from "../../../sim/systems/dynamo/versions.ts";
+import { formatVersionId, type Version } from "../../../sim/systems/dynamo/versions.ts";
 import { DiskLosses } from "../../disk-losses.ts";
 import type { Invariant } from "../../property.ts";
 import { readAcknowledged, type WrittenVersion } from "../acknowledged.ts";
-import { begunIn } from "../begun.ts";
 import { listHeld } from "../copies.ts";
-import { accountsFor } from "../rules/replaces.ts";
+import { findCreatedVersion } from "../new-versions.ts";
+import { accountsFor } from "../rules/version-replacement.ts";
 
 interface AcknowledgedVersion extends WrittenVersion {
   /** The number of disk losses before the write began. */
@@ -48,7 +48,7 @@ export const dynamoKeepsAcknowledged: Invariant = {
         losses.observe(move);
         if (move.event?.kind === "message" && move.event.message.kind === "handed-off")
           handedOff.add(move.event.message.key);
-        const begun = begunIn(step);
+        const begun = findCreatedVersion(step);
         if (begun !== undefined) {
           if (losses.count > 0) lossesAtStart.set(begun.version, losses.count);
           if (begun.version.clock.length >= state.setup.config.clockLimit - 1)
@@ -68,7 +68,7 @@ export const dynamoKeepsAcknowledged: Invariant = {
             !truncated.has(key) &&
             losses.countMachinesSince(diskLosses) < (handedOff.has(key) ? 1 : config.writes)
           ) {
-            return `no machine has the acknowledged version ${nameOf(version)} of ${key}, or a version that replaces it`;
+            return `no machine has the acknowledged version ${formatVersionId(version)} of ${key}, or a version that replaces it`;
           }
         }
         return undefined;

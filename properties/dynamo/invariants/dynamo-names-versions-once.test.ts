@@ -2,8 +2,9 @@ import test from "ava";
 import anyMachineMayDie from "../../../scenarios/catalog/failover/storage-node-failures.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 
-test("a version that a crash kept from its coordinator's disk leaves its name to another one [long]", (t) => {
-  // Its coordinator crashes while it writes the version, and counts on from the last one on its disk.
+test("a version name may be reused if the coordinator crashed before flushing the version [long]", (t) => {
+  // The coordinator crashes while writing the version, and resumes counting from the last version
+  // on its disk.
   const { result } = runScenario(anyMachineMayDie, {
     seed: 354,
     changes: {},

@@ -1,15 +1,15 @@
 import { node } from "../../../sim/systems/dynamo/node.ts";
-import { nameOf } from "../../../sim/systems/dynamo/versions.ts";
+import { formatVersionId } from "../../../sim/systems/dynamo/versions.ts";
 import type { Invariant } from "../../property.ts";
-import { storedIn } from "../begun.ts";
+import { findStoredVersion } from "../new-versions.ts";
 
 export const dynamoNamesVersionsOnce: Invariant = {
   kind: "invariant",
   name: "dynamo-names-versions-once",
-  statement: "No two writes leave versions with one coordinator's name and one count.",
-  source: "DeCandia et al., SOSP 2007, §4.4: counters tell a node's versions apart",
+  statement: "No two writes create versions with the same coordinator name and counter.",
+  source: "DeCandia et al., SOSP 2007, §4.4: counters distinguish a node's versions",
   watches: [node],
-  // Loads that only read have no versions.
+  // A read-only workload creates no versions.
   onOccasion: true,
 
   watch() {
@@ -19,14 +19,14 @@ export const dynamoNamesVersionsOnce: Invariant = {
         return names.size;
       },
       after(step) {
-        const stored = storedIn(step);
+        const stored = findStoredVersion(step);
         if (stored === undefined) return undefined;
-        const name = nameOf(stored.version);
+        const name = formatVersionId(stored.version);
         const other = names.get(name);
         names.set(name, stored.key);
         return other === undefined
           ? undefined
-          : `${name} is a version of ${stored.key}, and was one of ${other} before`;
+          : `version name ${name} was used for a write of ${other} and then reused for a write of ${stored.key}`;
       },
     };
   },

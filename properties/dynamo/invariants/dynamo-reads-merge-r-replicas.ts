@@ -1,21 +1,21 @@
 import type { Done, Get, RequestId } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
-import { timerOf } from "../../../sim/systems/dynamo/coordination.ts";
+import { getCallTimerName } from "../../../sim/systems/dynamo/coordination.ts";
 import type { DynamoMessage, DynamoRecord } from "../../../sim/systems/dynamo/messages.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { Config } from "../../../sim/systems/dynamo/settings.ts";
 import type { NodeState, Target } from "../../../sim/systems/dynamo/state.ts";
 import {
-  contextOf,
-  nameOf,
+  formatVersionId,
+  parseContext,
   type Version,
   type Versions,
 } from "../../../sim/systems/dynamo/versions.ts";
 import type { Invariant, Move } from "../../property.ts";
 import { listHeld } from "../copies.ts";
-import { hasSeen } from "../rules/has-seen.ts";
-import { findDropped, replaces } from "../rules/replaces.ts";
+import { descendsFrom } from "../rules/vector-clock.ts";
+import { findDropped, replaces } from "../rules/version-replacement.ts";
 
 interface PendingRead {
   readonly request: RequestId;
@@ -77,7 +77,7 @@ export const dynamoReadsMergeRReplicas: Invariant = {
           if (effect.kind === "send" && effect.message.kind === "done") {
             checked += 1;
             error ??= checkResponse(read, effect.message, state.setup.config);
-          } else if (effect.kind === "cancel-timer" && effect.timer === timerOf(call)) {
+          } else if (effect.kind === "cancel-timer" && effect.timer === getCallTimerName(call)) {
             error ??= checkRepairs(read, move);
             reads.delete(call);
           }
@@ -94,7 +94,9 @@ function beginRead(
   { request, table, key: name }: Get,
 ): PendingRead | undefined {
   if (
-    !effects.some((effect) => effect.kind === "set-timer" && effect.timer === timerOf(state.calls))
+    !effects.some(
+      (effect) => effect.kind === "set-timer" && effect.timer === getCallTimerName(state.calls),
+    )
   )
     return undefined;
   const key = table === undefined ? name : `${table}/${name}`;
@@ -113,7 +115,7 @@ function checkReply({ who: { state }, effects }: NodeMove, key: string): string 
     if (effect.kind !== "send" || effect.message.kind !== "found") continue;
     const omitted = findDropped(listHeld(state, key), effect.message.versions, state.setup.config);
     if (omitted !== undefined)
-      return `${state.self} omitted version ${nameOf(omitted)} from its reply to a read of ${key}`;
+      return `${state.self} omitted version ${formatVersionId(omitted)} from its reply to a read of ${key}`;
   }
   return undefined;
 }
@@ -140,17 +142,17 @@ function checkResponse(
   const newest = listNewest(listVersions(read), config);
   const values = siblings ?? (value === undefined ? [] : [value]);
   const omitted = newest.find((each) => each.value !== undefined && !values.includes(each.value));
-  if (omitted !== undefined) return `omitted version ${nameOf(omitted)}`;
+  if (omitted !== undefined) return `omitted version ${formatVersionId(omitted)}`;
   const stale = values.find((returned) => !newest.some((each) => each.value === returned));
   if (stale !== undefined) return `returned ${stale}, which is not among the newest versions`;
-  const returned = contextOf(context);
-  const uncovered = newest.find((each) => !hasSeen(returned, each));
+  const returned = parseContext(context);
+  const uncovered = newest.find((each) => !descendsFrom(returned, each));
   if (uncovered !== undefined)
-    return `returned a context that does not include version ${nameOf(uncovered)}`;
+    return `returned a context that does not include version ${formatVersionId(uncovered)}`;
   const extra = returned.clock.find(
-    (entry) => !newest.some((each) => hasSeen(each, { clock: [entry] })),
+    (entry) => !newest.some((each) => descendsFrom(each, { clock: [entry] })),
   );
-  return extra && `returned a context that includes the unread version ${nameOf(extra)}`;
+  return extra && `returned a context that includes the unread version ${formatVersionId(extra)}`;
 }
 
 function checkRepairs(
@@ -171,7 +173,7 @@ function checkRepairs(
     );
     const missing = findDropped(all, [...held, ...sent], config);
     if (missing !== undefined)
-      return `did not repair ${replica}, which lacks version ${nameOf(missing)}`;
+      return `did not repair ${replica}, which lacks version ${formatVersionId(missing)}`;
   }
   return undefined;
 }

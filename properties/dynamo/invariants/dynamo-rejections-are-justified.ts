@@ -4,7 +4,7 @@ import { node } from "../../../sim/systems/dynamo/node.ts";
 import { preferenceList } from "../../../sim/systems/dynamo/preference-list.ts";
 import type { NodeState } from "../../../sim/systems/dynamo/state.ts";
 import type { Invariant } from "../../property.ts";
-import { begunIn } from "../begun.ts";
+import { findCreatedVersion } from "../new-versions.ts";
 
 export const dynamoRejectionsAreJustified: Invariant = {
   kind: "invariant",
@@ -34,7 +34,7 @@ export const dynamoRejectionsAreJustified: Invariant = {
           effects,
           who: { state },
         } = step.by(node)!;
-        const write = begunIn(step) && state.coordinated.get(state.calls);
+        const write = findCreatedVersion(step) && state.coordinated.get(state.calls);
         if (write !== undefined) return record(write.request, "stored");
         for (const effect of effects) {
           if (

@@ -1,15 +1,16 @@
 import { node } from "../../../sim/systems/dynamo/node.ts";
-import { nameOf } from "../../../sim/systems/dynamo/versions.ts";
+import { formatVersionId } from "../../../sim/systems/dynamo/versions.ts";
 import type { Invariant } from "../../property.ts";
-import { hasSeen } from "../rules/has-seen.ts";
+import { descendsFrom } from "../rules/vector-clock.ts";
 
 export const dynamoSiblingsAreConcurrent: Invariant = {
   kind: "invariant",
   name: "dynamo-siblings-are-concurrent",
-  statement: "Of the versions that a machine keeps of a key, none has seen another.",
+  statement:
+    "The versions of a key that a machine keeps are concurrent: none descends from another.",
   source: "DeCandia et al., SOSP 2007, §4.4; claim D2",
   watches: [node],
-  // Where nobody writes side by side there are no siblings.
+  // Without concurrent writes there are no siblings.
   onOccasion: true,
 
   watch() {
@@ -28,9 +29,9 @@ export const dynamoSiblingsAreConcurrent: Invariant = {
         if (versions.length < 2) return undefined;
         checked += 1;
         for (const later of versions) {
-          const earlier = versions.find((each) => each !== later && hasSeen(later, each));
+          const earlier = versions.find((each) => each !== later && descendsFrom(later, each));
           if (earlier !== undefined) {
-            return `${move.who.address} keeps ${nameOf(earlier)} of ${key} beside ${nameOf(later)}, which descends from it`;
+            return `${move.who.address} keeps both version ${formatVersionId(earlier)} of ${key} and its descendant ${formatVersionId(later)}`;
           }
         }
         return undefined;

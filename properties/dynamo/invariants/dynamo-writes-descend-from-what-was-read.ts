@@ -1,19 +1,23 @@
 import type { Delete, Put } from "../../../sim/client/operation.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
-import { contextOf, nameOf, type Version } from "../../../sim/systems/dynamo/versions.ts";
+import {
+  formatVersionId,
+  parseContext,
+  type Version,
+} from "../../../sim/systems/dynamo/versions.ts";
 import type { Invariant, Step } from "../../property.ts";
-import { begunIn, storedIn } from "../begun.ts";
+import { findCreatedVersion, findStoredVersion } from "../new-versions.ts";
 
 /**
- * Less would leave versions beside their successors; more would replace what the client never saw, and
- * nobody would notice. A clock at its limit may lack entries.
+ * A vector clock that covers too little leaves obsolete siblings. One that covers too much silently
+ * replaces versions that the client never saw. A clock at its size limit may lack entries.
  */
 export const dynamoWritesDescendFromWhatWasRead: Invariant = {
   kind: "invariant",
   name: "dynamo-writes-descend-from-what-was-read",
   statement:
-    "A new version has seen what its client gave back as context, itself, and nothing else.",
+    "The vector clock of a new version covers exactly the client's context and the version itself.",
   source: "DeCandia et al., SOSP 2007, §4.1 and §4.4",
   watches: [node],
   onOccasion: true,
@@ -28,34 +32,34 @@ export const dynamoWritesDescendFromWhatWasRead: Invariant = {
       },
       after(step) {
         const { clockLimit, tellsWritesApart } = step.by(node)!.who.state.setup.config;
-        const stored = tellsWritesApart ? storedIn(step) : undefined;
+        const stored = tellsWritesApart ? findStoredVersion(step) : undefined;
         if (stored !== undefined)
           latest.set(`${stored.key} ${stored.version.node}`, stored.version.count);
         const write = findClientWrite(step);
-        const begun = write === undefined ? undefined : begunIn(step);
+        const begun = write === undefined ? undefined : findCreatedVersion(step);
         if (write === undefined || begun === undefined) return undefined;
         checked += 1;
         const { key, version } = begun;
-        const context = countsOf(contextOf(write.context).clock);
+        const context = toCounters(parseContext(write.context).clock);
         if (
           write.condition !== undefined ||
           version.value !== (write.kind === "put" ? write.value : undefined)
         ) {
-          return `${nameOf(version)} of ${key} is not what r${write.request} requested`;
+          return `${formatVersionId(version)} of ${key} is not what r${write.request} requested`;
         }
         const previous = tellsWritesApart ? (latest.get(`${key} ${version.node}`) ?? 0) : 0;
         if (previous > (context.get(version.node) ?? 0))
-          return `${nameOf(version)} of ${key} replaces ${version.node}:${previous}, which its client had not read`;
-        const wrong = differenceOf(context, begun.version, clockLimit);
-        return wrong && `${nameOf(begun.version)} of ${begun.key} ${wrong}`;
+          return `${formatVersionId(version)} of ${key} replaces ${version.node}:${previous}, which its client had not read`;
+        const mismatch = findClockMismatch(context, begun.version, clockLimit);
+        return mismatch && `${formatVersionId(begun.version)} of ${begun.key} ${mismatch}`;
       },
     };
   },
 };
 
-type Counts = ReadonlyMap<string, number>;
+type Counters = ReadonlyMap<string, number>;
 
-const countsOf = (clock: Version["clock"]): Counts =>
+const toCounters = (clock: Version["clock"]): Counters =>
   new Map(clock.map(({ node: name, count }) => [name, count]));
 
 function findClientWrite(step: Step): Put | Delete | undefined {
@@ -66,19 +70,24 @@ function findClientWrite(step: Step): Put | Delete | undefined {
   return request;
 }
 
-function differenceOf(context: Counts, version: Version, clockLimit: number): string | undefined {
-  const seen = countsOf(version.clock);
-  const own = context.get(version.node) ?? 0;
-  if (version.count <= own) return `counts ${version.count} where its client had read ${own}`;
-  for (const [name, count] of seen) {
+function findClockMismatch(
+  context: Counters,
+  version: Version,
+  clockLimit: number,
+): string | undefined {
+  const counters = toCounters(version.clock);
+  const contextCount = context.get(version.node) ?? 0;
+  if (version.count <= contextCount)
+    return `has counter ${version.count}, which is not above the counter ${contextCount} that its client had read`;
+  for (const [name, count] of counters) {
     const read = context.get(name) ?? 0;
     if (name !== version.node && count !== read) {
-      return `has seen ${counted(count, "version")} of ${name}, and its client ${read}`;
+      return `covers ${counted(count, "version")} from ${name}, but its client had read ${read}`;
     }
   }
-  const missing = [...context.keys()].filter((name) => !seen.has(name));
-  const isCut = seen.size === clockLimit - 1;
-  return missing.length > 0 && !isCut
-    ? `has not seen those of ${missing.join(" and ")}, which its client had read`
+  const missing = [...context.keys()].filter((name) => !counters.has(name));
+  const isTruncated = counters.size === clockLimit - 1;
+  return missing.length > 0 && !isTruncated
+    ? `does not cover the versions from ${missing.join(" and ")} that its client had read`
     : undefined;
 }

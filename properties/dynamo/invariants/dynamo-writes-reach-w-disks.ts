@@ -1,19 +1,19 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
-import { nameOf } from "../../../sim/systems/dynamo/versions.ts";
-import { nowOnDisk } from "../../now-on-disk.ts";
+import { formatVersionId } from "../../../sim/systems/dynamo/versions.ts";
+import { listDurableRecords } from "../../durable-records.ts";
 import type { Invariant, Step } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
-import { begunIn } from "../begun.ts";
 import { listHeld } from "../copies.ts";
-import { accountsFor } from "../rules/replaces.ts";
+import { findCreatedVersion } from "../new-versions.ts";
+import { accountsFor } from "../rules/version-replacement.ts";
 
-/** Looks at disks: at what machines have written, not at what they have told the coordinator. */
+/** Checks what machines have flushed, not what they reported to the coordinator. */
 export const dynamoWritesReachWDisks: Invariant = {
   kind: "invariant",
   name: "dynamo-writes-reach-w-disks",
-  statement: "When a client is told that a write is done, W machines have it on disk.",
+  statement: "When a write is acknowledged to the client, W machines have it on disk.",
   source: "DeCandia et al., SOSP 2007, §4.5 and §5",
   watches: [node],
   onOccasion: true,
@@ -27,18 +27,18 @@ export const dynamoWritesReachWDisks: Invariant = {
         return checked;
       },
       after(step) {
-        for (const name of nowHeld(step)) {
-          const has = disks.get(name) ?? new Set();
-          disks.set(name, has.add(step.who.address));
+        for (const name of listNewlyDurable(step)) {
+          const holders = disks.get(name) ?? new Set();
+          disks.set(name, holders.add(step.who.address));
         }
         for (const { key, version } of acknowledged(step)) {
           checked += 1;
-          const name = nameOf(version);
+          const name = formatVersionId(version);
           const { size } = disks.get(name) ?? new Set();
           disks.delete(name);
           const { writes } = step.by(node)!.who.state.setup.config;
           if (size < writes) {
-            return `${key} was acknowledged as written with version ${name} on ${counted(size, "disk")}, expected ${writes}`;
+            return `the write of ${key} was acknowledged with version ${name} on ${counted(size, "disk")}, expected ${writes}`;
           }
         }
         return checkStandIns(step);
@@ -47,27 +47,32 @@ export const dynamoWritesReachWDisks: Invariant = {
   },
 };
 
-/** Names of versions that this step put on disk, or that it found to be there or replaced already. */
-function nowHeld(step: Step): readonly string[] {
+/**
+ * Lists the names of the versions that this step flushed, or found to be already stored or
+ * replaced.
+ */
+function listNewlyDurable(step: Step): readonly string[] {
   const move = step.by(node);
   if (move === undefined) return [];
   const { event } = move;
-  const stored = nowOnDisk(move).flatMap((record) =>
-    record.kind === "keep" ? record.versions.map(nameOf) : [],
+  const stored = listDurableRecords(move).flatMap((record) =>
+    record.kind === "keep" ? record.versions.map(formatVersionId) : [],
   );
   if (event?.kind !== "message" || event.message.kind !== "store") return stored;
   const { state } = move.who;
   const held = listHeld(state, event.message.key);
   return event.message.versions
     .filter((each) => accountsFor(held, each, state.setup.config))
-    .map(nameOf);
+    .map(formatVersionId);
 }
 
 /** Two hints for the same machine would merge into one copy when they are handed off. */
 function checkStandIns(step: Step): string | undefined {
   const { state } = step.by(node)!.who;
   const write =
-    state.failed.size === 0 ? undefined : begunIn(step) && state.coordinated.get(state.calls);
+    state.failed.size === 0
+      ? undefined
+      : findCreatedVersion(step) && state.coordinated.get(state.calls);
   if (write === undefined) return undefined;
   // A coordinator that is not a replica keeps an extra copy.
   const homes = write.asked

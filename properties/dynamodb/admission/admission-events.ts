@@ -1,7 +1,7 @@
 /**
- * What passes a storage node, seen from outside: the requests that it hands to replicas, the answers
- * that it passes back, the requests that it refuses for a partition's sake. Nothing is taken from
- * its own books.
+ * Derives admission events from a storage node's messages: requests forwarded to replicas,
+ * responses returned, and requests throttled by a partition limit. The node's own accounting is not
+ * used.
  */
 
 import type { Throttle } from "../../../sim/client/operation.ts";
@@ -12,51 +12,58 @@ import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
 import type { NodeState } from "../../../sim/systems/dynamodb/storage-node/node-state.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { RoleView, Step, World } from "../../property.ts";
-import { askedBy, unitsAfter, unitsBefore } from "../rules/request-price.ts";
+import {
+  computeChargedUnits,
+  estimateRequestUnits,
+  getRequestDemand,
+} from "../rules/request-price.ts";
 
-export interface Request {
+export interface AdmissionRequest {
   readonly partition: string;
   readonly demand: Demand;
-  /** Units known before it runs. */
+  /** The estimated cost in units, known before the request runs. */
   readonly estimate: number;
 }
 
 export type AdmissionEvent =
   | { readonly kind: "started" }
-  | { readonly kind: "admitted"; readonly of: Request }
-  /** It cost `units`; 0: it never ran. */
-  | { readonly kind: "answered"; readonly of: Request; readonly units: number }
-  | { readonly kind: "refused"; readonly of: Request; readonly throttle: Throttle };
+  | { readonly kind: "admitted"; readonly of: AdmissionRequest }
+  /** The request consumed `units`, or 0 if it never ran. */
+  | { readonly kind: "answered"; readonly of: AdmissionRequest; readonly units: number }
+  | { readonly kind: "refused"; readonly of: AdmissionRequest; readonly throttle: Throttle };
 
-export interface Passed {
+export interface NodeAdmissions {
   readonly node: RoleView<NodeState, unknown>;
   readonly config: Config;
   readonly passages: readonly AdmissionEvent[];
 }
 
-type Follow = (step: Step) => Passed | undefined;
+type AdmissionTracker = (step: Step) => NodeAdmissions | undefined;
 
-/** One a run: what passes the nodes is the same for everybody who asks. */
-const followed = new WeakMap<World, Follow>();
+/** One tracker per run, shared by all invariants. */
+const trackers = new WeakMap<World, AdmissionTracker>();
 
-/** Follows all nodes; to be asked at every step of one. Undefined: no storage node moved. */
-export function followNodes(world: World): Follow {
-  const known = followed.get(world) ?? once(followAnew());
-  followed.set(world, known);
-  return known;
+/**
+ * Returns a tracker that must be called for every step of a storage node. It returns undefined for
+ * steps of other roles.
+ */
+export function getAdmissionTracker(world: World): AdmissionTracker {
+  const tracker = trackers.get(world) ?? memoizePerStep(createAdmissionTracker());
+  trackers.set(world, tracker);
+  return tracker;
 }
 
-/** Asked again at the same step, it says the same. */
-function once(follow: Follow): Follow {
-  let last: { readonly number: number; readonly passed: Passed | undefined } | undefined;
+/** Caches the result, so that repeated calls for the same step return the same events. */
+function memoizePerStep(track: AdmissionTracker): AdmissionTracker {
+  let last: { readonly number: number; readonly passed: NodeAdmissions | undefined } | undefined;
   return (step) => {
-    if (last?.number !== step.number) last = { number: step.number, passed: follow(step) };
+    if (last?.number !== step.number) last = { number: step.number, passed: track(step) };
     return last.passed;
   };
 }
 
-function followAnew(): Follow {
-  const running = new Map<string, Map<number, Request>>();
+function createAdmissionTracker(): AdmissionTracker {
+  const running = new Map<string, Map<number, AdmissionRequest>>();
   return (step) => {
     const move = step.by(storageNode);
     if (move === undefined) return undefined;
@@ -66,52 +73,52 @@ function followAnew(): Follow {
       running.set(who.address, new Map());
       return { node: who, config, passages: [{ kind: "started" }] };
     }
-    const own = running.get(who.address) ?? new Map<number, Request>();
-    running.set(who.address, own);
-    const asked = event.kind === "message" ? forwarded(event.message) : undefined;
+    const inFlight = running.get(who.address) ?? new Map<number, AdmissionRequest>();
+    running.set(who.address, inFlight);
+    const incoming = event.kind === "message" ? getForwardedRequest(event.message) : undefined;
     const passages: AdmissionEvent[] = [];
     for (const effect of effects) {
-      const passage = admissionEventOf(effect, own, asked);
-      if (passage !== undefined) passages.push(passage);
+      const admission = toAdmissionEvent(effect, inFlight, incoming);
+      if (admission !== undefined) passages.push(admission);
     }
     return { node: who, config, passages };
   };
 }
 
-function forwarded(message: DynamoMessage): Request | undefined {
+function getForwardedRequest(message: DynamoMessage): AdmissionRequest | undefined {
   if (message.kind !== "forward") return undefined;
-  const demand = askedBy(message.request);
-  return { partition: message.partition ?? "", demand, estimate: unitsBefore(demand) };
+  const demand = getRequestDemand(message.request);
+  return { partition: message.partition ?? "", demand, estimate: estimateRequestUnits(demand) };
 }
 
-/** `asked`: what the router has just asked for, if that is what the node moved on. */
-function admissionEventOf(
+/** `incoming` is the request that a router has just forwarded, if that triggered this step. */
+function toAdmissionEvent(
   effect: Effect<DynamoMessage, unknown>,
-  running: Map<number, Request>,
-  asked: Request | undefined,
+  running: Map<number, AdmissionRequest>,
+  incoming: AdmissionRequest | undefined,
 ): AdmissionEvent | undefined {
   if (effect.kind !== "send") return undefined;
   const { message } = effect;
-  if (message.kind === "forward" && asked !== undefined) {
-    running.set(message.request.request, asked);
-    return { kind: "admitted", of: asked };
+  if (message.kind === "forward" && incoming !== undefined) {
+    running.set(message.request.request, incoming);
+    return { kind: "admitted", of: incoming };
   }
-  if (!isAnswer(message)) return undefined;
-  if (asked !== undefined && message.kind === "rejected" && message.throttle !== undefined) {
-    return { kind: "refused", of: asked, throttle: message.throttle };
+  if (!isReplicaResponse(message)) return undefined;
+  if (incoming !== undefined && message.kind === "rejected" && message.throttle !== undefined) {
+    return { kind: "refused", of: incoming, throttle: message.throttle };
   }
   const of = running.get(message.request);
   running.delete(message.request);
   if (of === undefined) return undefined;
-  return { kind: "answered", of, units: unitsAfter(message, of.estimate) };
+  return { kind: "answered", of, units: computeChargedUnits(message, of.estimate) };
 }
 
-type Answer = Extract<
+type ReplicaResponse = Extract<
   DynamoMessage,
   { readonly kind: "done" | "rejected" | "failed" | "not-leader" | "wrong-partition" }
 >;
 
-const isAnswer = (message: DynamoMessage): message is Answer =>
+const isReplicaResponse = (message: DynamoMessage): message is ReplicaResponse =>
   message.kind === "done" ||
   message.kind === "rejected" ||
   message.kind === "failed" ||

@@ -1,9 +1,15 @@
-/** Steps of storage nodes, routers and servers, made by hand from the pure functions of admission. */
+/**
+ * Builds steps of storage nodes, routers and admission servers directly from the pure admission
+ * functions.
+ */
 
 import type { PlainRequest, RequestId, Response } from "../../../sim/client/operation.ts";
 import type { Address, AnyRole, Effect, Event } from "../../../sim/kernel/role.ts";
 import type { LocalTime, SimTime } from "../../../sim/kernel/time.ts";
-import { costOf, demandOf } from "../../../sim/systems/dynamodb/admission/demand.ts";
+import {
+  computeActualUnits,
+  computeDemand,
+} from "../../../sim/systems/dynamodb/admission/demand.ts";
 import {
   type GlobalAdmissionState,
   globalAdmissionControl,
@@ -77,8 +83,8 @@ export function stageOf(
   };
 }
 
-/** Shows the watcher a step; keeps the first thing that it finds wrong. */
-export function show(
+/** Passes a step to the watcher and keeps the first violation that it reports. */
+export function observeStep(
   stage: Stage,
   role: AnyRole,
   event: Event<DynamoMessage, never> | undefined,
@@ -87,7 +93,7 @@ export function show(
 ): void {
   const { config, admission, world } = stage;
   const { tables } = admission;
-  const state = { setup: { config, tables, routes: routesOf(tables) } };
+  const state = { setup: { config, tables, routes: createRoutes(tables) } };
   const who = { address: node, state, clock: world.now, starts };
   const move = { who, event, effects };
   stage.steps += 1;
@@ -96,8 +102,8 @@ export function show(
   stage.wrong ??= stage.watcher.after(step as unknown as Step);
 }
 
-/** As many as the tables have partitions. */
-const routesOf = (tables: ReadonlyMap<string, TableSpec>): ReadonlyMap<string, object> =>
+/** Creates one route per partition of each table. */
+const createRoutes = (tables: ReadonlyMap<string, TableSpec>): ReadonlyMap<string, object> =>
   new Map(
     [...tables.values()].flatMap(({ name: table, partitions = 1 }) =>
       Array.from({ length: partitions }, (_, index) => [`${table}.${index}`, { table }] as const),
@@ -126,24 +132,27 @@ function requestOf({ kind }: Asked, number: number): PlainRequest {
   return { ...about, kind: "put", value: 1, bytes: 100, condition: undefined };
 }
 
-/** A request reaches the node at `at` µs and, if it is admitted, is answered at once; true: it was. */
-export function pass(stage: Stage, asked: Asked, at: number, units?: number): boolean {
+/**
+ * Delivers a request to the node at `at` µs and responds immediately if it is admitted. Returns
+ * whether it was admitted.
+ */
+export function sendToNode(stage: Stage, asked: Asked, at: number, units?: number): boolean {
   const { admission, world } = stage;
   stage.request += 1;
   world.now = at as SimTime;
   const request = requestOf(asked, stage.request);
   const { partition = "p" } = asked;
-  const demand = { ...demandOf(request), partition };
+  const demand = { ...computeDemand(request), partition };
   const throttle = admit(admission, demand, at as LocalTime);
   const event = messageAt(at, { kind: "forward", turn: stage.request, partition, request });
   if (throttle !== undefined) {
     const { request: id } = request;
     const refusal: Response = { kind: "rejected", request: id, reason: "throttled", throttle };
-    show(stage, storageNode, event, [send("router", refusal)]);
+    observeStep(stage, storageNode, event, [send("router", refusal)]);
     return false;
   }
   const handed: DynamoMessage = { kind: "forward", turn: stage.request, request };
-  show(stage, storageNode, event, [send(`${partition}@node`, handed)]);
+  observeStep(stage, storageNode, event, [send(`${partition}@node`, handed)]);
   const cost = units ?? (asked.kind === "eventual" ? 0.5 : 1);
   const done: Response = {
     kind: "done",
@@ -152,13 +161,13 @@ export function pass(stage: Stage, asked: Asked, at: number, units?: number): bo
     version: 1,
     units: cost,
   };
-  settle(admission, demand, costOf(done, demand), at as LocalTime);
-  show(stage, storageNode, messageAt(at, done), [send("router", done)]);
+  settle(admission, demand, computeActualUnits(done, demand), at as LocalTime);
+  observeStep(stage, storageNode, messageAt(at, done), [send("router", done)]);
   return true;
 }
 
-/** The same through a router and its tokens. */
-export function passRouter(stage: Stage, index: number, asked: Asked, at: number): boolean {
+/** Like `sendToNode`, but the request goes through a router and its token bucket. */
+export function sendThroughRouter(stage: Stage, index: number, asked: Asked, at: number): boolean {
   const router = stage.routers[index]!;
   const now = at as LocalTime;
   stage.world.now = at as SimTime;
@@ -171,16 +180,16 @@ export function passRouter(stage: Stage, index: number, asked: Asked, at: number
       onAskTokens(stage.server, address(`router-${index}`), message, now, effects);
     },
   };
-  const demand = demandOf(requestOf(asked, 0));
+  const demand = computeDemand(requestOf(asked, 0));
   const throttle = admitAtRouter(router, demand, now, effects);
-  show(stage, requestRouter, messageAt(at, requestOf(asked, 0)), marks);
-  return throttle === undefined && pass(stage, asked, at);
+  observeStep(stage, requestRouter, messageAt(at, requestOf(asked, 0)), marks);
+  return throttle === undefined && sendToNode(stage, asked, at);
 }
 
-/** The server of global admission control starts again. */
+/** Restarts the global admission control server. */
 export function restartServer(stage: Stage, at: number): void {
   const { setup } = stage.server;
   const since = at as LocalTime;
   stage.server = { setup, restarted: true, since, tables: new Map(), rates: new Map() };
-  show(stage, globalAdmissionControl, undefined, [], 2);
+  observeStep(stage, globalAdmissionControl, undefined, [], 2);
 }

@@ -5,7 +5,13 @@ import { burstsHaveRoom } from "../invariants/bursts-have-room.ts";
 import { partitionsWithinLimits } from "../invariants/partitions-within-limits.ts";
 import { throttledOnlyAtTheLimit } from "../invariants/throttled-only-at-the-limit.ts";
 import { tokensWithinCapacity } from "../invariants/tokens-within-capacity.ts";
-import { pass, passRouter, restartServer, type Stage, stageOf } from "./admission.test-helper.ts";
+import {
+  restartServer,
+  type Stage,
+  sendThroughRouter,
+  sendToNode,
+  stageOf,
+} from "./admission.test-helper.ts";
 
 const table = (read: number, write: number, partitions = 1): TableSpec => ({
   name: "t",
@@ -15,12 +21,12 @@ const table = (read: number, write: number, partitions = 1): TableSpec => ({
 
 const second = 1_000_000;
 
-/** Requests of each of three routers at so many a second. */
+/** Sends requests from each of three routers at `perSecond`. */
 function load(stage: Stage, perSecond: number, [from, until]: readonly [number, number]): void {
   const gap = second / perSecond;
   for (let at = from * second; at < until * second; at += gap) {
     for (let router = 0; router < 3; router += 1) {
-      passRouter(stage, router, { kind: "write" }, Math.round(at));
+      sendThroughRouter(stage, router, { kind: "write" }, Math.round(at));
     }
   }
 }
@@ -33,7 +39,7 @@ function overloaded(bugs: readonly AdmissionBug[]): Stage {
   return stage;
 }
 
-test("an overloaded table stays within its capacity, through a restart of its server too", (t) => {
+test("an overloaded table stays within its capacity, even when the admission server restarts", (t) => {
   const stage = overloaded([]);
   t.is(stage.wrong, undefined);
   t.true(stage.watcher.checked > 6_000);
@@ -41,12 +47,12 @@ test("an overloaded table stays within its capacity, through a restart of its se
 
 const tokenBugs = ["spent-tokens-given-back", "gac-ignores-other-routers"] as const;
 for (const bug of tokenBugs) {
-  test(`${bug} is seen by tokens-within-capacity`, (t) => {
+  test(`${bug} is caught by tokens-within-capacity`, (t) => {
     t.regex(overloaded([bug]).wrong ?? "", /^writes of t are \d+ units over 100 a second/);
   });
 }
 
-test("bucket-full-after-restart is seen by tokens-within-capacity", (t) => {
+test("bucket-full-after-restart is caught by tokens-within-capacity", (t) => {
   const bugs = ["bucket-full-after-restart"] as const;
   const stage = stageOf(tokensWithinCapacity, table(0, 100), { burstSeconds: 60, bugs });
   load(stage, 100, [0, 20]);
@@ -55,40 +61,40 @@ test("bucket-full-after-restart is seen by tokens-within-capacity", (t) => {
   t.regex(stage.wrong ?? "", /units over 100 a second/);
 });
 
-/** Strong reads of `units` at `perSecond` for 3 s. */
+/** Sends strongly consistent reads that cost `units` each, at `perSecond`, for 3 s. */
 function reads(stage: Stage, perSecond: number, units: number): number {
   let admitted = 0;
   for (let index = 0; index < perSecond * 3; index += 1) {
     const at = Math.round((index * second) / perSecond);
-    if (pass(stage, { kind: "strong" }, at, units)) admitted += 1;
+    if (sendToNode(stage, { kind: "strong" }, at, units)) admitted += 1;
   }
   return admitted;
 }
 
-test("a partition stays within its limit when reads turn out larger than they were taken for", (t) => {
+test("a partition stays within its limit when reads cost more than estimated", (t) => {
   const stage = stageOf(partitionsWithinLimits, table(9_000, 3_000));
   t.true(reads(stage, 500, 25) < 500);
   t.is(stage.wrong, undefined);
 });
 
-test("debt-forgotten is seen by partitions-within-limits", (t) => {
+test("debt-forgotten is caught by partitions-within-limits", (t) => {
   const bugs = ["debt-forgotten"] as const;
   const stage = stageOf(partitionsWithinLimits, table(9_000, 3_000), { bugs });
   reads(stage, 500, 25);
   t.regex(stage.wrong ?? "", /^node admitted a strong-read of 1 to p, which had -/);
 });
 
-test("eventual reads of one replica are held to their own price", (t) => {
+test("eventually consistent reads have their own limit per replica", (t) => {
   const stage = stageOf(partitionsWithinLimits, table(9_000, 3_000));
   let admitted = 0;
   for (let index = 0; index < 20_000; index += 1) {
-    if (pass(stage, { kind: "eventual" }, index * 100)) admitted += 1;
+    if (sendToNode(stage, { kind: "eventual" }, index * 100)) admitted += 1;
   }
   t.is(stage.wrong, undefined);
   t.true(admitted >= 5_995 && admitted <= 6_000, `${admitted} in 2 s: 2,000 at hand, 4,000 more`);
 });
 
-test("what a partition refuses, it refuses at its limit", (t) => {
+test("a partition throttles only at its limit", (t) => {
   const stage = stageOf(throttledOnlyAtTheLimit, table(9_000, 3_000));
   t.is(reads(stage, 1_500, 1), 4_500);
   t.is(stage.watcher.checked, 0);
@@ -97,30 +103,33 @@ test("what a partition refuses, it refuses at its limit", (t) => {
   t.is(stage.wrong, undefined);
 });
 
-test("reads-charged-to-writes is seen by throttled-only-at-the-limit", (t) => {
+test("reads-charged-to-writes is caught by throttled-only-at-the-limit", (t) => {
   const bugs = ["reads-charged-to-writes"] as const;
   const stage = stageOf(throttledOnlyAtTheLimit, table(9_000, 3_000), { bugs });
   reads(stage, 1_500, 1);
   t.regex(stage.wrong ?? "", /^node refused a strong-read of 1 to p, which had [1-9]/);
 });
 
-/** Two partitions rest for 10 s, then both get 300 writes a second on a node that has 150. */
+/**
+ * Two partitions are idle for 10 s. Then each receives 300 writes per second on a node that can
+ * serve 150.
+ */
 function bursts(bugs: readonly AdmissionBug[]): Stage {
   const changes = { admission: "static", nodeBuckets: true, nodeWriteCapacity: 150, bugs } as const;
   const stage = stageOf(burstsHaveRoom, table(0, 100, 2), changes);
   for (let index = 0; index < 300 * 5; index += 1) {
     const at = Math.round(10 * second + (index * second) / 300);
-    for (const partition of ["p", "q"]) pass(stage, { kind: "write", partition }, at);
+    for (const partition of ["p", "q"]) sendToNode(stage, { kind: "write", partition }, at);
   }
   return stage;
 }
 
-test("partitions burst as far as their node has room", (t) => {
+test("partitions burst only while their node has spare capacity", (t) => {
   const stage = bursts([]);
   t.is(stage.wrong, undefined);
   t.true(stage.watcher.checked >= 150 * 5 && stage.watcher.checked <= 150 * 6 + 50);
 });
 
-test("burst-without-node-check is seen by bursts-have-room", (t) => {
+test("burst-without-node-check is caught by bursts-have-room", (t) => {
   t.regex(bursts(["burst-without-node-check"]).wrong ?? "", /^node let [pq] go beyond its writes/);
 });

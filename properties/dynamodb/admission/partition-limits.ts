@@ -1,89 +1,104 @@
-/** Reference buckets of every partition on every storage node, kept from what passes the nodes. */
+/**
+ * Maintains a reference token bucket for every partition on every storage node, from the nodes'
+ * admission events.
+ */
 
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { Step, World } from "../../property.ts";
-import { sideOf } from "../rules/request-price.ts";
-import { type AdmissionEvent, followNodes, type Passed, type Request } from "./admission-events.ts";
-import { advance, type ReferenceBucket, referenceBucket } from "./reference-bucket.ts";
+import { getCapacityDirection } from "../rules/request-price.ts";
+import {
+  type AdmissionEvent,
+  type AdmissionRequest,
+  getAdmissionTracker,
+  type NodeAdmissions,
+} from "./admission-events.ts";
+import {
+  createReferenceBucket,
+  type ReferenceBucket,
+  refillReferenceBucket,
+} from "./reference-bucket.ts";
 
-/** A request that a node admits or refuses, with the bucket as it was just before. */
-export interface Judged {
+/**
+ * A request that a node admitted or throttled, with the bucket's state just before the decision.
+ */
+export interface AdmissionDecision {
   readonly node: string;
   readonly passage: Extract<AdmissionEvent, { readonly kind: "admitted" | "refused" }>;
   readonly bucket: ReferenceBucket;
-  /** Tokens that it takes. */
+  /** The number of tokens that the request needs. */
   readonly tokens: number;
 }
 
 /**
- * Shows each request that a node lets through or refuses to `judge`, and keeps the books. Time is the
- * node's own clock: a limit is kept by the clock of the machine that keeps it.
+ * Calls `check` for each request that a node admits or throttles, and updates the reference
+ * buckets. It uses each node's local clock, because that is the clock by which the node enforces
+ * the limit.
  */
 export function watchPartitions(
   world: World,
-  judge: (judged: Judged, config: Config) => string | undefined,
+  check: (decision: AdmissionDecision, config: Config) => string | undefined,
 ): (step: Step) => string | undefined {
-  const follow = followNodes(world);
+  const track = getAdmissionTracker(world);
   const buckets = new Map<string, Map<string, ReferenceBucket>>();
   return (step) => {
-    const passed = follow(step);
-    if (passed === undefined || passed.config.admission === "none") return undefined;
-    const { address } = passed.node;
-    let own = buckets.get(address);
-    if (own === undefined) {
-      own = new Map();
-      buckets.set(address, own);
+    const admissions = track(step);
+    if (admissions === undefined || admissions.config.admission === "none") return undefined;
+    const { address } = admissions.node;
+    let nodeBuckets = buckets.get(address);
+    if (nodeBuckets === undefined) {
+      nodeBuckets = new Map();
+      buckets.set(address, nodeBuckets);
     }
-    for (const passage of passed.passages) {
-      const wrong = account(passage, passed, own, judge);
-      if (wrong !== undefined) return `${address} ${wrong}`;
+    for (const event of admissions.passages) {
+      const error = applyEvent(event, admissions, nodeBuckets, check);
+      if (error !== undefined) return `${address} ${error}`;
     }
     return undefined;
   };
 }
 
-function account(
-  passage: AdmissionEvent,
-  { node, config }: Passed,
-  own: Map<string, ReferenceBucket>,
-  judge: (judged: Judged, config: Config) => string | undefined,
+function applyEvent(
+  event: AdmissionEvent,
+  { node, config }: NodeAdmissions,
+  nodeBuckets: Map<string, ReferenceBucket>,
+  check: (decision: AdmissionDecision, config: Config) => string | undefined,
 ): string | undefined {
-  // A node that starts anew knows of nothing that it served before.
-  if (passage.kind === "started") {
-    own.clear();
+  // A restarted node does not remember what it served before.
+  if (event.kind === "started") {
+    nodeBuckets.clear();
     return undefined;
   }
-  const bucket = bucketOf(own, passage.of, node.clock, config);
-  advance(bucket, node.clock);
-  const tokens = tokensFor(passage.of, passage.of.estimate, config);
-  if (passage.kind === "answered") {
-    bucket.level -= tokensFor(passage.of, passage.units, config) - tokens;
+  const bucket = getBucket(nodeBuckets, event.of, node.clock, config);
+  refillReferenceBucket(bucket, node.clock);
+  const tokens = computeTokens(event.of, event.of.estimate, config);
+  if (event.kind === "answered") {
+    bucket.level -= computeTokens(event.of, event.units, config) - tokens;
     return undefined;
   }
-  const wrong = judge({ node: node.address, passage, bucket, tokens }, config);
-  if (passage.kind === "admitted") bucket.level -= tokens;
-  return wrong;
+  const error = check({ node: node.address, passage: event, bucket, tokens }, config);
+  if (event.kind === "admitted") bucket.level -= tokens;
+  return error;
 }
 
-function bucketOf(
-  own: Map<string, ReferenceBucket>,
-  { partition, demand }: Request,
+function getBucket(
+  nodeBuckets: Map<string, ReferenceBucket>,
+  { partition, demand }: AdmissionRequest,
   at: number,
   { partitionReadLimit, partitionWriteLimit }: Config,
 ): ReferenceBucket {
-  const direction = sideOf(demand);
+  const direction = getCapacityDirection(demand);
   const name = `${direction} ${partition}`;
-  let bucket = own.get(name);
+  let bucket = nodeBuckets.get(name);
   if (bucket === undefined) {
     const rate = direction === "read" ? partitionReadLimit : partitionWriteLimit;
-    bucket = referenceBucket({ rate, capacity: rate, level: rate }, at);
-    own.set(name, bucket);
+    bucket = createReferenceBucket({ rate, capacity: rate, level: rate }, at);
+    nodeBuckets.set(name, bucket);
   }
   return bucket;
 }
 
-const tokensFor = (
-  { demand: { kind } }: Request,
+const computeTokens = (
+  { demand: { kind } }: AdmissionRequest,
   units: number,
   { partitionReadLimit, eventualReadsPerReplica }: Config,
 ): number =>

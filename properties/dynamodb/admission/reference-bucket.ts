@@ -1,36 +1,39 @@
 /**
- * The observers' own account of a limit: what may still be served, worked out from what was. Kept
- * apart from the buckets under test, so that a mistake in those does not hide itself.
+ * The checker's own token bucket, computed from the requests served. It shares no code with the
+ * buckets under test, so it cannot mask their bugs.
  */
 
 export interface ReferenceBucket {
-  /** Units a second. */
+  /** Units per second. */
   rate: number;
   capacity: number;
   level: number;
-  /** µs, on whatever clock the limit is kept. */
+  /** The time of the last update, in µs on the clock that enforces the limit. */
   at: number;
 }
 
-export const referenceBucket = (
+export const createReferenceBucket = (
   { rate, capacity, level }: { rate: number; capacity: number; level: number },
   at: number,
 ): ReferenceBucket => ({ rate, capacity, level, at });
 
-/** Lets in what has flowed since; a clock set back brings nothing. */
-export function advance(bucket: ReferenceBucket, at: number): void {
+/** Adds the tokens accrued since the last update. A backward clock step adds none. */
+export function refillReferenceBucket(bucket: ReferenceBucket, at: number): void {
   const elapsed = Math.max(0, at - bucket.at);
   bucket.level = Math.min(bucket.capacity, bucket.level + (bucket.rate * elapsed) / 1_000_000);
   bucket.at = at;
 }
 
-/** Whether a request of so many units may pass: they are there, or the bucket is full. */
-export const mayPass = ({ level, capacity }: ReferenceBucket, units: number): boolean =>
-  level >= units - grain || level >= capacity - grain;
+/** Whether a request for `units` may be admitted: the bucket has enough tokens or is full. */
+export const mayAdmit = ({ level, capacity }: ReferenceBucket, units: number): boolean =>
+  level >= units - tolerance || level >= capacity - tolerance;
 
-/** Whether a request was refused that should have passed, rounding aside. */
-export const mustPass = ({ level }: ReferenceBucket, units: number): boolean =>
-  level >= units + grain;
+/** Whether the bucket has enough tokens that throttling cannot be explained by rounding. */
+export const mustAdmit = ({ level }: ReferenceBucket, units: number): boolean =>
+  level >= units + tolerance;
 
-/** Buckets count in millionths and start filling at whole µs; sums of fractions are not exact. */
-const grain = 0.1;
+/**
+ * Allows for rounding: the buckets under test count in millionths and refill from whole
+ * microseconds.
+ */
+const tolerance = 0.1;

@@ -1,49 +1,55 @@
-/** What tables have bought or, on demand, would have to buy. */
+/**
+ * Computes the capacity that tables have provisioned or, for on-demand tables, would need to
+ * provision.
+ */
 
 import type { RatesChanged } from "../../../sim/systems/dynamodb/admission/messages.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
-import type { BoughtCapacity } from "../../bills.ts";
+import type { BilledCapacity } from "../../bills.ts";
+import { listBilledReplicas } from "./billed-replicas.ts";
 import type { Consumption, Tables } from "./consumption.ts";
-import { paidCopies } from "./paid-copies.ts";
 
-/** What auto scaling aims at unless told otherwise: so many percent of what is bought are used. */
-const target = 70;
+/** The default target utilization of auto scaling, in percent. */
+const targetUtilization = 70;
 
-/** The least that a table or an index can buy. */
-const least = 1;
+/** The minimum provisioned capacity of a table or index. */
+const minCapacity = 1;
 
-/** What a table was changed to, and when, in µs from the start. */
-export interface Changed extends Pick<RatesChanged, "table" | "rates"> {
+/** A change to a table's capacity, with its time in µs from the start of the run. */
+export interface CapacityChange extends Pick<RatesChanged, "table" | "rates"> {
   readonly at: number;
 }
 
-interface Course {
-  /** In the order of time. */
-  readonly changes: readonly Changed[];
-  /** µs of the load. */
+interface CapacityHistory {
+  /** In chronological order. */
+  readonly changes: readonly CapacityChange[];
+  /** The duration of the workload, in µs. */
   readonly length: number;
 }
 
-const unchanged: Course = { changes: [], length: 0 };
+const noChanges: CapacityHistory = { changes: [], length: 0 };
 
-/** Units a second, the mean over the load where auto scaling or anybody else changed them. */
-export function capacityOf(
+/**
+ * Returns the capacity in units per second. If it changed during the workload, such as by auto
+ * scaling, the result is the time-weighted mean.
+ */
+export function computeBilledCapacity(
   tables: Tables,
   busiest: Consumption["busiest"],
-  course: Course = unchanged,
-): BoughtCapacity {
+  history: CapacityHistory = noChanges,
+): BilledCapacity {
   const sum = { read: 0, write: 0 };
   const modes = new Set<TableSpec["capacity"]["mode"]>();
   for (const table of tables.values()) {
     const { capacity } = table;
     modes.add(capacity.mode);
-    for (const copy of copiesIn(tables, table)) {
-      const needed = neededFor(busiest.get(copy));
-      const { read, write } = meanOf(
+    for (const copy of listReplicaNames(tables, table)) {
+      const needed = computeNeededCapacity(busiest.get(copy));
+      const { read, write } = computeMeanCapacity(
         capacity.mode === "provisioned" ? capacity : needed,
         needed,
         table.name,
-        course,
+        history,
       );
       sum.read += read;
       sum.write += write;
@@ -58,13 +64,21 @@ interface Rates {
   readonly write: number;
 }
 
-/** While the table is on demand, what it would need. */
-function meanOf(first: Rates, needed: Rates, table: string, { changes, length }: Course): Rates {
-  const own = changes.filter((change) => change.table === table && change.at < length);
-  if (own.length === 0) return first;
+/**
+ * Computes the time-weighted mean capacity. `needed` is used for periods in which the table is
+ * on-demand.
+ */
+function computeMeanCapacity(
+  first: Rates,
+  needed: Rates,
+  table: string,
+  { changes, length }: CapacityHistory,
+): Rates {
+  const tableChanges = changes.filter((change) => change.table === table && change.at < length);
+  if (tableChanges.length === 0) return first;
   const parts = [
     { at: 0, rates: first },
-    ...own.map(({ at, rates }) => ({ at, rates: rates.onDemand ? needed : rates })),
+    ...tableChanges.map(({ at, rates }) => ({ at, rates: rates.onDemand ? needed : rates })),
   ];
   const sum = { read: 0, write: 0 };
   for (const [index, { at, rates }] of parts.entries()) {
@@ -75,14 +89,18 @@ function meanOf(first: Rates, needed: Rates, table: string, { changes, length }:
   return sum;
 }
 
-/** Indexes of a table with several copies are wherever it is. */
-function copiesIn(tables: Tables, { name }: TableSpec): readonly string[] {
+/**
+ * Lists the billed replicas of a table or index. The indexes of a multi-Region table exist in all
+ * of its Regions.
+ */
+function listReplicaNames(tables: Tables, { name }: TableSpec): readonly string[] {
   const table = tables.get(name.split("/")[0]!);
-  if (table === undefined || table.name === name) return paidCopies(tables.get(name)!);
-  return paidCopies(table).map((copy) => copy.replace(table.name, name));
+  if (table === undefined || table.name === name) return listBilledReplicas(tables.get(name)!);
+  return listBilledReplicas(table).map((copy) => copy.replace(table.name, name));
 }
 
-function neededFor({ read, write } = { read: 0, write: 0 }) {
-  const units = (used: number): number => Math.max(least, Math.ceil((used * 100) / target));
+function computeNeededCapacity({ read, write } = { read: 0, write: 0 }) {
+  const units = (used: number): number =>
+    Math.max(minCapacity, Math.ceil((used * 100) / targetUtilization));
   return { read: units(read), write: units(write) };
 }

@@ -1,16 +1,19 @@
-/** Capacity units of a run by what they were spent on, and by the table or index that has to have them. */
+/**
+ * Breaks down a run's consumed capacity by usage category, and by the table or index that must
+ * provide it.
+ */
 
-import { type Operation, paysForWrites } from "../../../sim/client/history.ts";
-import { regionalTable } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
+import { consumesWriteUnits, type Operation } from "../../../sim/client/history.ts";
+import { formatRegionalTableName } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
 import {
   indexTable,
   isGlobal,
   soleTable,
   type TableSpec,
 } from "../../../sim/systems/dynamodb/tables.ts";
-import type { Purpose, UsedUnits } from "../../bills.ts";
+import type { UsageCategory, UsedUnits } from "../../bills.ts";
 import { billedUnits } from "../../metrics/cost-measures.ts";
-import { paidCopies } from "./paid-copies.ts";
+import { listBilledReplicas } from "./billed-replicas.ts";
 
 export type Tables = ReadonlyMap<string, TableSpec>;
 
@@ -21,11 +24,14 @@ interface Rates {
 
 export interface Consumption {
   readonly units: readonly UsedUnits[];
-  /** Units a second in the busiest minute, by table or index; a copy in another Region is one of its own. */
+  /**
+   * Units per second in the busiest minute, by table or index. Each Region's replica has its own
+   * entry.
+   */
   readonly busiest: ReadonlyMap<string, Rates>;
 }
 
-const purposes: readonly (readonly [what: Purpose, kind: "read" | "write"])[] = [
+const categories: readonly (readonly [what: UsageCategory, kind: "read" | "write"])[] = [
   ["writes", "write"],
   ["reads", "read"],
   ["transactions, writes", "write"],
@@ -37,29 +43,30 @@ const purposes: readonly (readonly [what: Purpose, kind: "read" | "write"])[] = 
 const minute = 60_000_000;
 
 /**
- * @param length µs of the load: a shorter one than a minute is its own busiest
- * @param fed units that each global index was seen to take, by its table's name and its own
+ * @param length the duration of the workload in µs; a workload shorter than a minute counts as its
+ * own busiest minute
+ * @param gsiUnits the units that each GSI was observed to consume, keyed by table and index name
  */
-export function consumptionOf(
+export function computeConsumption(
   operations: readonly Operation[],
   tables: Tables,
   length: number,
-  fed: ReadonlyMap<string, number> = new Map(),
+  gsiUnits: ReadonlyMap<string, number> = new Map(),
 ): Consumption {
-  const spent = new Map<Purpose, Map<string, number>>();
+  const spent = new Map<UsageCategory, Map<string, number>>();
   const minutes = new Map<string, Map<number, { read: number; write: number }>>();
   for (const operation of operations) {
     const { read, write } = billedUnits(operation);
     if (read + write === 0) continue;
-    for (const [what, units, of] of purposesOf(operation, tables, fed)) {
+    for (const [what, units, of] of splitByCategory(operation, tables, gsiUnits)) {
       const sums = spent.get(what) ?? new Map<string, number>();
       spent.set(what, sums);
       sums.set(of, (sums.get(of) ?? 0) + units);
     }
     const number = Math.floor(operation.invoked / minute);
-    for (const [holder, kind, units] of holdersOf(operation, tables, fed)) {
-      const of = minutes.get(holder) ?? new Map<number, { read: number; write: number }>();
-      minutes.set(holder, of);
+    for (const [resource, kind, units] of splitByResource(operation, tables, gsiUnits)) {
+      const of = minutes.get(resource) ?? new Map<number, { read: number; write: number }>();
+      minutes.set(resource, of);
       const sum = of.get(number) ?? { read: 0, write: 0 };
       of.set(number, sum);
       sum[kind] += units;
@@ -67,10 +74,10 @@ export function consumptionOf(
   }
   const seconds = Math.min(length, minute) / 1_000_000;
   const busiest = [...minutes].map(
-    ([holder, of]) => [holder, most([...of.values()], seconds)] as const,
+    ([resource, of]) => [resource, findPeakRates([...of.values()], seconds)] as const,
   );
   return {
-    units: purposes.flatMap(([what, kind]) =>
+    units: categories.flatMap(([what, kind]) =>
       [...(spent.get(what) ?? [])].flatMap(([of, units]) =>
         units === 0 ? [] : [{ what, ...(of === "" ? {} : { of }), kind, units }],
       ),
@@ -79,87 +86,92 @@ export function consumptionOf(
   };
 }
 
-const most = (minutes: readonly Rates[], seconds: number): Rates => ({
+const findPeakRates = (minutes: readonly Rates[], seconds: number): Rates => ({
   read: minutes.reduce((top, { read }) => Math.max(top, read), 0) / seconds,
   write: minutes.reduce((top, { write }) => Math.max(top, write), 0) / seconds,
 });
 
-/** "" stands for the table. */
-type Spent = readonly [what: Purpose, units: number, index: string];
+/** An index of "" means the base table. */
+type CategoryCharge = readonly [what: UsageCategory, units: number, index: string];
 
-/** The same units as `billedUnits` has, taken apart. */
-function purposesOf(
+/** Splits the units that `billedUnits` reports into usage categories. */
+function splitByCategory(
   operation: Operation,
   tables: Tables,
-  fed: ReadonlyMap<string, number>,
-): readonly Spent[] {
+  gsiUnits: ReadonlyMap<string, number>,
+): readonly CategoryCharge[] {
   const { kind, units = 0, indexUnits = 0, localIndexUnits = 0, otherRegionUnits = 0 } = operation;
   const isTransaction = kind === "transact-write" || kind === "transact-get";
-  if (!paysForWrites(operation)) {
+  if (!consumesWriteUnits(operation)) {
     return [[isTransaction ? "transactions, reads" : "reads", units, operation.range?.index ?? ""]];
   }
-  const name = tableOf(operation);
+  const name = getTableName(operation);
   const locals = (tables.get(name)?.indexes ?? []).filter((index) => !isGlobal(index));
   return [
     [isTransaction ? "transactions, writes" : "writes", units - localIndexUnits, ""],
-    ...sharesOf(name, tables, fed).map(
-      ([index, share]): Spent => ["copies in indexes", indexUnits * share, index],
+    ...computeGsiShares(name, tables, gsiUnits).map(
+      ([index, share]): CategoryCharge => ["copies in indexes", indexUnits * share, index],
     ),
-    // Which of several took them is not told.
+    // A response does not say which of several LSIs consumed the units.
     ["copies in indexes", localIndexUnits, locals.length === 1 ? locals[0]!.name : "local indexes"],
     ["other Regions", otherRegionUnits, ""],
   ];
 }
 
-const tableOf = ({ item, parts }: Operation): string =>
+const getTableName = ({ item, parts }: Operation): string =>
   item?.table ?? parts?.[0]?.item.table ?? soleTable;
 
-/** Answers have the sum of all global indexes, which is spread over them as they were seen to take it. */
-function sharesOf(
+/**
+ * A response reports one total for all GSIs, so it is divided in proportion to their observed
+ * consumption.
+ */
+function computeGsiShares(
   name: string,
   tables: Tables,
-  fed: ReadonlyMap<string, number>,
+  gsiUnits: ReadonlyMap<string, number>,
 ): readonly (readonly [index: string, share: number])[] {
   const indexes = (tables.get(name)?.indexes ?? []).filter(isGlobal);
-  const units = indexes.map((index) => fed.get(indexTable(name, index.name)) ?? 0);
+  const units = indexes.map((index) => gsiUnits.get(indexTable(name, index.name)) ?? 0);
   const sum = units.reduce((total, each) => total + each, 0);
-  return indexes.map(({ name: index }, place) => [
+  return indexes.map(({ name: index }, position) => [
     index,
-    sum === 0 ? 1 / indexes.length : units[place]! / sum,
+    sum === 0 ? 1 / indexes.length : units[position]! / sum,
   ]);
 }
 
-type Held = readonly [holder: string, kind: "read" | "write", units: number];
+type ResourceCharge = readonly [holder: string, kind: "read" | "write", units: number];
 
-/** Whose capacity it took. */
-function holdersOf(
+/** Lists the tables, indexes and Regional replicas whose capacity the operation consumed. */
+function splitByResource(
   operation: Operation,
   tables: Tables,
-  fed: ReadonlyMap<string, number>,
-): readonly Held[] {
+  gsiUnits: ReadonlyMap<string, number>,
+): readonly ResourceCharge[] {
   const { range, units = 0, indexUnits = 0, otherRegionUnits = 0 } = operation;
-  const name = tableOf(operation);
+  const name = getTableName(operation);
   const table = tables.get(name);
   const indexes = (table?.indexes ?? [])
     .filter(isGlobal)
     .map((index) => indexTable(name, index.name));
-  if (!paysForWrites(operation)) {
-    const asked = indexTable(name, range?.index ?? "");
-    return [[indexes.includes(asked) ? asked : name, "read", units]];
+  if (!consumesWriteUnits(operation)) {
+    const queriedIndex = indexTable(name, range?.index ?? "");
+    return [[indexes.includes(queriedIndex) ? queriedIndex : name, "read", units]];
   }
-  const others = table === undefined ? [] : othersOf(table);
+  const others = table === undefined ? [] : listOtherReplicas(table);
   return [
     [name, "write", units],
-    ...sharesOf(name, tables, fed).map(
-      ([index, share]): Held => [indexTable(name, index), "write", indexUnits * share],
+    ...computeGsiShares(name, tables, gsiUnits).map(
+      ([index, share]): ResourceCharge => [indexTable(name, index), "write", indexUnits * share],
     ),
-    ...others.map((other): Held => [other, "write", otherRegionUnits / others.length]),
+    ...others.map((other): ResourceCharge => [other, "write", otherRegionUnits / others.length]),
   ];
 }
 
-function othersOf(table: TableSpec): readonly string[] {
+function listOtherReplicas(table: TableSpec): readonly string[] {
   const { replica } = table;
-  if (replica === undefined) return paidCopies(table).slice(1);
+  if (replica === undefined) return listBilledReplicas(table).slice(1);
   const { region, of, regions } = replica;
-  return regions.filter((other) => other !== region).map((other) => regionalTable(other, of));
+  return regions
+    .filter((other) => other !== region)
+    .map((other) => formatRegionalTableName(other, of));
 }

@@ -23,25 +23,25 @@ const billed = (about: Partial<Usage>) => monthlyBill(used(about), northVirginia
 
 const near = (one: number, other: number): boolean => Math.abs(one - other) < 1e-6;
 
-test("a month has 730 hours like the run, and the run costs its share", (t) => {
+test("a month extrapolates the run to 730 hours, and the run costs its share", (t) => {
   const { month, run, lines } = billed({ units: [{ what: "writes", kind: "write", units: 1e6 }] });
   t.is(lines[0]!.month, 730e6);
   t.true(near(month.onDemand, 730 * 0.625));
   t.true(near(run.onDemand, 0.625));
 });
 
-test("a forgotten table of 400 write and 400 read units costs 227.76 $ a month, nearly all unused", (t) => {
+test("a nearly idle table with 400 WCU and 400 RCU costs $227.76 per month, almost all for unused capacity", (t) => {
   const { month, unused, use } = billed({
     units: [{ what: "reads", kind: "read", units: 3_600 }],
     capacity: { read: 400, write: 400, basis: "bought" },
   });
   t.true(near(month.provisioned, 730 * 400 * (0.00065 + 0.00013)));
-  // One read unit a second.
+  // One read unit per second.
   t.true(near(unused, 730 * (400 * 0.00078 - 0.00013)));
   t.true(near(use.now, 0.00013 / (400 * 0.00078)));
 });
 
-test("both ways cost the same when the share of the break-even is used", (t) => {
+test("both modes cost the same at the break-even utilization", (t) => {
   const units = [
     { what: "writes", kind: "write", units: 50 * 3_600 },
     { what: "copies in indexes", kind: "write", units: 30 * 3_600 },
@@ -55,7 +55,7 @@ test("both ways cost the same when the share of the break-even is used", (t) => 
   t.true(near(month.onDemand, month.provisioned));
 });
 
-test("what is bought is paid for once: lines and what is not used add up to it", (t) => {
+test("the line items and the unused capacity add up to the provisioned cost", (t) => {
   for (const write of [5, 10, 40]) {
     const { lines, unused, month } = billed({
       units: [
@@ -70,7 +70,7 @@ test("what is bought is paid for once: lines and what is not used add up to it",
   }
 });
 
-test("free units of a month come off once: 25 GB and 2.5 million stream reads", (t) => {
+test("the monthly free tier is deducted once: 25 GB and 2.5 million stream reads", (t) => {
   const { lines } = billed({
     units: [{ what: "writes", kind: "write", units: 1 }],
     storedBytes: 125 * gigabyte,
@@ -86,11 +86,11 @@ test("free units of a month come off once: 25 GB and 2.5 million stream reads", 
   ]);
 });
 
-test("a run in which nothing was used has no bill", (t) => {
+test("a run with no usage has no bill", (t) => {
   t.is(monthlyBill(used({ storedBytes: gigabyte }), northVirginia), undefined);
 });
 
-test("reserved capacity is bought in blocks of 100, where it pays; a savings plan goes for all throughput", (t) => {
+test("reserved capacity is bought in blocks of 100 where that saves money, and a savings plan covers all throughput", (t) => {
   const units = [{ what: "writes", kind: "write", units: 3_600 }] as const;
   const committed = (write: number, about: Partial<Usage> = {}) => {
     const capacity = { read: 0, write, basis: "bought" } as const;
@@ -106,7 +106,7 @@ test("reserved capacity is bought in blocks of 100, where it pays; a savings pla
     ["reserved capacity year", 46],
     ["reserved capacity years", 23],
   ]);
-  // For 150 a second block pays as well.
+  // For 150 units, a second block also saves money.
   t.deepEqual(committed(150).slice(1), [
     ["reserved capacity year", 61],
     ["reserved capacity years", 31],

@@ -1,41 +1,41 @@
-/** What a run's use costs in a month at the same load, on demand and with capacity bought ahead. */
+/** Extrapolates a run's usage to a monthly cost, in both on-demand and provisioned mode. */
 
 import {
-  billOf,
   type Chargeable,
   commitments,
-  gigabytesOf,
+  computeBill,
   northVirginia,
   type PriceList,
+  toBilledGigabytes,
 } from "../../../sim/parts/prices.ts";
 import type {
   Bills,
-  BothWays,
   CaseBill,
-  Committed,
+  CommitmentCost,
+  CostByMode,
   MonthlyBill,
   MonthlyLine,
   RegionalPrices,
   Usage,
 } from "../../bills.ts";
 
-export const usualPrices: RegionalPrices = { region: "us-east-1", list: northVirginia };
+export const defaultPrices: RegionalPrices = { region: "us-east-1", list: northVirginia };
 
-/** As AWS's own calculator has it. */
+/** The same value as in the AWS Pricing Calculator. */
 const hoursOfMonth = 730;
 
-/** Absent: nothing was used, so there is no load to go on with. */
+/** Returns undefined if the run had no usage to extrapolate. */
 export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | undefined {
   const { length, units, capacity } = usage;
   if (units.length === 0 || length <= 0) return undefined;
   const months = length / (secondsOfMonth * 1_000_000);
   const used = { read: 0, write: 0 };
   for (const { kind, units: run } of units) used[kind] += run / months / secondsOfMonth;
-  const spent = units.map(({ what, of, kind, units: run }): MonthlyLine => {
+  const throughputLines = units.map(({ what, of, kind, units: run }): MonthlyLine => {
     const month = run / months;
-    const asked: Chargeable =
+    const onDemandPrice: Chargeable =
       what === "other Regions" ? "replicated-write-unit" : `on-demand-${kind}-unit`;
-    // Saved capacity lets a table use more than it has bought for a while: it pays for no more.
+    // Burst capacity lets a table briefly exceed its provisioned capacity at no extra cost.
     const paid = Math.min(1, capacity[kind] / used[kind]) * (month / secondsOfMonth);
     return {
       what,
@@ -43,69 +43,83 @@ export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | unde
       unit: `${kind} units`,
       run,
       month,
-      onDemand: billOf({ [asked]: month }, prices).dollars,
-      provisioned: ahead({ [kind]: paid }, prices),
-      pricedBy: [asked, `provisioned-${kind}-unit-hour`],
+      onDemand: computeBill({ [onDemandPrice]: month }, prices).dollars,
+      provisioned: provisionedCost({ [kind]: paid }, prices),
+      pricedBy: [onDemandPrice, `provisioned-${kind}-unit-hour`],
     };
   });
-  const bought = ahead(capacity, prices);
-  const others = otherLines(usage, months, prices);
-  const lines = [...spent, ...others];
+  const provisionedAmount = provisionedCost(capacity, prices);
+  const otherCosts = listStorageAndStreamLines(usage, months, prices);
+  const lines = [...throughputLines, ...otherCosts];
   const month = {
-    onDemand: sumOf(lines, "onDemand"),
-    provisioned: bought + sumOf(others, "provisioned"),
+    onDemand: sumCost(lines, "onDemand"),
+    provisioned: provisionedAmount + sumCost(otherCosts, "provisioned"),
   };
-  const inUse = ahead(used, prices);
+  const inUse = provisionedCost(used, prices);
   return {
     lines,
-    committed: committedTo(usage, month, sumOf(others, "onDemand"), prices),
-    unused: Math.max(0, bought - sumOf(spent, "provisioned")),
+    committed: applyCommitments(usage, month, sumCost(otherCosts, "onDemand"), prices),
+    unused: Math.max(0, provisionedAmount - sumCost(throughputLines, "provisioned")),
     month,
     run: { onDemand: month.onDemand * months, provisioned: month.provisioned * months },
     capacity,
-    use: { now: inUse / bought, breakEven: inUse / sumOf(spent, "onDemand") },
+    use: {
+      now: inUse / provisionedAmount,
+      breakEven: inUse / sumCost(throughputLines, "onDemand"),
+    },
   };
 }
 
-/** Storage and streams are the same for everybody. */
-function committedTo(
+/** Applies each commitment's discount. Storage and streams (`otherCosts`) are never discounted. */
+function applyCommitments(
   { capacity, units }: Usage,
-  month: BothWays,
-  others: number,
+  month: CostByMode,
+  otherCosts: number,
   prices: PriceList,
-): readonly Committed[] {
+): readonly CommitmentCost[] {
   // Replicated write units cannot be reserved.
   const isGlobal = units.some(({ what }) => what === "other Regions");
-  return commitments.flatMap(({ name, off, block }): readonly Committed[] => {
-    const onDemand = month.onDemand - off.onDemand * (month.onDemand - others);
-    let provisioned = month.provisioned - off.provisioned * (month.provisioned - others);
+  return commitments.flatMap(({ name, off, block }): readonly CommitmentCost[] => {
+    const onDemand = month.onDemand - off.onDemand * (month.onDemand - otherCosts);
+    let provisioned = month.provisioned - off.provisioned * (month.provisioned - otherCosts);
     if (block !== undefined) {
       provisioned = month.provisioned;
       for (const kind of ["read", "write"] as const) {
         if (kind === "write" && isGlobal) continue;
-        const unit = ahead({ [kind]: 1 }, prices);
+        const unit = provisionedCost({ [kind]: 1 }, prices);
         provisioned -= unit * unitsSaved(capacity[kind], block, off.provisioned);
       }
     }
-    const [isLess, isLessAhead] = [onDemand < month.onDemand, provisioned < month.provisioned];
-    if (!isLess && !isLessAhead) return [];
-    return [{ what: name, ...(isLess && { onDemand }), ...(isLessAhead && { provisioned }) }];
+    const [savesOnDemand, savesProvisioned] = [
+      onDemand < month.onDemand,
+      provisioned < month.provisioned,
+    ];
+    if (!savesOnDemand && !savesProvisioned) return [];
+    return [
+      { what: name, ...(savesOnDemand && { onDemand }), ...(savesProvisioned && { provisioned }) },
+    ];
   });
 }
 
-/** As many blocks as pay: the last may be more than is needed. In units at the usual price. */
-function unitsSaved(bought: number, block: number, off: number): number {
+/**
+ * Returns the savings from the best number of reserved blocks, in units at the regular price. The
+ * last block may be only partly used.
+ */
+function unitsSaved(provisionedAmount: number, block: number, off: number): number {
   const savedBy = (blocks: number): number =>
-    Math.min(bought, blocks * block) - blocks * block * (1 - off);
-  return Math.max(savedBy(Math.floor(bought / block)), savedBy(Math.ceil(bought / block)));
+    Math.min(provisionedAmount, blocks * block) - blocks * block * (1 - off);
+  return Math.max(
+    savedBy(Math.floor(provisionedAmount / block)),
+    savedBy(Math.ceil(provisionedAmount / block)),
+  );
 }
 
-/** $ of so many units a second, bought for a month. */
-const ahead = (
+/** Returns the monthly cost in dollars of the given provisioned RCU and WCU. */
+const provisionedCost = (
   { read = 0, write = 0 }: { readonly read?: number; readonly write?: number },
   prices: PriceList,
 ): number =>
-  billOf(
+  computeBill(
     {
       "provisioned-read-unit-hour": read * hoursOfMonth,
       "provisioned-write-unit-hour": write * hoursOfMonth,
@@ -115,20 +129,20 @@ const ahead = (
 
 const secondsOfMonth = hoursOfMonth * 3_600;
 
-/** They cost the same whatever the capacity mode. */
-function otherLines(
+/** Returns the lines for storage and stream reads, which cost the same in both capacity modes. */
+function listStorageAndStreamLines(
   { storedBytes, streamReads }: Usage,
   months: number,
   prices: PriceList,
 ): readonly MonthlyLine[] {
-  const gigabytes = gigabytesOf(storedBytes);
+  const gigabytes = toBilledGigabytes(storedBytes);
   const line = (
-    about: Pick<MonthlyLine, "what" | "unit" | "run" | "month">,
+    fields: Pick<MonthlyLine, "what" | "unit" | "run" | "month">,
     price: Chargeable,
   ): readonly MonthlyLine[] => {
-    if (about.run === 0) return [];
-    const { dollars } = billOf({ [price]: about.month }, prices);
-    return [{ ...about, onDemand: dollars, provisioned: dollars, pricedBy: [price] }];
+    if (fields.run === 0) return [];
+    const { dollars } = computeBill({ [price]: fields.month }, prices);
+    return [{ ...fields, onDemand: dollars, provisioned: dollars, pricedBy: [price] }];
   };
   return [
     ...line(
@@ -142,16 +156,19 @@ function otherLines(
   ];
 }
 
-const sumOf = (lines: readonly BothWays[], way: keyof BothWays): number =>
-  lines.reduce((total, line) => total + line[way], 0);
+const sumCost = (lines: readonly CostByMode[], mode: keyof CostByMode): number =>
+  lines.reduce((total, line) => total + line[mode], 0);
 
-/** Of a case's recording, what its bill is made from. */
-interface Used {
+/** The part of a case's recording that its bill is computed from. */
+interface BillableCase {
   readonly result: { readonly name: string };
   readonly usage?: Usage;
 }
 
-export function billsOf(recordings: readonly Used[], { region, list }: RegionalPrices): Bills {
+export function computeBills(
+  recordings: readonly BillableCase[],
+  { region, list }: RegionalPrices,
+): Bills {
   const cases = recordings.flatMap(({ result, usage }): readonly CaseBill[] => {
     const bill = usage && monthlyBill(usage, list);
     if (bill === undefined) return [];

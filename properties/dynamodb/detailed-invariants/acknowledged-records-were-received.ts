@@ -1,4 +1,4 @@
-import { ballotText } from "../../../sim/parts/ballot.ts";
+import { formatBallot } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
 import { countingWatcher } from "./counting-watcher.ts";
@@ -37,7 +37,7 @@ export const acknowledgedRecordsWereReceived: Invariant = {
         if (upTo <= state.committed) continue;
         count();
         if (upTo > (lastReceived.get(`${address} ${ballot}`) ?? 0))
-          return `${address} acknowledged position ${upTo}, which it had not received in ballot ${ballotText(ballot)}`;
+          return `${address} acknowledged position ${upTo}, which it had not received in ballot ${formatBallot(ballot)}`;
       }
       return undefined;
     });

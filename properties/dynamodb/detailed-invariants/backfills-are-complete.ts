@@ -1,11 +1,11 @@
-import { entriesOf } from "../../../sim/parts/ordered-map.ts";
+import { listSortedEntries } from "../../../sim/parts/ordered-map.ts";
 import { parseEntryKey } from "../../../sim/parts/primary-key.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
-import { expectedEntry, placeOf } from "../indexes/expected-entry.ts";
+import { computeExpectedEntry, formatEntryLocation } from "../indexes/expected-entry.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
@@ -25,7 +25,7 @@ export const backfillsAreComplete: Invariant = {
       for (const record of records) {
         if (record.extras?.source !== undefined) {
           const { partition, sort, of } = parseEntryKey(record.key);
-          entries.add(`${table} ${placeOf(partition, sort, of)} = ${record.value}`);
+          entries.add(`${table} ${formatEntryLocation(partition, sort, of)} = ${record.value}`);
         }
         for (const entry of listBackfilledEntries(step.by(replica)!.who.state, record)) {
           count();
@@ -49,8 +49,8 @@ function listBackfilledEntries(
     const name = indexTable(table.name, index.name);
     if (!order.upTo.some(([marker]) => marker === `${name} scanned`)) return [];
     const start = followed?.get(`${name} begun`) ?? Number.POSITIVE_INFINITY;
-    return entriesOf(items).flatMap(([key, item]) => {
-      const entry = item.lsn <= start ? expectedEntry(index, key, item) : undefined;
+    return listSortedEntries(items).flatMap(([key, item]) => {
+      const entry = item.lsn <= start ? computeExpectedEntry(index, key, item) : undefined;
       return entry === undefined ? [] : [`${name} ${entry.place} = ${entry.shows}`];
     });
   });

@@ -7,7 +7,7 @@ export const consumersKeepOrder: Invariant = {
   kind: "invariant",
   name: "consumers-keep-order",
   statement:
-    "A stream consumer first processes the changes of an item in the order they were made.",
+    "A stream consumer processes each item's changes in the order in which they were made, apart from repeats after a crash.",
   source: "developer guide, Streams (a parent shard is processed before its children)",
   watches: [streamConsumer],
   onOccasion: true,

@@ -1,10 +1,14 @@
-import { entriesOf, lookUp } from "../../../sim/parts/ordered-map.ts";
+import { listSortedEntries, lookUp } from "../../../sim/parts/ordered-map.ts";
 import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import type { Item, LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Invariant } from "../../property.ts";
-import { isOfAnItem, type LookedAt, newlyCommitted } from "../recorders/committed-records.ts";
+import {
+  isItemRecord,
+  type LogCursors,
+  readNewlyCommitted,
+} from "../recorders/committed-records.ts";
 import { owns } from "../rules/key-range.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
@@ -20,7 +24,7 @@ export const itemsMatchTheLog: Invariant = {
   watches: [replica],
   onOccasion: true,
   watch() {
-    const looked: LookedAt = new Map();
+    const cursors: LogCursors = new Map();
     const tables = new Map<string, WritesByKey>();
     const positions = new Map<string, number>();
     return countingWatcher((step, count) => {
@@ -36,7 +40,7 @@ export const itemsMatchTheLog: Invariant = {
       const { table = "", kind } = state.setup;
       const writes: WritesByKey = tables.get(table) ?? new Map();
       tables.set(table, writes);
-      for (const record of newlyCommitted(looked, state).filter(isOfAnItem)) {
+      for (const record of readNewlyCommitted(cursors, state).filter(isItemRecord)) {
         if (!writes.has(record.key)) writes.set(record.key, []);
         writes.get(record.key)!.push(record);
       }
@@ -61,7 +65,7 @@ function listKeys(
   since: number | undefined,
 ): readonly string[] {
   if (since === undefined) {
-    const keys = new Set([...writes.keys(), ...entriesOf(state.items).map(([key]) => key)]);
+    const keys = new Set([...writes.keys(), ...listSortedEntries(state.items).map(([key]) => key)]);
     return [...keys].filter((key) => owns(state.range, key));
   }
   const keys: string[] = [];
@@ -69,7 +73,7 @@ function listKeys(
     const record = recordAt(state.log, lsn);
     if (record === undefined || record.order?.kind === "purge")
       return listKeys(state, writes, undefined);
-    if (isOfAnItem(record)) keys.push(record.key);
+    if (isItemRecord(record)) keys.push(record.key);
   }
   return keys;
 }

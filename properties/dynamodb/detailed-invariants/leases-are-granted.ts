@@ -1,9 +1,9 @@
 import type { Step, World } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
-import { type Ballot, ballotText, noBallot } from "../../../sim/parts/ballot.ts";
+import { type Ballot, formatBallot, noBallot } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import { doorOf } from "../../../sim/systems/dynamodb/tables.ts";
+import { getHostAddress } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
 import { isMajority } from "../../rules/majority.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
@@ -36,13 +36,13 @@ export const leasesAreGranted: Invariant = {
         forgetsBefore(peer, lastGrant(world, who, peer) + config.leaderLease - config.clockBound),
       );
       if (forgetful !== undefined) {
-        return `${who.address} relies on a lease of ballot ${ballotText(promised)} for longer than ${forgetful} remembers granting it`;
+        return `${who.address} relies on a lease of ballot ${formatBallot(promised)} for longer than ${forgetful} remembers granting it`;
       }
       // Followers take over the grants of a removed member only when they log the change.
       if (memberships.length > 1) return undefined;
       const unaware = peers.filter((peer) => forgetsBefore(peer, leaseEnd));
       if (!isMajority(unaware.length, members.length)) return undefined;
-      return `${who.address} serves in ballot ${ballotText(promised)}, but ${unaware.join(" and ")} could elect a leader that does not wait for its lease`;
+      return `${who.address} serves in ballot ${formatBallot(promised)}, but ${unaware.join(" and ")} could elect a leader that does not wait for its lease`;
     }),
 };
 
@@ -73,8 +73,8 @@ function lastGrant(
     node?.life === 0 &&
     !node.covers.has(partition) &&
     covered.includes(peer);
-  const since = isInitial ? 0 : node?.covers.get(partition)?.since.get(doorOf(peer));
-  const granted = node?.peers.get(doorOf(peer))?.granted;
+  const since = isInitial ? 0 : node?.covers.get(partition)?.since.get(getHostAddress(peer));
+  const granted = node?.peers.get(getHostAddress(peer))?.granted;
   return since !== undefined && granted !== undefined && granted >= since
     ? Math.max(own, granted)
     : own;

@@ -1,7 +1,7 @@
 import { isLeading } from "../../../sim/parts/consensus/state.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
 export const onlyLeadersCommit: Invariant = {
@@ -11,7 +11,7 @@ export const onlyLeadersCommit: Invariant = {
   source: "ATC '22, §3",
   watches: [replica],
   onOccasion: true,
-  watch: ofEachGroup(() => {
+  watch: watchEachGroup(() => {
     const leaders = new Set<string>();
     let highest = 0;
     return countingWatcher((step, count) => {

@@ -1,6 +1,6 @@
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { servesUntil } from "../serves-until.ts";
+import { servesUntil } from "../leader-lease-end.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
 export const quorumReadsRespectLeases: Invariant = {

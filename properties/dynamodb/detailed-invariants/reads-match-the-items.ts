@@ -1,15 +1,18 @@
 import type { Done, PageItem } from "../../../sim/client/operation.ts";
-import { entriesOf, lookUp } from "../../../sim/parts/ordered-map.ts";
+import { listSortedEntries, lookUp } from "../../../sim/parts/ordered-map.ts";
 import { parseEntryKey, parseItemKey } from "../../../sim/parts/primary-key.ts";
-import type { AnyRequest, PagePart } from "../../../sim/systems/dynamodb/messages/own.ts";
+import type {
+  AnyRequest,
+  PagePart,
+} from "../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { Item } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isIndexTable } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
-import { placeOf } from "../indexes/entry-place.ts";
-import { expectedEntry } from "../indexes/expected-entry.ts";
-import { serves } from "../invariants/lease-exclusion.ts";
+import { formatEntryLocation } from "../indexes/entry-place.ts";
+import { computeExpectedEntry } from "../indexes/expected-entry.ts";
+import { isServingLeader } from "../invariants/lease-exclusion.ts";
 import { owns } from "../rules/key-range.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
@@ -38,7 +41,7 @@ export const readsMatchTheItems: Invariant = {
             ? undefined
             : `${address} accepted read r${request.request} without a copy of the items`;
         }
-        return serves(who)
+        return isServingLeader(who)
           ? undefined
           : `${address} accepted strong read r${request.request} without a lease`;
       }
@@ -85,7 +88,7 @@ function checkPage(
   { table, filter }: PagePart,
   returned: readonly PageItem[],
 ): string | undefined {
-  const stored = entriesOf(items);
+  const stored = listSortedEntries(items);
   const parseKey = isIndexTable(table ?? "") ? parseEntryKey : parseItemKey;
   const isSource = (shown: PageItem, key: string, { value, extras }: Item): boolean => {
     if (value === undefined || value !== shown.value) return false;
@@ -110,12 +113,14 @@ function checkLocalIndex(
   const entries = locals?.entries.get(name);
   if (index === undefined || entries === undefined) return `has no LSI ${name}`;
   const found = new Map(
-    entriesOf(entries).map(([key, { value }]) => {
+    listSortedEntries(entries).map(([key, { value }]) => {
       const { partition, sort, of } = parseEntryKey(key);
-      return [placeOf(partition, sort, of), value];
+      return [formatEntryLocation(partition, sort, of), value];
     }),
   );
-  const expected = entriesOf(items).flatMap(([key, item]) => expectedEntry(index, key, item) ?? []);
+  const expected = listSortedEntries(items).flatMap(
+    ([key, item]) => computeExpectedEntry(index, key, item) ?? [],
+  );
   const isEqual =
     expected.length === found.size &&
     expected.every(({ place, shows }) => found.get(place) === shows);

@@ -1,11 +1,14 @@
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
-import { type LookedAt, newlyCommitted } from "../recorders/committed-records.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
+import { type LogCursors, readNewlyCommitted } from "../recorders/committed-records.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
-/** A record holds the result of a write. After other predecessors it can expose writes that never committed. */
+/**
+ * A record holds the result of a write, which depends on the records before it. If it commits after
+ * different predecessors, it can expose writes that never committed.
+ */
 export const recordsFollowTheirPredecessors: Invariant = {
   kind: "invariant",
   name: "records-follow-their-predecessors",
@@ -13,8 +16,8 @@ export const recordsFollowTheirPredecessors: Invariant = {
   source: "primary order (Junqueira, Reed and Serafini, Zab, DSN 2011)",
   watches: [replica],
   onOccasion: true,
-  watch: ofEachGroup(() => {
-    const looked: LookedAt = new Map();
+  watch: watchEachGroup(() => {
+    const cursors: LogCursors = new Map();
     const creators = new Map<string, number>();
     let newest = 0;
     return countingWatcher((step, count) => {
@@ -27,7 +30,7 @@ export const recordsFollowTheirPredecessors: Invariant = {
         for (const record of effect.record.records)
           if (record.request >= 0) creators.set(nameRecord(record), state.promised);
       }
-      for (const record of newlyCommitted(looked, state)) {
+      for (const record of readNewlyCommitted(cursors, state)) {
         const creator = creators.get(nameRecord(record));
         if (creator === undefined) continue;
         count();

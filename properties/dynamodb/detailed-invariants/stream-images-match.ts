@@ -1,8 +1,8 @@
 import type { Value } from "../../../sim/parts/condition.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { withStream } from "../groups/replicas-with.ts";
-import { followCommitted, isOfAnItem } from "../recorders/committed-records.ts";
+import { withStream } from "../groups/replica-filters.ts";
+import { followCommitted, isItemRecord } from "../recorders/committed-records.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
 export const streamImagesMatch: Invariant = {
@@ -21,7 +21,7 @@ export const streamImagesMatch: Invariant = {
       const { who, effects } = step.by(replica)!;
       const { table, partition, derived } = who.state.setup;
       const view = derived?.table.stream?.view ?? "keys-only";
-      for (const { key, lsn, value } of readCommitted(step)?.records.filter(isOfAnItem) ?? []) {
+      for (const { key, lsn, value } of readCommitted(step)?.records.filter(isItemRecord) ?? []) {
         const before = view.includes("old") ? values.get(`${table} ${key}`) : undefined;
         images.set(
           `${partition} ${lsn}`,

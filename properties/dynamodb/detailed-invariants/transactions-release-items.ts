@@ -1,8 +1,8 @@
 import { lookUp } from "../../../sim/parts/ordered-map.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
+import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 import type { Invariant } from "../../property.ts";
-import { withTransactions } from "../groups/replicas-with.ts";
+import { withTransactions } from "../groups/replica-filters.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
 export const transactionsReleaseItems: Invariant = {
@@ -33,7 +33,7 @@ export const transactionsReleaseItems: Invariant = {
       count();
       const id = request.kind === "cancel-part" ? request.id : request.part.id;
       const item = state.tentative?.get(request.key) ?? lookUp(state.items, request.key);
-      if (waitingParts(item?.extras).every((part) => part.id !== id)) return undefined;
+      if (listPreparedParts(item?.extras).every((part) => part.id !== id)) return undefined;
       return `${address} keeps ${JSON.stringify(request.key)} prepared for ${id} after its "${request.kind}"`;
     }),
 };

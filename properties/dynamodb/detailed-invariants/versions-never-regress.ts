@@ -1,7 +1,7 @@
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { followCommitted, isOfAnItem } from "../recorders/committed-records.ts";
+import { followCommitted, isItemRecord } from "../recorders/committed-records.ts";
 import { isLater } from "../rules/last-writer.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
@@ -18,7 +18,7 @@ export const versionsNeverRegress: Invariant = {
     const lastWrites = new Map<string, LogRecord>();
     return countingWatcher((step, count) => {
       const { table, records = [] } = readCommitted(step) ?? {};
-      for (const record of records.filter(isOfAnItem)) {
+      for (const record of records.filter(isItemRecord)) {
         const name = `${table} ${record.key}`;
         const last = lastWrites.get(name);
         if ((record.extras?.source ?? record.extras?.global) !== undefined)

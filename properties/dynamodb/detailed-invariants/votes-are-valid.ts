@@ -1,6 +1,6 @@
 import type { World } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
-import { type Ballot, ballotText } from "../../../sim/parts/ballot.ts";
+import { type Ballot, formatBallot } from "../../../sim/parts/ballot.ts";
 import type { AppendAck } from "../../../sim/parts/consensus/messages.ts";
 import { isLeading } from "../../../sim/parts/consensus/state.ts";
 import { recordAt } from "../../../sim/parts/replicated-log.ts";
@@ -28,7 +28,7 @@ export const votesAreValid: Invariant = {
         if (message.kind === "promised" || message.kind === "prepare") {
           count();
           if (who.disk.some((record) => storesBallot(record, message.ballot))) continue;
-          return `${who.address} sent "${message.kind}" for ballot ${ballotText(message.ballot)} before the ballot was on its disk`;
+          return `${who.address} sent "${message.kind}" for ballot ${formatBallot(message.ballot)} before the ballot was on its disk`;
         }
         if (message.kind !== "append-ack" && message.kind !== "heartbeat-ack") continue;
         const problem = checkAcknowledgment(world, who, to, message, count);
@@ -50,7 +50,7 @@ function checkAcknowledgment(
   count: () => void,
 ): string | undefined {
   if (ballot < state.promised) {
-    return `${address} acknowledged ballot ${ballotText(ballot)} after it promised ${ballotText(state.promised)}`;
+    return `${address} acknowledged ballot ${formatBallot(ballot)} after it promised ${formatBallot(state.promised)}`;
   }
   const leader = world.at(to, replica)?.state;
   if (leader === undefined || !isLeading(leader) || leader.promised !== ballot) return undefined;

@@ -1,6 +1,6 @@
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { withTransactions } from "../groups/replicas-with.ts";
+import { withTransactions } from "../groups/replica-filters.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 

@@ -1,20 +1,24 @@
-/** What must be remembered of a replication group's past to judge its next step. */
+/**
+ * The facts about a replication group's past that the model checker needs to check the next step.
+ */
 
-import { type Call, freshCalls } from "../../model-checker/calls.ts";
+import { type Call, createCalls } from "../../model-checker/calls.ts";
 
 export interface GroupMemory {
   readonly calls: readonly Call[];
-  /** The record that was committed at each position, from 1, in words. */
+  /** A description of the record committed at each position, starting at position 1. */
   readonly committed: readonly string[];
-  /** By player: the highest ballot that it has told others it keeps to. */
+  /** For each replica, the highest ballot that it has promised to other replicas. */
   readonly given: readonly number[];
-  /** Up to where anybody had committed while it served. */
+  /** The highest position that any leader committed while serving. */
   readonly served: number;
 }
 
-/** Nothing has been asked: a put, a get, a put and so on, so many in all. */
-export const freshMemory = (operations: number, players: number): GroupMemory => ({
-  calls: freshCalls(operations),
+/**
+ * Creates the initial memory, with `operations` alternating puts and gets that have not started.
+ */
+export const createGroupMemory = (operations: number, players: number): GroupMemory => ({
+  calls: createCalls(operations),
   committed: [],
   given: Array.from({ length: players }, () => 0),
   served: 0,

@@ -1,82 +1,88 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import type { Lsn } from "../../../sim/parts/replicated-log.ts";
 import { recordAt } from "../../../sim/parts/replicated-log.ts";
-import { archive, type Stored } from "../../../sim/systems/dynamodb/archive/archive.ts";
+import { type ArchivedSegment, archive } from "../../../sim/systems/dynamodb/archive/archive.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type { FinalProperty } from "../../property.ts";
-import { type ReplicaView, replicationGroups } from "../groups/replication-groups.ts";
+import { listReplicationGroups, type ReplicaView } from "../groups/replication-groups.ts";
 
-/** Looks at what the archive holds, record by record, not at checksums. */
+/** Inspects the archived records one by one instead of relying on checksums. */
 export const archiveIsWhole: FinalProperty = {
   kind: "final",
   name: "archive-is-whole",
-  statement: "A partition's archived log has no holes, and is what its replicas have.",
+  statement: "A partition's archived log has no gaps and matches the logs of its replicas.",
   source: "ATC '22, §5.1, §5.2 (archived logs are checked before they are uploaded)",
 
   judge(world) {
     let checked = 0;
-    const logs = new Map<string, readonly Stored[]>();
+    const logs = new Map<string, readonly ArchivedSegment[]>();
     for (const { state } of world.playing(archive)) {
       for (const [partition, stored] of state.segments) logs.set(partition, stored);
     }
     for (const [partition, stored] of logs) {
-      const views = replicationGroups(world).find((group) => group.partition === partition)?.views;
-      const reason = whyNotWhole(partition, stored) ?? whyNotSame(partition, stored, views ?? []);
+      const views = listReplicationGroups(world).find(
+        (group) => group.partition === partition,
+      )?.views;
+      const reason =
+        findArchiveGap(partition, stored) ?? findReplicaMismatch(partition, stored, views ?? []);
       if (reason !== undefined) return { verdict: "broken", checked, reason };
       for (const { records, forgotten } of stored) checked += forgotten?.count ?? records.length;
     }
     return {
       verdict: checked === 0 ? "unknown" : "holds",
       checked,
-      reason: `${counted(checked, "archived record")} of ${counted(logs.size, "partition")}, none missing`,
+      reason: `checked ${counted(checked, "archived record")} in ${counted(logs.size, "partition")}; none is missing`,
     };
   },
 };
 
-function whyNotWhole(partition: string, stored: readonly Stored[]): string | undefined {
+function findArchiveGap(partition: string, stored: readonly ArchivedSegment[]): string | undefined {
   let next: number | undefined;
   for (const { segment, records, forgotten } of stored) {
     if (forgotten !== undefined && forgotten.count !== forgotten.to - forgotten.from + 1) {
-      return `the archive of ${partition} has ${counted(forgotten.count, "record")} from ${forgotten.from} to ${forgotten.to}`;
+      return `the archive of ${partition} has ${counted(forgotten.count, "record")} for positions ${forgotten.from} to ${forgotten.to}, expected one per position`;
     }
-    for (const lsn of forgotten === undefined ? lsnsOf(records) : [forgotten.from]) {
+    for (const lsn of forgotten === undefined ? listPositions(records) : [forgotten.from]) {
       if (next !== undefined && lsn !== next) {
-        return `the archive of ${partition} goes on at ${lsn}, expected ${next}`;
+        return `the archive of ${partition} continues at position ${lsn}, expected ${next}`;
       }
       next = lsn + 1;
     }
     if (forgotten !== undefined) next = forgotten.to + 1;
     if (next !== segment.to + 1) {
-      return `a segment of ${partition} says that it ends at ${segment.to}, and ends before ${next}`;
+      return `an archive segment of ${partition} claims to end at position ${segment.to}, but its records end just before position ${next}`;
     }
   }
   return undefined;
 }
 
-const lsnsOf = (records: readonly LogRecord[]): readonly Lsn[] => records.map(({ lsn }) => lsn);
+const listPositions = (records: readonly LogRecord[]): readonly Lsn[] =>
+  records.map(({ lsn }) => lsn);
 
-function whyNotSame(
+function findReplicaMismatch(
   partition: string,
-  stored: readonly Stored[],
+  stored: readonly ArchivedSegment[],
   views: readonly ReplicaView[],
 ): string | undefined {
   const first = stored[0]?.segment.from;
   for (const { address, state } of views) {
     const { born = 0 } = state.setup;
     if (state.setup.joins !== true && first !== undefined && first !== born + 1) {
-      return `the archive of ${partition} begins at ${first}, expected ${born + 1}`;
+      return `the archive of ${partition} starts at position ${first}, expected ${born + 1}`;
     }
     for (const { records } of stored) {
-      const other = records.find((record) => differs(record, recordAt(state.log, record.lsn)));
-      if (other !== undefined) return whatDiffers(address, other.lsn);
+      const mismatch = records.find((record) => differs(record, recordAt(state.log, record.lsn)));
+      if (mismatch !== undefined) return describeMismatch(address, mismatch.lsn);
     }
   }
   return undefined;
 }
 
-const whatDiffers = (address: string, lsn: Lsn): string =>
-  `${address} has another record at ${lsn} than the archive`;
+const describeMismatch = (address: string, lsn: Lsn): string =>
+  `the record at position ${lsn} on ${address} differs from the archived record`;
 
-const differs = (archived: LogRecord, here: LogRecord | undefined): boolean =>
-  here !== undefined &&
-  (archived.request !== here.request || archived.key !== here.key || archived.value !== here.value);
+const differs = (archived: LogRecord, onReplica: LogRecord | undefined): boolean =>
+  onReplica !== undefined &&
+  (archived.request !== onReplica.request ||
+    archived.key !== onReplica.key ||
+    archived.value !== onReplica.value);

@@ -1,6 +1,6 @@
 import type { Value } from "../../../sim/parts/condition.ts";
 import { counted } from "../../../sim/parts/counted.ts";
-import { entriesOf } from "../../../sim/parts/ordered-map.ts";
+import { listSortedEntries } from "../../../sim/parts/ordered-map.ts";
 import { streamSince } from "../../../sim/systems/dynamodb/derived.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -11,14 +11,16 @@ import type {
 import type { StreamRecord } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import type { FinalProperty, World } from "../../property.ts";
-import { newestCopy, replicationGroups } from "../groups/replication-groups.ts";
+import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 
-/** Once everything is at rest, consumers that began at the beginning have all that there is. */
+/**
+ * Applies after the system has quiesced, to consumers that read their stream from the beginning.
+ */
 export const consumersAgreeWithTables: FinalProperty = {
   kind: "final",
   name: "consumers-agree-with-tables",
   statement:
-    "An aggregate kept from the stream is the table's own, and an archive has every record.",
+    "A stream consumer's aggregate matches the table, and an archiving consumer has every stream record.",
   source: "developer guide, Streams (each change once, in order); claim S2",
 
   judge(world) {
@@ -28,54 +30,59 @@ export const consumersAgreeWithTables: FinalProperty = {
       const { spec } = state.setup;
       if (!up || spec.from === "latest" || spec.kind === "broadcast" || spec.only) continue;
       const { seen, expected, count } =
-        spec.kind === "aggregate" ? sums(world, state) : kept(world, state);
+        spec.kind === "aggregate" ? compareAggregate(world, state) : compareArchive(world, state);
       checked += count;
       if (seen !== expected) {
         return {
           verdict: "broken",
           checked,
-          reason: `${spec.name} has ${seen}, expected ${expected}`,
+          reason: `consumer ${spec.name} has ${seen}, expected ${expected}`,
         };
       }
-      found.push(`${spec.name} has ${seen}`);
+      found.push(`consumer ${spec.name} has ${seen}`);
     }
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nobody followed a stream" };
-    return { verdict: "holds", checked, reason: `${found.join(", ")}, as it should be` };
+    if (checked === 0)
+      return { verdict: "unknown", checked, reason: "no consumer aggregated or archived a stream" };
+    return { verdict: "holds", checked, reason: `${found.join(", ")}, as expected` };
   },
 };
 
-interface Compared {
+interface Comparison {
   readonly seen: string;
   readonly expected: string;
-  /** How many items or records went into it. */
+  /** The number of items or records compared. */
   readonly count: number;
 }
 
-function sums(world: World, { setup, totals }: Readonly<ConsumerState>): Compared {
+function compareAggregate(world: World, { setup, totals }: Readonly<ConsumerState>): Comparison {
   const { table } = setup.spec;
-  const now = totalsOf(world, table);
-  const before = totalsBefore(world, table);
-  const truth = { items: now.items - before.items, sum: now.sum - before.sum };
-  return { seen: inWords(totals), expected: inWords(truth), count: now.items };
+  const now = computeTableTotals(world, table);
+  const before = computeInitialTotals(world, table);
+  const expectedTotals = { items: now.items - before.items, sum: now.sum - before.sum };
+  return { seen: formatTotals(totals), expected: formatTotals(expectedTotals), count: now.items };
 }
 
-const inWords = ({ items, sum }: Totals): string => `${counted(items, "item")} of ${sum} in all`;
+const formatTotals = ({ items, sum }: Totals): string =>
+  `${counted(items, "item")} with a sum of ${sum}`;
 
-const totalsOf = (world: World, table: string): Totals =>
-  summed(
-    partitionsOf(world, table).flatMap(({ items }) => entriesOf(items).map(([, item]) => item)),
+const computeTableTotals = (world: World, table: string): Totals =>
+  sumItems(
+    listPartitionStates(world, table).flatMap(({ items }) =>
+      listSortedEntries(items).map(([, item]) => item),
+    ),
   );
 
 /**
- * What was there when the stream began, if that is younger than its table: items that nobody has written
- * since, and what the first record of each other one found.
+ * Computes the totals at the time the stream was enabled, if that was after the table was created.
+ * It uses the items not written since then, and the old image in the first stream record of every
+ * other item.
  */
-function totalsBefore(world: World, table: string): Totals {
-  const partitions = partitionsOf(world, table);
-  if (!partitions.some(({ followed }) => followed?.has(streamSince))) return summed([]);
+function computeInitialTotals(world: World, table: string): Totals {
+  const partitions = listPartitionStates(world, table);
+  if (!partitions.some(({ followed }) => followed?.has(streamSince))) return sumItems([]);
   const untouched = partitions.flatMap(({ items, followed }) => {
     const since = followed?.get(streamSince) ?? 0;
-    return entriesOf(items).flatMap(([, item]) => (item.lsn <= since ? [item] : []));
+    return listSortedEntries(items).flatMap(([, item]) => (item.lsn <= since ? [item] : []));
   });
   const first = new Map<string, StreamRecord>();
   for (const { state } of world.playing(streamServer)) {
@@ -88,22 +95,25 @@ function totalsBefore(world: World, table: string): Totals {
     }
   }
   const found = [...first.values()].flatMap(({ before }) => before ?? []);
-  return summed([...untouched, ...found]);
+  return sumItems([...untouched, ...found]);
 }
 
-/** As the replica of each group has it that has committed most. */
-const partitionsOf = (world: World, table: string): readonly Readonly<ReplicaState>[] =>
-  replicationGroups(world)
-    .flatMap(({ views }) => newestCopy(views) ?? [])
+/** Returns the state of the most up-to-date replica of each partition. */
+const listPartitionStates = (world: World, table: string): readonly Readonly<ReplicaState>[] =>
+  listReplicationGroups(world)
+    .flatMap(({ views }) => findNewestReplica(views) ?? [])
     .filter(({ setup }) => setup.table === table);
 
-function summed(all: readonly { readonly value: Value | undefined }[]): Totals {
+function sumItems(all: readonly { readonly value: Value | undefined }[]): Totals {
   const values = all.flatMap(({ value }) => value ?? []);
   const numbers = values.map((value) => (typeof value === "number" ? value : 0));
   return { items: values.length, sum: numbers.reduce((sum, value) => sum + value, 0) };
 }
 
-function kept(world: World, { setup, archived, aside }: Readonly<ConsumerState>): Compared {
+function compareArchive(
+  world: World,
+  { setup, archived, aside }: Readonly<ConsumerState>,
+): Comparison {
   let count = 0;
   for (const { state } of world.playing(streamServer)) {
     for (const { table, shards } of state.shelves.values()) {

@@ -4,11 +4,11 @@ import type { ConsumerState } from "../../../sim/systems/dynamodb/streams/consum
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import type { FinalProperty, World } from "../../property.ts";
 
-/** What was put aside counts as done: its owner asked for that. */
+/** Records that a consumer set aside count as processed, because it was configured to skip them. */
 export const consumersCaughtUp: FinalProperty = {
   kind: "final",
   name: "consumers-caught-up",
-  statement: "Every consumer has come to the end of every shard of its table.",
+  statement: "Every stream consumer has read every shard of its table to the end.",
   source: "Lambda developer guide, with DynamoDB (a failing batch blocks its shard); claim S2",
 
   judge(world) {
@@ -17,7 +17,7 @@ export const consumersCaughtUp: FinalProperty = {
     for (const { state, up } of world.playing(streamConsumer)) {
       if (!up) continue;
       aside += state.aside.length;
-      for (const { id, last } of shardEnds(world, state)) {
+      for (const { id, last } of listShardEnds(world, state)) {
         checked += 1;
         const done = state.readings.get(id)?.done ?? 0;
         if (done >= last) continue;
@@ -25,17 +25,17 @@ export const consumersCaughtUp: FinalProperty = {
         return {
           verdict: "broken",
           checked,
-          reason: `${name} has read ${id} up to ${done} of ${last}`,
+          reason: `consumer ${name} has read shard ${id} only up to sequence number ${done} of ${last}`,
         };
       }
     }
-    const reason = `${counted(checked, "shard")} read to the end, ${counted(aside, "record")} put aside`;
+    const reason = `${counted(checked, "shard")} read to the end, ${counted(aside, "failing record")} skipped`;
     return { verdict: checked === 0 ? "unknown" : "holds", checked, reason };
   },
 };
 
-/** The last record of every shard that has one. */
-function shardEnds(
+/** Lists the last sequence number of every non-empty shard. */
+function listShardEnds(
   world: World,
   { setup }: Readonly<ConsumerState>,
 ): readonly { readonly id: string; readonly last: number }[] {

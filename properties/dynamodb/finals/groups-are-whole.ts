@@ -1,61 +1,66 @@
 import { counted } from "../../../sim/parts/counted.ts";
-import { whyNotCovering } from "../../../sim/parts/key-range.ts";
-import { entriesOf } from "../../../sim/parts/ordered-map.ts";
+import { findCoverageError as whyNotCovering } from "../../../sim/parts/key-range.ts";
+import { listSortedEntries } from "../../../sim/parts/ordered-map.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { FinalProperty, Finding, World } from "../../property.ts";
-import { type FleetGroup, fleetGroups } from "../groups/fleet-groups.ts";
+import { type FleetGroup, listFleetGroups } from "../groups/fleet-groups.ts";
 
 /**
- * Splits add up: once everything has healed, the ranges of a table's groups are the whole table, and
- * each group has all its members, which hold the same items.
+ * Checks the result of splits. After all faults have healed, the key ranges of a table's groups
+ * must cover the table, and every member of a group must be running and hold the same items.
  */
 export const groupsAreWhole: FinalProperty = {
   kind: "final",
   name: "groups-are-whole",
-  statement: "In the end every key of a table is one group's, and all members of each group agree.",
+  statement:
+    "At the end of the run, every key belongs to exactly one replication group, and the members of each group agree.",
   source: "ATC '22, §3 (partitions are contiguous and cover the table), §4.4; claims W5, F5",
 
   judge(world) {
-    const groups = fleetGroups(world);
-    const busy = groups.filter(({ idle }) => !idle);
-    const wrong = whyNotWhole(groups) ?? firstOf(busy, (group) => whyNotAgreed(world, group));
-    if (wrong !== undefined) return { verdict: "broken", checked: groups.length, reason: wrong };
+    const groups = listFleetGroups(world);
+    const active = groups.filter(({ idle }) => !idle);
+    const error =
+      findCoverageError(groups) ??
+      findFirstError(active, (group) => findDisagreement(world, group));
+    if (error !== undefined) return { verdict: "broken", checked: groups.length, reason: error };
     return {
-      verdict: busy.length === 0 ? "unknown" : "holds",
+      verdict: active.length === 0 ? "unknown" : "holds",
       checked: groups.length,
-      reason: `the tables are covered by ${counted(groups.length, "group")}; of the ${busy.length} that did something, all members agree`,
+      reason: `the tables are covered by ${counted(groups.length, "replication group")}, and the members agree in every active group (${active.length})`,
     } satisfies Finding;
   },
 };
 
-function whyNotWhole(groups: readonly FleetGroup[]): string | undefined {
-  return firstOf([...new Set(groups.map(({ table }) => table))], (table) => {
+function findCoverageError(groups: readonly FleetGroup[]): string | undefined {
+  return findFirstError([...new Set(groups.map(({ table }) => table))], (table) => {
     const ranges = groups.filter((group) => group.table === table).map(({ range }) => range);
     const reason = whyNotCovering(ranges);
     return reason === undefined ? undefined : `table ${table}: ${reason}`;
   });
 }
 
-function whyNotAgreed(
+function findDisagreement(
   world: World,
   { partition, members, leader }: FleetGroup,
 ): string | undefined {
   if (members.every((member) => isUntouched(world.at(member, replica)?.state))) return undefined;
   if (leader === undefined) return `${partition} has no leader among ${members.join(", ")}`;
   const { committed, items, range, setup } = leader.state;
-  return firstOf(members, (member) => {
+  return findFirstError(members, (member) => {
     const other = world.at(member, replica)?.state;
-    // Roles of an idle group start when they are needed: with nothing written, only the leader is.
+    // Replicas of an idle group start on demand. If nothing was written, only the leader is
+    // running.
     if (other === undefined) return committed === 0 ? undefined : `${member} is not running`;
     if (other.setup.kind === "log" || setup.kind === "log") return undefined;
     if (other.committed !== committed) {
-      return `${member} has applied ${counted(other.committed, "record")}, ${leader.address} ${committed}`;
+      return `${member} has applied ${counted(other.committed, "record")}, but the leader ${leader.address} has applied ${committed}`;
     }
     if (other.range.from !== range.from || other.range.to !== range.to) {
-      return `${member} and ${leader.address} hold different ranges`;
+      return `${member} and ${leader.address} hold different key ranges`;
     }
-    const same = JSON.stringify(entriesOf(other.items)) === JSON.stringify(entriesOf(items));
+    const same =
+      JSON.stringify(listSortedEntries(other.items)) === JSON.stringify(listSortedEntries(items));
     return same ? undefined : `${member} and ${leader.address} hold different items`;
   });
 }
@@ -67,12 +72,12 @@ const isUntouched = (state: Readonly<ReplicaState> | undefined): boolean =>
     state.log.last <= (state.setup.born ?? 0) &&
     (state.role === "leader" || state.delegated !== undefined));
 
-function firstOf<Item>(
+function findFirstError<Item>(
   items: readonly Item[],
-  why: (item: Item) => string | undefined,
+  check: (item: Item) => string | undefined,
 ): string | undefined {
   for (const item of items) {
-    const reason = why(item);
+    const reason = check(item);
     if (reason !== undefined) return reason;
   }
   return undefined;

@@ -1,6 +1,6 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import type { FinalProperty } from "../../property.ts";
-import { type ReplicationGroup, replicationGroups } from "../groups/replication-groups.ts";
+import { listReplicationGroups, type ReplicationGroup } from "../groups/replication-groups.ts";
 
 /** Final reads cannot show that a group serves reads but no longer commits writes. */
 export const groupsRecover: FinalProperty = {
@@ -11,7 +11,7 @@ export const groupsRecover: FinalProperty = {
     "After all faults have healed, every group has a leader that has committed its whole log, and no member is still recovering.",
   source: "ATC '22, §5.1, §6",
   judge(world) {
-    const groups = replicationGroups(world).filter(({ idle }) => !idle);
+    const groups = listReplicationGroups(world).filter(({ idle }) => !idle);
     const checked = groups.length;
     const [reason] = groups.flatMap((group) => findProblem(group) ?? []);
     if (reason !== undefined) return { verdict: "broken", checked, reason };

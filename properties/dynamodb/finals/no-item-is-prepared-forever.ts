@@ -4,13 +4,13 @@ import { replica } from "../../../sim/systems/dynamodb/replication-group/replica
 import type { FinalProperty } from "../../property.ts";
 
 /**
- * Liveness after safety: once everything has healed and recovery has had its time, every transaction
- * has come to its end, and no item waits for one.
+ * A liveness check: after all faults have healed and recovery has had time to run, every
+ * transaction has ended and released its items.
  */
 export const noItemIsPreparedForever: FinalProperty = {
   kind: "final",
   name: "no-item-is-prepared-forever",
-  statement: "After everything has healed, no item waits for a transaction.",
+  statement: "After all faults have healed, no item is still prepared for a transaction.",
   source: "ATC '23, §3.5 (recovery); claim T1",
 
   judge(world, marks) {
@@ -21,17 +21,18 @@ export const noItemIsPreparedForever: FinalProperty = {
     for (const { address, state } of world.playing(replica)) {
       let waiting: string | undefined;
       visitBetween(state.items, "", undefined, (key, { extras }) => {
-        if (extras?.transaction !== undefined) waiting ??= `${key} for ${extras.transaction.id}`;
+        if (extras?.transaction !== undefined)
+          waiting ??= `${key} prepared for transaction ${extras.transaction.id}`;
         return waiting === undefined;
       });
       if (waiting !== undefined) {
-        return { verdict: "broken", checked: begun, reason: `${address} has ${waiting} waiting` };
+        return { verdict: "broken", checked: begun, reason: `${address} still has ${waiting}` };
       }
     }
     return {
       verdict: "holds",
       checked: begun,
-      reason: `${counted(begun, "write transaction")}, no item left waiting`,
+      reason: `no item is still prepared after ${counted(begun, "write transaction")}`,
     };
   },
 };

@@ -1,22 +1,22 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { describeRange } from "../../../sim/parts/key-range.ts";
 import { metadataServer } from "../../../sim/systems/dynamodb/request-path/metadata-service.ts";
-import { routesOf } from "../../../sim/systems/dynamodb/request-path/route-cache.ts";
+import { listTableRoutes } from "../../../sim/systems/dynamodb/request-path/route-cache.ts";
 import type { FinalProperty } from "../../property.ts";
-import { fleetGroups } from "../groups/fleet-groups.ts";
+import { listFleetGroups } from "../groups/fleet-groups.ts";
 
-/** Whatever was split, moved or lost meanwhile: the maps have caught up with what is. */
+/** The partition maps must have caught up with all splits, moves and failures. */
 export const routesConverge: FinalProperty = {
   kind: "final",
   name: "routes-converge",
   statement:
-    "In the end every metadata server's map has each partition's range as its group has it.",
+    "At the end of the run, every metadata server has the correct key range for every partition.",
   source: "ATC '22, §6.6 (storage nodes are the authority; changes reach all metadata servers)",
 
   judge(world) {
     const servers = world.playing(metadataServer);
-    const all = fleetGroups(world);
-    const wanted = new Map(all.map(({ partition, range }) => [partition, range]));
+    const all = listFleetGroups(world);
+    const actualRanges = new Map(all.map(({ partition, range }) => [partition, range]));
     let checked = 0;
     for (const { address, state, zone } of servers) {
       // Each Region of a global table has its own metadata servers.
@@ -25,24 +25,26 @@ export const routesConverge: FinalProperty = {
       );
       const tables = [...new Set(groups.map(({ table }) => table))];
       checked += groups.length;
-      const routes = tables.flatMap((table) => routesOf(state.routes, table));
+      const routes = tables.flatMap((table) => listTableRoutes(state.routes, table));
       for (const { id, range } of routes) {
-        const actual = wanted.get(id);
+        const actual = actualRanges.get(id);
         if (actual?.from === range.from && actual.to === range.to) continue;
-        const has = actual === undefined ? "nothing" : describeRange(actual);
-        return broken(`${address} has ${id} at ${describeRange(range)}, where it holds ${has}`);
+        const actualText = actual === undefined ? "nothing" : describeRange(actual);
+        return broken(
+          `${address} maps partition ${id} to ${describeRange(range)}, but the partition holds ${actualText}`,
+        );
       }
       if (routes.length !== groups.length) {
         return broken(
-          `${address} knows ${counted(routes.length, "partition")} of ${groups.length}`,
+          `${address} has routes for ${counted(routes.length, "partition")}, expected ${groups.length}`,
         );
       }
     }
-    const reason = `${counted(all.length, "partition")} as they are in ${counted(servers.length, "map")}`;
+    const reason = `the routes of ${counted(all.length, "partition")} are correct on ${counted(servers.length, "metadata server")}`;
     return { verdict: checked === 0 ? "unknown" : "holds", checked, reason };
 
-    function broken(wrong: string) {
-      return { verdict: "broken", checked: servers.length, reason: wrong } as const;
+    function broken(message: string) {
+      return { verdict: "broken", checked: servers.length, reason: message } as const;
     }
   },
 };

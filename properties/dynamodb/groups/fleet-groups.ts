@@ -1,4 +1,4 @@
-/** The replication groups of a fleet, as their replicas and storage nodes have them. */
+/** Lists the replication groups of a fleet, from the state of its replicas and storage nodes. */
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { KeyRange } from "../../../sim/parts/key-range.ts";
@@ -15,14 +15,16 @@ export interface FleetGroup {
   readonly partition: string;
   readonly range: KeyRange;
   readonly members: readonly Address[];
-  /** Who leads it; undefined: nobody, or it has been idle since the run began. */
+  /** Undefined if the group has no leader or has been idle since the run began. */
   readonly leader: RoleView<ReplicaState, unknown> | undefined;
-  /** No replica of it was ever asked anything. */
+  /** True if none of the group's replicas has received a request. */
   readonly idle: boolean;
 }
 
-/** Every group, in a fixed order: as its leader has it, or as the run began with it. */
-export function fleetGroups(world: World): readonly FleetGroup[] {
+/**
+ * Lists every group in a deterministic order, using its leader's view or else its initial route.
+ */
+export function listFleetGroups(world: World): readonly FleetGroup[] {
   const groups = new Map<string, FleetGroup>();
   const maps = new Set(world.playing(storageNode).map(({ state }) => state.setup.routes));
   for (const routes of maps) {

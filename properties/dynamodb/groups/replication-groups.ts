@@ -1,4 +1,4 @@
-/** The replication groups of any system of replicas, by partition; one where it has no partitions. */
+/** Groups the running replicas by partition. A system without partitions has one group. */
 
 import type { DiskRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
@@ -9,38 +9,46 @@ export type ReplicaView = RoleView<ReplicaState, DiskRecord>;
 
 export interface ReplicationGroup {
   readonly partition: string;
-  /** As the replica that has committed most of it has it; the first of several. */
+  /**
+   * The membership according to the replica with the highest commit position. The first replica
+   * wins a tie.
+   */
   readonly members: readonly string[];
   readonly logMembers: readonly string[];
   /** Members that are running. */
   readonly views: readonly ReplicaView[];
-  /** Nothing has been written to it since the run began: members that nobody asked need not have started. */
+  /**
+   * True if nothing has been written since the run began. Members of an idle group may not have
+   * started.
+   */
   readonly idle: boolean;
 }
 
-/** Groups of which a replica is running, in the order in which they came. */
-export function replicationGroups(world: World): readonly ReplicationGroup[] {
-  const found = new Map<string, ReplicaView[]>();
+/** Lists the groups that have a running replica, in order of first appearance. */
+export function listReplicationGroups(world: World): readonly ReplicationGroup[] {
+  const viewsByPartition = new Map<string, ReplicaView[]>();
   for (const view of world.playing(replica)) {
     const partition = view.state.setup.partition ?? "";
-    const known = found.get(partition);
-    if (known === undefined) found.set(partition, [view]);
+    const known = viewsByPartition.get(partition);
+    if (known === undefined) viewsByPartition.set(partition, [view]);
     else known.push(view);
   }
-  return [...found].map(([partition, views]) => groupOf(partition, views));
+  return [...viewsByPartition].map(([partition, views]) => createGroup(partition, views));
 }
 
-function groupOf(partition: string, views: readonly ReplicaView[]): ReplicationGroup {
+function createGroup(partition: string, views: readonly ReplicaView[]): ReplicationGroup {
   let best = views[0]!;
   for (const view of views) if (view.state.committed > best.state.committed) best = view;
   const { members, logMembers, committed, setup } = best.state;
   const before = setup.established === true ? (setup.born ?? 0) : 0;
-  const belonging = views.filter(({ address }) => members.includes(address));
-  return { partition, members, logMembers, views: belonging, idle: committed <= before };
+  const memberViews = views.filter(({ address }) => members.includes(address));
+  return { partition, members, logMembers, views: memberViews, idle: committed <= before };
 }
 
 /** Returns the state of the storage replica that has committed most. Log replicas hold no items. */
-export const newestCopy = (views: readonly ReplicaView[]): Readonly<ReplicaState> | undefined =>
+export const findNewestReplica = (
+  views: readonly ReplicaView[],
+): Readonly<ReplicaState> | undefined =>
   views
     .map(({ state }) => state)
     .filter(({ setup }) => setup.kind !== "log")

@@ -14,8 +14,8 @@ const exception = "ThrottlingException" as const;
 const write = "TableWriteKeyRangeThroughputExceeded" as const;
 const read = "TableReadKeyRangeThroughputExceeded" as const;
 
-/** The history with reasons for its refusals. */
-const refused = (reasons: readonly ThrottlingReason[]) => {
+/** Builds a history whose throttled requests have these reasons. */
+const createThrottledHistory = (reasons: readonly ThrottlingReason[]) => {
   let next = 0;
   const operations = history.operations.map((operation): Operation => {
     if (operation.outcome === "ok") return operation;
@@ -30,35 +30,35 @@ const refused = (reasons: readonly ThrottlingReason[]) => {
   return { operations };
 };
 
-test("refusals by the right names, in time", (t) => {
+test("holds when throttled requests fail promptly with the expected reasons", (t) => {
   const property = refusedByName({ exception, read, write, within: ms(3) });
-  const { verdict, checked } = property.judge(refused([write, read]));
+  const { verdict, checked } = property.judge(createThrottledHistory([write, read]));
   t.is(verdict, "holds");
   t.is(checked, 2);
 });
 
-test("a write that is refused as a read breaks it", (t) => {
+test("is broken by a write that is throttled with a read reason", (t) => {
   const finding = refusedByName({ exception, read, write, within: ms(3) }).judge(
-    refused([read, read]),
+    createThrottledHistory([read, read]),
   );
   t.is(finding.verdict, "broken");
   t.regex(finding.reason, /TableReadKeyRange.*expected .* TableWriteKeyRange/);
 });
 
-test("so does another exception", (t) => {
+test("is broken by a different exception", (t) => {
   const provisioned = "ProvisionedThroughputExceededException";
   const property = refusedByName({ exception: provisioned, read, write, within: ms(3) });
-  t.is(property.judge(refused([write, read])).verdict, "broken");
+  t.is(property.judge(createThrottledHistory([write, read])).verdict, "broken");
 });
 
-test("so does a refusal that took its time", (t) => {
+test("is broken by a slow throttling response", (t) => {
   const finding = refusedByName({ exception, read, write, within: ms(2) }).judge(
-    refused([write, read]),
+    createThrottledHistory([write, read]),
   );
   t.is(finding.verdict, "broken");
   t.regex(finding.reason, /after 3 ms, expected at most 2 ms/);
 });
 
-test("where nobody was refused nothing is known", (t) => {
+test("is unknown if no request was throttled", (t) => {
   t.is(refusedByName({ exception, write, within: ms(2) }).judge(history).verdict, "unknown");
 });

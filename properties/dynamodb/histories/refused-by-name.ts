@@ -4,52 +4,59 @@ import { counted } from "../../../sim/parts/counted.ts";
 import type { Throttle, ThrottlingReason } from "../../../sim/systems/dynamodb/errors.ts";
 import type { HistoryProperty } from "../../property.ts";
 
-/** What refusals of a case should say, and how soon. */
-interface Refusals {
+/**
+ * The exception, throttling reasons and maximum latency expected of a case's throttled requests.
+ */
+interface ExpectedThrottling {
   readonly exception: Throttle["exception"];
-  /** Absent: no such request may be refused. */
+  /** If `read` or `write` is omitted, no request of that kind may be throttled. */
   readonly read?: ThrottlingReason;
   readonly write?: ThrottlingReason;
   readonly within: Duration;
 }
 
-/** Whoever is throttled is told so in the published names, and at once. */
-export const refusedByName = (wanted: Refusals): HistoryProperty => ({
+/**
+ * Checks that throttled requests fail promptly, with DynamoDB's documented exception and reason.
+ */
+export const refusedByName = (expected: ExpectedThrottling): HistoryProperty => ({
   kind: "history",
   name: "refused-by-name",
-  statement: `Every refusal is a ${wanted.exception} with its reason, and comes within ${toSeconds(wanted.within) * 1_000} ms.`,
+  statement: `Every throttled request fails with ${expected.exception} and the correct reason within ${toSeconds(expected.within) * 1_000} ms.`,
   source: "developer guide, throttling diagnostics and programming errors",
 
   judge({ operations }) {
-    const refused = operations.filter(
+    const throttled = operations.filter(
       ({ phase, error }) => phase === "load" && error === "throttled",
     );
-    const checked = refused.length;
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nobody was refused" };
-    for (const operation of refused) {
-      const wrong = whatIsWrong(operation, wanted);
-      if (wrong === undefined) continue;
+    const checked = throttled.length;
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no request was throttled" };
+    for (const operation of throttled) {
+      const problem = findThrottlingError(operation, expected);
+      if (problem === undefined) continue;
       const { process, request, invoked } = operation;
-      const reason = `${process}'s r${request} ${wrong}`;
+      const reason = `${process}'s r${request} ${problem}`;
       const at = operation.completed ?? invoked;
       return { verdict: "broken", checked, reason, at, operations: [request] };
     }
     return {
       verdict: "holds",
       checked,
-      reason: `${counted(checked, "refusal")}, all named, all in time`,
+      reason: `${counted(checked, "throttled request")} failed promptly with the expected exception and reason`,
     };
   },
 });
 
-function whatIsWrong(operation: Operation, wanted: Refusals): string | undefined {
+function findThrottlingError(
+  operation: Operation,
+  expected: ExpectedThrottling,
+): string | undefined {
   const { throttle, invoked, completed } = operation;
-  const reason = isWrite(operation) ? wanted.write : wanted.read;
-  if (throttle?.exception !== wanted.exception || throttle.reason !== reason) {
-    const got = `${throttle?.exception ?? "no exception"} for ${throttle?.reason ?? "no reason"}`;
-    return `was refused by ${got}, expected ${wanted.exception} for ${reason ?? "nothing"}`;
+  const reason = isWrite(operation) ? expected.write : expected.read;
+  if (throttle?.exception !== expected.exception || throttle.reason !== reason) {
+    const actual = `${throttle?.exception ?? "no exception"} (${throttle?.reason ?? "no reason"})`;
+    return `was throttled with ${actual}, expected ${expected.exception} (${reason ?? "no reason"})`;
   }
-  const wait = (completed ?? invoked) - invoked;
-  if (wait <= wanted.within) return undefined;
-  return `was refused after ${wait / 1_000} ms, expected at most ${wanted.within / 1_000} ms`;
+  const latency = (completed ?? invoked) - invoked;
+  if (latency <= expected.within) return undefined;
+  return `was throttled after ${latency / 1_000} ms, expected at most ${expected.within / 1_000} ms`;
 }

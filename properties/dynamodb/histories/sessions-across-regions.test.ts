@@ -9,8 +9,8 @@ const writes = keepTheirWrites({ name: "roaming", tenants: ["us", "eu"] });
 
 let requests = 0;
 
-/** Customer 1, served in a Region, puts or finds a value in item x, within 10 µs. */
-function served(
+/** Creates an operation in which customer 1 writes or reads item x in a Region. It takes 10 µs. */
+function createOperation(
   region: "us" | "eu",
   kind: "put" | "get",
   value: number | undefined,
@@ -43,63 +43,87 @@ function served(
   };
 }
 
-/** Somebody else, by number. */
-const by = (number: number) => ({ process: `client-us-us-a-${number}` });
+/** Attributes an operation to the customer with this number. */
+const byCustomer = (number: number) => ({ process: `client-us-us-a-${number}` });
 
-test("who wrote in one Region must find it in the other", (t) => {
-  const old = served("eu", "put", 1, 0, by(2));
-  const wrote = served("us", "put", 2, 20);
+test("a customer who wrote in one Region must read that write in another", (t) => {
+  const old = createOperation("eu", "put", 1, 0, byCustomer(2));
+  const wrote = createOperation("us", "put", 2, 20);
   const found = (value: number | undefined) =>
-    reads.judge({ operations: [old, wrote, served("eu", "get", value, 40)] });
+    reads.judge({ operations: [old, wrote, createOperation("eu", "get", value, 40)] });
   t.is(found(2).verdict, "holds");
   t.like(found(1), { verdict: "broken", checked: 1 });
   t.regex(found(1).reason, /^1 of 1 read with less .* 1 of them less than they had written/);
   t.is(found(undefined).verdict, "broken");
 });
 
-test("who read in one Region must not find less in the other", (t) => {
-  const [old, late] = [served("us", "put", 1, 0, by(2)), served("us", "put", 2, 20, by(2))];
-  const read = served("us", "get", 2, 40);
+test("a customer who read in one Region must not read an older value in another", (t) => {
+  const [old, late] = [
+    createOperation("us", "put", 1, 0, byCustomer(2)),
+    createOperation("us", "put", 2, 20, byCustomer(2)),
+  ];
+  const read = createOperation("us", "get", 2, 40);
   const found = (value: number) =>
-    reads.judge({ operations: [old, late, read, served("eu", "get", value, 60)] }).verdict;
+    reads.judge({ operations: [old, late, read, createOperation("eu", "get", value, 60)] }).verdict;
   t.is(found(1), "broken");
   t.is(found(2), "holds");
 });
 
-test("of two puts at the same time neither is the older one", (t) => {
-  const other = served("eu", "put", 1, 15, by(2));
-  const operations = [other, served("us", "put", 2, 20), served("eu", "get", 1, 40)];
+test("neither of two concurrent puts counts as older", (t) => {
+  const other = createOperation("eu", "put", 1, 15, byCustomer(2));
+  const operations = [
+    other,
+    createOperation("us", "put", 2, 20),
+    createOperation("eu", "get", 1, 40),
+  ];
   t.is(reads.judge({ operations }).verdict, "holds");
 });
 
-test("another customer's knowledge, and an item that nobody knew, say nothing", (t) => {
-  const operations = [served("us", "put", 2, 20, by(2)), served("eu", "get", undefined, 40)];
+test("reads are not checked against other customers' sessions or for unseen items", (t) => {
+  const operations = [
+    createOperation("us", "put", 2, 20, byCustomer(2)),
+    createOperation("eu", "get", undefined, 40),
+  ];
   t.is(reads.judge({ operations }).verdict, "unknown");
   t.is(writes.judge({ operations }).verdict, "unknown");
 });
 
-test("where items are deleted, too, an item that is gone says nothing", (t) => {
-  const gone = served("us", "put", undefined, 20, { kind: "delete" });
-  const operations = [served("us", "put", 1, 0), gone, served("eu", "get", undefined, 40)];
+test("a missing item is not a violation if the history has deletes", (t) => {
+  const gone = createOperation("us", "put", undefined, 20, { kind: "delete" });
+  const operations = [
+    createOperation("us", "put", 1, 0),
+    gone,
+    createOperation("eu", "get", undefined, 40),
+  ];
   t.is(reads.judge({ operations }).verdict, "unknown");
   t.is(writes.judge({ operations }).verdict, "unknown");
 });
 
-test("what a customer wrote over must not come back where they wrote", (t) => {
-  const first = served("us", "put", 1, 0);
-  const second = served("eu", "put", 2, 20);
+test("a value that a customer overwrote must not reappear in that Region", (t) => {
+  const first = createOperation("us", "put", 1, 0);
+  const second = createOperation("eu", "put", 2, 20);
   const left = (value: number) =>
-    writes.judge({ operations: [first, second, served("eu", "get", value, 40, by(3))] });
+    writes.judge({
+      operations: [first, second, createOperation("eu", "get", value, 40, byCustomer(3))],
+    });
   t.like(left(2), { verdict: "holds", checked: 1 });
   t.like(left(1), { verdict: "broken", operations: [second.request, requests] });
 });
 
-test("nor what they had read there before, but what they never saw may win", (t) => {
-  const [seen, unseen] = [served("us", "put", 1, 0, by(2)), served("us", "put", 3, 22, by(2))];
-  const session = [served("us", "get", 1, 11), served("eu", "put", 2, 30)];
+test("a value that the customer read must not overwrite their write, but an unseen value may", (t) => {
+  const [seen, unseen] = [
+    createOperation("us", "put", 1, 0, byCustomer(2)),
+    createOperation("us", "put", 3, 22, byCustomer(2)),
+  ];
+  const session = [createOperation("us", "get", 1, 11), createOperation("eu", "put", 2, 30)];
   const left = (value: number) =>
     writes.judge({
-      operations: [seen, unseen, ...session, served("eu", "get", value, 50, by(3))],
+      operations: [
+        seen,
+        unseen,
+        ...session,
+        createOperation("eu", "get", value, 50, byCustomer(3)),
+      ],
     }).verdict;
   t.is(left(1), "broken");
   t.is(left(3), "holds");

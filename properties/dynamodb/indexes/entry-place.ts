@@ -1,20 +1,27 @@
-/** Where an index should have what of an item, in words. */
+/** The entry that an index should have for an item. */
 
 import type { Value } from "../../../sim/parts/condition.ts";
 
 export interface ExpectedEntry {
-  /** Its place in the index, in words: partition value, sort value, item. */
+  /**
+   * The entry's location in the index, as text: partition key value, sort key value and item key.
+   */
   readonly place: string;
-  /** What it shows of the item. */
+  /** The projected value. */
   readonly shows: Value;
-  /** All that is projected, in one text: the same again is no change. */
+  /**
+   * All projected data as one string. A write that leaves it unchanged does not update the index.
+   */
   readonly content: string;
 }
 
-/** Numbers and texts apart. */
-export const textOf = (value: Value): string =>
+/** Quotes strings, so that they differ from numbers. */
+export const formatEntryValue = (value: Value): string =>
   typeof value === "number" ? `${value}` : `"${value}"`;
 
-/** An item's key begins with its hash: it cannot be mistaken for a part of what comes before it. */
-export const placeOf = (partition: string, sort: Value | undefined, item: string): string =>
-  `${partition} ${sort === undefined ? "-" : textOf(sort)} ${item}`;
+/** An item's key starts with its hash, so it cannot be confused with the preceding fields. */
+export const formatEntryLocation = (
+  partition: string,
+  sort: Value | undefined,
+  item: string,
+): string => `${partition} ${sort === undefined ? "-" : formatEntryValue(sort)} ${item}`;

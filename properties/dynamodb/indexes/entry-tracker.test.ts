@@ -2,12 +2,12 @@ import test from "ava";
 import type { RequestId } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { LocalTime, SimTime } from "../../../sim/kernel/time.ts";
-import { ballotOf } from "../../../sim/parts/ballot.ts";
+import { createBallot } from "../../../sim/parts/ballot.ts";
 import { entryKey, itemKey } from "../../../sim/parts/primary-key.ts";
 import { append, type Lsn } from "../../../sim/parts/replicated-log.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
-import { freshState } from "../../../sim/systems/dynamodb/replication-group/fresh-state.ts";
+import { createReplicaState } from "../../../sim/systems/dynamodb/replication-group/initial-state.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { trackEntries } from "./entry-tracker.ts";
@@ -29,14 +29,14 @@ function replicaOf(table: string): ReplicaState {
     partition: table,
   };
   const own = table === "orders" ? { ...setup, derived } : setup;
-  return freshState(self, own, 0 as LocalTime);
+  return createReplicaState(self, own, 0 as LocalTime);
 }
 
 /** Logs and commits one write. */
 function commit(state: ReplicaState, key: string, change: Partial<LogRecord>): void {
   const lsn = (state.log.last + 1) as Lsn;
   const request = lsn as number as RequestId;
-  const plain = { lsn, ballot: ballotOf(1, 0), key, value: undefined, bytes: 10, request };
+  const plain = { lsn, ballot: createBallot(1, 0), key, value: undefined, bytes: 10, request };
   append(state.log, { ...plain, ...change });
   state.committed = lsn;
 }
@@ -45,7 +45,7 @@ const x = itemKey("x");
 const named = (customer: string) => ({ extras: { attributes: { customer } } });
 const at = (time: number) => time as SimTime;
 
-test("a write that moves an entry is waited for in both places, until the index has it", (t) => {
+test("a write that moves an entry is pending at both locations until the index applies it", (t) => {
   const tracker = trackEntries();
   const [table, index] = [replicaOf("orders"), replicaOf("orders/by-customer")];
   commit(table, x, { value: 1, ...named("ann") });
@@ -55,7 +55,7 @@ test("a write that moves an entry is waited for in both places, until the index 
   const waiting = () => tracker.waiting.get("orders orders/by-customer");
   t.is(waiting(), 3);
   const underAnn = entryKey({ partition: "ann", sort: undefined, of: x });
-  // The removal of the second write stands for the entry of the first, too.
+  // The removal caused by the second write also supersedes the first write's entry.
   commit(index, underAnn, { extras: { source: 2 as Lsn } });
   const [step] = tracker.after(index, at(30));
   t.deepEqual(step?.since, [at(10), at(20)]);
@@ -63,7 +63,7 @@ test("a write that moves an entry is waited for in both places, until the index 
   t.deepEqual(tracker.wanted(step!), { shows: undefined });
 });
 
-test("what no committed write asks for is not known", (t) => {
+test("an entry that no committed write requires has no expected value", (t) => {
   const tracker = trackEntries();
   const [table, index] = [replicaOf("orders"), replicaOf("orders/by-customer")];
   commit(table, x, { value: 1, ...named("ann") });
@@ -74,7 +74,7 @@ test("what no committed write asks for is not known", (t) => {
   t.is(tracker.wanted(step!), undefined);
 });
 
-test("a write that changes nothing in the index is not waited for", (t) => {
+test("a write that does not change the index is not pending", (t) => {
   const tracker = trackEntries();
   const table = replicaOf("orders");
   commit(table, x, { value: 1, extras: {} });

@@ -1,6 +1,6 @@
 /**
- * What committed writes of tables ask of their global indexes, and what the indexes have of it: as
- * seen from outside, from the records that replicas commit. No queue of theirs is looked at.
+ * Tracks the GSI updates that committed table writes require, and which of them the GSIs have
+ * applied. It uses only the records that replicas commit, never their propagation queues.
  */
 
 import type { SimTime } from "../../../sim/kernel/time.ts";
@@ -14,66 +14,73 @@ import {
   isGlobal,
   isIndexTable,
 } from "../../../sim/systems/dynamodb/tables.ts";
-import { isOfAnItem, type LookedAt, newlyCommitted } from "../recorders/committed-records.ts";
-import { type ExpectedEntry, expectedEntry, placeOf } from "./expected-entry.ts";
+import {
+  isItemRecord,
+  type LogCursors,
+  readNewlyCommitted,
+} from "../recorders/committed-records.ts";
+import { computeExpectedEntry, type ExpectedEntry, formatEntryLocation } from "./expected-entry.ts";
 
-/** A committed write wants an index to show this; it is waited for. */
-interface Wanted {
+/** An index update that a committed write requires and that the index has not yet applied. */
+interface PendingUpdate {
   readonly source: number;
   readonly at: SimTime;
-  /** "<partition> <index>": whose queue it is in. */
+  /** The queue that holds the update, as "<partition> <index>". */
   readonly queue: string;
 }
 
-/** An index has committed an entry. */
+/** An entry that an index has committed. */
 export interface IndexStep {
   readonly index: string;
   readonly place: string;
   readonly source: number | undefined;
-  /** Undefined: it has removed the entry. */
+  /** Undefined if the index removed the entry. */
   readonly value: Value | undefined;
-  /** Commits of the writes that have now been followed. */
+  /** The commit times of the table writes that this entry propagates. */
   readonly since: readonly SimTime[];
 }
 
 export interface EntryTracker {
   /** Call after every step of a replica. */
   after(state: Readonly<ReplicaState>, now: SimTime): readonly IndexStep[];
-  /** Entries that a queue holds, by "<partition> <index>". */
+  /** The number of pending entries in each queue, keyed by "<partition> <index>". */
   readonly waiting: ReadonlyMap<string, number>;
-  /** What the table's write at this position made of the place; undefined: nothing known of it. */
+  /**
+   * The value that the table write at the entry's source position requires, or undefined if no such
+   * write is known.
+   */
   wanted(step: IndexStep): { readonly shows: Value | undefined } | undefined;
 }
 
 const none: readonly IndexStep[] = [];
 
-/** @param onLength is told of every queue whose length has changed */
+/** @param onLength called whenever the length of a queue changes */
 export function trackEntries(onLength?: (queue: string, entries: number) => void): EntryTracker {
-  const looked: LookedAt = new Map();
-  const shown = new Map<string, ExpectedEntry>();
-  const pending = new Map<string, Wanted[]>();
+  const cursors: LogCursors = new Map();
+  const currentEntries = new Map<string, ExpectedEntry>();
+  const pending = new Map<string, PendingUpdate[]>();
   const waiting = new Map<string, number>();
   const allowed = new Map<string, Value | undefined>();
-  /** Where indexes may be created later: the last write of each item, by table. */
+  /** The last write of each item, by table. Kept only if indexes can be created during the run. */
   const latest = new Map<string, Map<string, LogRecord>>();
-  const met = new Set<string>();
+  const knownIndexes = new Set<string>();
 
-  const want = (
+  const expectUpdate = (
     name: string,
     place: string,
     shows: Value | undefined,
-    wanted: Wanted,
-    isFollowed: boolean,
+    wanted: PendingUpdate,
+    isPropagated: boolean,
   ): void => {
     allowed.set(`${name} ${place} ${wanted.source}`, shows);
-    if (!isFollowed) return;
+    if (!isPropagated) return;
     const list = pending.get(`${name} ${place}`);
     if (list === undefined) pending.set(`${name} ${place}`, [wanted]);
     else list.push(wanted);
-    lengthen(wanted.queue, 1);
+    changeQueueLength(wanted.queue, 1);
   };
 
-  const lengthen = (queue: string, by: 1 | -1): void => {
+  const changeQueueLength = (queue: string, by: 1 | -1): void => {
     const entries = (waiting.get(queue) ?? 0) + by;
     waiting.set(queue, entries);
     onLength?.(queue, entries);
@@ -88,42 +95,45 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
     const { partition = "", table = "" } = state.setup;
     const name = indexTable(table, index.name);
     const item = `${name} ${record.key}`;
-    const before = shown.get(item);
-    const after = expectedEntry(index, record.key, record);
+    const before = currentEntries.get(item);
+    const after = computeExpectedEntry(index, record.key, record);
     if (before?.place === after?.place && before?.content === after?.content) {
-      // The entry may be of this write, too, if a scan shows it.
+      // A backfill scan may attribute the unchanged entry to this write.
       if (after !== undefined) allowed.set(`${name} ${after.place} ${record.lsn}`, after.shows);
       return;
     }
-    if (after === undefined) shown.delete(item);
-    else shown.set(item, after);
+    if (after === undefined) currentEntries.delete(item);
+    else currentEntries.set(item, after);
     const wanted = { source: record.lsn, at: now, queue: `${partition} ${name}` };
-    const isFollowed = isCreated(state, index, name, record.lsn);
+    const isPropagated = isIndexActiveAt(state, index, name, record.lsn);
     if (before !== undefined && before.place !== after?.place) {
-      want(name, before.place, undefined, wanted, isFollowed);
+      expectUpdate(name, before.place, undefined, wanted, isPropagated);
     }
-    if (after !== undefined) want(name, after.place, after.shows, wanted, isFollowed);
+    if (after !== undefined) expectUpdate(name, after.place, after.shows, wanted, isPropagated);
   };
 
-  const remember = ({ setup }: Readonly<ReplicaState>, record: LogRecord): void => {
+  const rememberWrite = ({ setup }: Readonly<ReplicaState>, record: LogRecord): void => {
     const { table = "" } = setup;
     const known = latest.get(table);
     if (known === undefined) latest.set(table, new Map([[record.key, record]]));
     else known.set(record.key, record);
   };
 
-  /** A scan shows an index that is created later what was there before. */
-  const meetNewIndexes = (state: Readonly<ReplicaState>, indexes: readonly IndexSpec[]): void => {
+  /** When an index is added to a table, its backfill may create entries for the existing items. */
+  const registerNewIndexes = (
+    state: Readonly<ReplicaState>,
+    indexes: readonly IndexSpec[],
+  ): void => {
     const { partition = "", table = "" } = state.setup;
     for (const index of indexes) {
       const name = indexTable(table, index.name);
-      if (met.has(`${partition} ${name}`)) continue;
-      met.add(`${partition} ${name}`);
+      if (knownIndexes.has(`${partition} ${name}`)) continue;
+      knownIndexes.add(`${partition} ${name}`);
       for (const record of latest.get(table)?.values() ?? []) {
-        const entry = expectedEntry(index, record.key, record);
+        const entry = computeExpectedEntry(index, record.key, record);
         if (entry === undefined) continue;
-        shown.set(`${name} ${record.key}`, entry);
-        // Since then a transaction may have waited for the item, and left it as it was.
+        currentEntries.set(`${name} ${record.key}`, entry);
+        // The latest record may come from a transaction that prepared the item without changing it.
         const source = record.extras?.made ?? record.lsn;
         allowed.set(`${name} ${entry.place} ${source}`, entry.shows);
       }
@@ -132,7 +142,7 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
 
   const onIndexRecord = (index: string, record: LogRecord): IndexStep => {
     const { partition, sort, of } = parseEntryKey(record.key);
-    const place = placeOf(partition, sort, of);
+    const place = formatEntryLocation(partition, sort, of);
     const source = record.extras?.source;
     const list = pending.get(`${index} ${place}`) ?? [];
     const followed = list.filter((wanted) => wanted.source <= (source ?? -1));
@@ -141,7 +151,7 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
         `${index} ${place}`,
         list.filter((wanted) => !followed.includes(wanted)),
       );
-      for (const { queue } of followed) lengthen(queue, -1);
+      for (const { queue } of followed) changeQueueLength(queue, -1);
     }
     const since = followed.map(({ at }) => at);
     return { index, place, source, value: record.value, since };
@@ -157,24 +167,27 @@ export function trackEntries(onLength?: (queue: string, entries: number) => void
       const { table = "", derived, helpers } = state.setup;
       const isIndex = isIndexTable(table);
       if (!isIndex && derived?.table.indexes === undefined && helpers === undefined) return none;
-      const records = newlyCommitted(looked, state);
+      const records = readNewlyCommitted(cursors, state);
       if (records.length === 0) return none;
       const indexes = derived?.table.indexes?.filter(isGlobal) ?? [];
-      if (!isIndex && helpers !== undefined) meetNewIndexes(state, indexes);
+      if (!isIndex && helpers !== undefined) registerNewIndexes(state, indexes);
       const steps: IndexStep[] = [];
       for (const record of records) {
-        if (!isOfAnItem(record)) continue;
+        if (!isItemRecord(record)) continue;
         if (isIndex) steps.push(onIndexRecord(table, record));
         for (const index of indexes) onTableRecord(state, index, record, now);
-        if (!isIndex && helpers !== undefined) remember(state, record);
+        if (!isIndex && helpers !== undefined) rememberWrite(state, record);
       }
       return steps;
     },
   };
 }
 
-/** Of an index that is created later, or deleted, only what is written meanwhile is passed on. */
-export function isCreated(
+/**
+ * Whether the write at `lsn` is propagated to the index: it must follow the index's creation, and
+ * the index must not be deleted.
+ */
+export function isIndexActiveAt(
   { followed }: Readonly<ReplicaState>,
   index: IndexSpec,
   name: string,

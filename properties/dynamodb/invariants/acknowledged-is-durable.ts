@@ -6,26 +6,26 @@ import { replica } from "../../../sim/systems/dynamodb/replication-group/replica
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Invariant, Move, RoleView } from "../../property.ts";
 import { isMajority } from "../../rules/majority.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
 type View = RoleView<ReplicaState, DiskRecord>;
 
 /**
- * Looks at disks, not at what replicas believe: a mistake in the bookkeeping must not hide itself.
- * A disk that was wiped counts for what it had held: losing a disk is not the protocol's doing.
+ * Inspects disks rather than replica state, so that a bookkeeping bug cannot mask itself. A wiped
+ * disk counts for what it held before, because disk loss is not the protocol's fault.
  */
 export const acknowledgedIsDurable: Invariant = {
   kind: "invariant",
   name: "acknowledged-is-durable",
   statement:
-    "When a client hears that its write is done, a majority of the group's disks hold the record.",
+    "When a write is acknowledged to the client, a majority of its replication group has the log record on disk.",
   source: "ATC '22, §3: acknowledged once a quorum of peers persists the log record",
   watches: [replica],
 
-  watch: ofEachGroup(() => {
-    // A view stays good while its machine is down: the disk is still there.
+  watch: watchEachGroup(() => {
+    // A view remains valid while its machine is down, because the disk still exists.
     const group = new Map<string, View>();
-    const lost: Lost = { flushed: new Map(), wiped: new Map() };
+    const flushHistory: FlushHistory = { flushed: new Map(), wiped: new Map() };
     let checked = 0;
     return {
       get checked() {
@@ -36,16 +36,19 @@ export const acknowledgedIsDurable: Invariant = {
         if (move === undefined) return undefined;
         const { who, event } = move;
         if (event === undefined) group.set(who.address, who);
-        noteFlush(move, lost);
+        recordFlush(move, flushHistory);
         if (who.state.role !== "leader") return undefined;
         for (const effect of move.effects) {
-          const record = acknowledgedBy(effect, who.state);
+          const record = findAcknowledgedRecord(effect, who.state);
           if (record === undefined) continue;
           checked += 1;
           const { members } = who.state;
-          if (isMajority(holders(group, members, record, lost), members.length)) continue;
-          const where = [...group.values()].filter((view) => held(view, record, lost));
-          return `${who.address} acknowledged r${record.request} at ${record.lsn}, on disk only at ${names(where)}`;
+          if (isMajority(countHolders(group, members, record, flushHistory), members.length))
+            continue;
+          const storedOn = [...group.values()].filter((view) =>
+            wasDurable(view, record, flushHistory),
+          );
+          return `${who.address} acknowledged r${record.request} at position ${record.lsn} before a majority had it on disk (stored on: ${formatAddresses(storedOn)})`;
         }
         return undefined;
       },
@@ -55,15 +58,18 @@ export const acknowledgedIsDurable: Invariant = {
 
 type LogPosition = Pick<LogRecord, "lsn" | "ballot">;
 
-/** By address: up to where its disk was flushed, and had been when it was last wiped. */
-interface Lost {
+/**
+ * For each replica, the last flushed position, and the last flushed position before its disk was
+ * most recently wiped.
+ */
+interface FlushHistory {
   readonly flushed: Map<string, LogPosition>;
   readonly wiped: Map<string, LogPosition | undefined>;
 }
 
-function noteFlush(
+function recordFlush(
   { who, event }: Move<ReplicaState, unknown, DiskRecord>,
-  { flushed, wiped }: Lost,
+  { flushed, wiped }: FlushHistory,
 ): void {
   if (event?.kind === "persisted" && event.record.kind === "records") {
     const last = event.record.records[event.record.records.length - 1];
@@ -76,8 +82,8 @@ function noteFlush(
   }
 }
 
-/** The record of the write that this effect acknowledges, if that is what it does. */
-function acknowledgedBy(
+/** Returns the record of the write that this effect acknowledges, if any. */
+function findAcknowledgedRecord(
   effect: Effect<DynamoMessage, DiskRecord>,
   { log }: Readonly<ReplicaState>,
 ): LogRecord | undefined {
@@ -88,41 +94,45 @@ function acknowledgedBy(
     log,
     parts?.reduce((last, part) => Math.max(last, part.version ?? 0), 0) ?? version,
   );
-  // An answered read carries the version of somebody's write, not its own request's.
+  // A read response carries the version of another request's write.
   return record?.request === request ? record : undefined;
 }
 
-/** How many members have it: a replica that was removed, or is not one yet, does not count. */
-function holders(
+/** Counts the current members that have the record. Removed and joining replicas do not count. */
+function countHolders(
   group: ReadonlyMap<string, View>,
   members: readonly string[],
   record: LogRecord,
-  lost: Lost,
+  flushHistory: FlushHistory,
 ): number {
   let count = 0;
   for (const member of members) {
     const view = group.get(member);
-    if (view !== undefined && held(view, record, lost)) count += 1;
+    if (view !== undefined && wasDurable(view, record, flushHistory)) count += 1;
   }
   return count;
 }
 
-const names = (views: readonly View[]): string =>
+const formatAddresses = (views: readonly View[]): string =>
   views.map(({ address }) => address).join(", ") || "nowhere";
 
-/** Whether the disk holds the record, or did until it was wiped, now or earlier. */
-function held({ address, disk }: View, record: LogRecord, { flushed, wiped }: Lost): boolean {
-  if (holds(disk, record)) return true;
+/** Whether the disk holds the record, or held it before it was wiped. */
+function wasDurable(
+  { address, disk }: View,
+  record: LogRecord,
+  { flushed, wiped }: FlushHistory,
+): boolean {
+  if (isOnDisk(disk, record)) return true;
   const last = (disk.length === 0 ? flushed : wiped).get(address);
   // A later leader may reuse the position for a record that the lost disk never had.
   return last !== undefined && last.lsn >= record.lsn && last.ballot >= record.ballot;
 }
 
 /**
- * Whether a disk holds the record. Looks from the newest end, and stops where an older record of
- * the same or an earlier ballot shows that it has not come yet: a leader sends in order.
+ * Searches the disk from newest to oldest. Leaders send records in order, so an earlier position
+ * with the same or a lower ballot proves that the record has not arrived.
  */
-function holds(disk: readonly DiskRecord[], record: LogRecord): boolean {
+function isOnDisk(disk: readonly DiskRecord[], record: LogRecord): boolean {
   for (let index = disk.length - 1; index >= 0; index -= 1) {
     const entry = disk[index]!;
     if (entry.kind === "checkpoint") {

@@ -6,33 +6,39 @@ import type { NodeState } from "../../../sim/systems/dynamodb/storage-node/node-
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
-import { type AdmissionEvent, followNodes, type Passed } from "../admission/admission-events.ts";
-import { nodesUnder } from "../admission/nodes-under.ts";
 import {
-  advance,
-  mayPass,
-  mustPass,
+  type AdmissionEvent,
+  getAdmissionTracker,
+  type NodeAdmissions,
+} from "../admission/admission-events.ts";
+import { usesAdmissionMode } from "../admission/admission-mode.ts";
+import {
+  createReferenceBucket,
+  mayAdmit,
+  mustAdmit,
   type ReferenceBucket,
-  referenceBucket,
+  refillReferenceBucket,
 } from "../admission/reference-bucket.ts";
-import { takesAtOnce } from "../rules/capacity.ts";
-import { sideOf } from "../rules/request-price.ts";
+import { computeInstantCapacity } from "../rules/capacity.ts";
+import { getCapacityDirection } from "../rules/request-price.ts";
 
 /**
- * Under static division, where allocations are known from outside. What goes beyond a partition's
- * allocation needs room on the node; what is within does not, and is charged to the node all the same.
+ * Applies to static allocation, where the checker can compute each partition's share. A request
+ * above the share needs spare capacity on the node. A request within it does not, but is still
+ * charged to the node.
  */
 export const burstsHaveRoom: Invariant = {
   kind: "invariant",
   name: "bursts-have-room",
-  statement: "A partition goes beyond its allocation only while its storage node has room.",
+  statement:
+    "A partition bursts above its allocation only while its storage node has spare capacity.",
   source: "ATC '22, §4.1.1; claim H2",
   watches: [storageNode],
-  concerns: nodesUnder("static"),
+  concerns: usesAdmissionMode("static"),
   onOccasion: true,
 
   watch(world) {
-    const follow = followNodes(world);
+    const track = getAdmissionTracker(world);
     const nodes = new Map<string, Map<string, ReferenceBucket>>();
     const rates = new Map<string, Map<string, TableRates>>();
     let checked = 0;
@@ -41,18 +47,19 @@ export const burstsHaveRoom: Invariant = {
         return checked;
       },
       after(step) {
-        const passed = follow(step);
-        if (passed?.config.admission !== "static" || !passed.config.nodeBuckets) return undefined;
-        const { address } = passed.node;
+        const admissions = track(step);
+        if (admissions?.config.admission !== "static" || !admissions.config.nodeBuckets)
+          return undefined;
+        const { address } = admissions.node;
         const buckets = nodes.get(address) ?? new Map<string, ReferenceBucket>();
         nodes.set(address, buckets);
         const changes = rates.get(address) ?? new Map<string, TableRates>();
         rates.set(address, changes);
         followCapacity(step, buckets, changes);
-        for (const passage of passed.passages) {
-          if (passage.kind === "admitted") checked += 1;
-          const wrong = account(passage, passed, buckets, changes);
-          if (wrong !== undefined) return `${address} ${wrong}`;
+        for (const admission of admissions.passages) {
+          if (admission.kind === "admitted") checked += 1;
+          const violation = applyEvent(admission, admissions, buckets, changes);
+          if (violation !== undefined) return `${address} ${violation}`;
         }
         return undefined;
       },
@@ -75,39 +82,47 @@ function followCapacity(
   for (const name of buckets.keys()) if (name.includes(` ${table}`)) buckets.delete(name);
 }
 
-function account(
-  passage: AdmissionEvent,
-  { node, config }: Passed,
+function applyEvent(
+  admission: AdmissionEvent,
+  { node, config }: NodeAdmissions,
   buckets: Map<string, ReferenceBucket>,
   changes: ReadonlyMap<string, TableRates>,
 ): string | undefined {
-  if (passage.kind === "started") buckets.clear();
-  if (passage.kind === "started" || passage.kind === "refused") return undefined;
-  const { partition, demand, estimate } = passage.of;
-  const direction = sideOf(demand);
+  if (admission.kind === "started") buckets.clear();
+  if (admission.kind === "started" || admission.kind === "refused") return undefined;
+  const { partition, demand, estimate } = admission.of;
+  const direction = getCapacityDirection(demand);
   const table = node.state.setup.tables.get(demand.table);
-  const share = () => shareOf(node.state, table, direction, changes.get(demand.table));
-  const allocated = bucketOf(buckets, `${direction} ${partition}`, share, node.clock);
-  const whole = bucketOf(buckets, direction, () => nodeCapacity(config, direction), node.clock);
+  const share = () => computeAllocation(node.state, table, direction, changes.get(demand.table));
+  const allocated = getBucket(buckets, `${direction} ${partition}`, share, node.clock);
+  const nodeBucket = getBucket(
+    buckets,
+    direction,
+    () => getNodeCapacity(config, direction),
+    node.clock,
+  );
   const price =
     demand.kind === "eventual-read"
       ? (2 * config.partitionReadLimit) / config.eventualReadsPerReplica
       : 1;
-  const tokens = price * (passage.kind === "answered" ? passage.units - estimate : estimate);
-  const isBurst = passage.kind === "admitted" && !mayPass(allocated, tokens);
-  const wrong = isBurst && !mayPass(whole, tokens);
-  const left = whole.level.toFixed(1);
-  whole.level -= tokens;
-  // On the brink it cannot be told from here who paid: the allocation has at most what is left then.
-  if (passage.kind === "answered" ? !isBurst : mustPass(allocated, tokens))
+  const tokens = price * (admission.kind === "answered" ? admission.units - estimate : estimate);
+  const isBurst = admission.kind === "admitted" && !mayAdmit(allocated, tokens);
+  const violation = isBurst && !mayAdmit(nodeBucket, tokens);
+  const left = nodeBucket.level.toFixed(1);
+  nodeBucket.level -= tokens;
+  // Near the limit, the checker cannot tell which bucket paid, so it keeps an upper bound on the
+  // allocation.
+  if (admission.kind === "answered" ? !isBurst : mustAdmit(allocated, tokens))
     allocated.level -= tokens;
-  return wrong
-    ? `let ${partition} go beyond its ${direction}s of ${allocated.rate} a second with ${left} left on the node`
+  return violation
+    ? `let ${partition} exceed its ${direction} allocation of ${allocated.rate} units per second with only ${left} units left on the node`
     : undefined;
 }
 
-/** Even division among the partitions that the table began with, and no more than one can serve. */
-function shareOf(
+/**
+ * Divides the table's capacity evenly among its initial partitions, capped at the partition limit.
+ */
+function computeAllocation(
   { setup: { config, routes } }: NodeState,
   table: TableSpec | undefined,
   direction: Direction,
@@ -117,28 +132,28 @@ function shareOf(
   if (table === undefined) return limit;
   let partitions = 0;
   for (const route of routes.values()) if (route.table === table.name) partitions += 1;
-  const total = changed?.[direction] ?? takesAtOnce(table.capacity, direction, config);
+  const total = changed?.[direction] ?? computeInstantCapacity(table.capacity, direction, config);
   return Math.min(limit, total / partitions);
 }
 
-const nodeCapacity = (
+const getNodeCapacity = (
   { nodeReadCapacity, nodeWriteCapacity }: Config,
   direction: Direction,
 ): number => (direction === "read" ? nodeReadCapacity : nodeWriteCapacity);
 
-/** A second's worth at hand at the beginning, as the nodes have it. */
-function bucketOf(
+/** A new bucket starts with one second of capacity, as on the nodes. */
+function getBucket(
   buckets: Map<string, ReferenceBucket>,
   name: string,
-  rateOf: () => number,
+  getRate: () => number,
   at: number,
 ): ReferenceBucket {
   let bucket = buckets.get(name);
   if (bucket === undefined) {
-    const rate = rateOf();
-    bucket = referenceBucket({ rate, capacity: rate, level: rate }, at);
+    const rate = getRate();
+    bucket = createReferenceBucket({ rate, capacity: rate, level: rate }, at);
     buckets.set(name, bucket);
   }
-  advance(bucket, at);
+  refillReferenceBucket(bucket, at);
   return bucket;
 }

@@ -1,15 +1,19 @@
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { isGlobal } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
-import { withIndexes } from "../groups/replicas-with.ts";
+import { withIndexes } from "../groups/replica-filters.ts";
 
-/** Digits of the hash before the partition key; U+0000 ends that where a sort key follows. */
+/**
+ * The length of the hash that precedes the partition key. If a sort key follows, U+0000 separates
+ * the two.
+ */
 const hashDigits = 32;
 
 export const collectionsStayWhole: Invariant = {
   kind: "invariant",
   name: "collections-stay-whole",
-  statement: "Of a table with local indexes no two partitions share a partition key.",
+  statement:
+    "In a table with LSIs, the items of one partition key are never split across partitions.",
   source: "developer guide, burst and adaptive capacity (no split of a collection), LSI",
   watches: [replica],
   concerns: withIndexes,
@@ -30,7 +34,7 @@ export const collectionsStayWhole: Invariant = {
         checked += 1;
         return range.from.indexOf("\0", hashDigits) === -1
           ? undefined
-          : `${setup?.partition} begins at ${JSON.stringify(range.from)}, within a partition key`;
+          : `partition ${setup?.partition} starts at ${JSON.stringify(range.from)}, in the middle of an item collection`;
       },
     };
   },

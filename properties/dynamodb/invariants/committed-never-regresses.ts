@@ -1,16 +1,20 @@
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
-/** Within one life of a replica; a crash may take the knowledge of a commit, never the record. */
+/**
+ * Checked between restarts. A crash may lose a replica's commit position, but never the committed
+ * records.
+ */
 export const committedNeverRegresses: Invariant = {
   kind: "invariant",
   name: "committed-never-regresses",
-  statement: "What a replica has committed stays committed, and stays in its log.",
-  source: "ATC '22, §3; Paxos: a chosen value is never unchosen",
+  statement:
+    "A replica's commit position never decreases, and its log always reaches that position.",
+  source: "ATC '22, §3; Paxos: a chosen value never changes",
   watches: [replica],
 
-  watch: ofEachGroup(() => {
+  watch: watchEachGroup(() => {
     const known = new Map<string, { starts: number; committed: number }>();
     let checked = 0;
     return {
@@ -24,17 +28,17 @@ export const committedNeverRegresses: Invariant = {
         checked += 1;
         const { committed } = state;
         if (state.log.last < committed) {
-          return `${address} has committed ${committed}, but its log ends at ${state.log.last}`;
+          return `${address} has committed up to position ${committed}, but its log ends at position ${state.log.last}`;
         }
         const before = known.get(address);
-        // A replica that was given up may be hosted again, with nothing.
+        // A removed replica may be recreated, empty, at the same address.
         const isNew = before === undefined || move.event === undefined;
         if (isNew || before.starts !== starts) {
           known.set(address, { starts, committed });
           return undefined;
         }
         if (committed < before.committed) {
-          return `${address} had committed ${before.committed} and goes back to ${committed}`;
+          return `the commit position of ${address} moved backward from ${before.committed} to ${committed}`;
         }
         before.committed = committed;
         return undefined;

@@ -6,19 +6,19 @@ import {
 } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable, isGlobal } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
-import { withIndexes } from "../groups/replicas-with.ts";
+import { withIndexes } from "../groups/replica-filters.ts";
 import { type EntryTracker, trackEntries } from "../indexes/entry-tracker.ts";
-import { queueHolds } from "../rules/capacity.ts";
+import { computeIndexQueueCapacity } from "../rules/capacity.ts";
 
 /**
- * Counts from outside what a table's partitions have committed and their indexes lack. A write that
- * was let in before the queue was full may be committed after that, with two entries: so many more
- * may wait as there were writes under way at a time.
+ * Independently counts the entries that a table's partitions have committed and their GSIs lack. A
+ * write admitted before the queue filled may commit afterward with two entries, so the bound allows
+ * for the peak number of in-flight writes.
  */
 export const indexBacklogBounded: Invariant = {
   kind: "invariant",
   name: "index-backlog-bounded",
-  statement: "No more waits between a partition and an index than their queue holds.",
+  statement: "The backlog between a partition and a GSI never exceeds the capacity of their queue.",
   source: "developer guide, GSI throttling; AWS hands-on lab on GSI back pressure; claim K5",
   watches: [replica],
   concerns: withIndexes,
@@ -29,7 +29,7 @@ export const indexBacklogBounded: Invariant = {
     const tracker = trackEntries(() => {
       hasChanged = true;
     });
-    const underWay = new Map<string, number>();
+    const peakInFlight = new Map<string, number>();
     let checked = 0;
     return {
       get checked() {
@@ -43,31 +43,31 @@ export const indexBacklogBounded: Invariant = {
         const { config, derived, partition = "" } = state.setup;
         if (derived?.table.indexes === undefined || !config.indexBackPressure) return undefined;
         if (!isLeading(state)) return undefined;
-        const open = state.log.last - state.committed;
-        if (open > (underWay.get(partition) ?? 0)) underWay.set(partition, open);
+        const inFlight = state.log.last - state.committed;
+        if (inFlight > (peakInFlight.get(partition) ?? 0)) peakInFlight.set(partition, inFlight);
         if (!hasChanged) return undefined;
         hasChanged = false;
         checked += 1;
-        return longQueue(state, tracker, 2 * ((underWay.get(partition) ?? 0) + 1));
+        return findOverfullQueue(state, tracker, 2 * ((peakInFlight.get(partition) ?? 0) + 1));
       },
     };
   },
 };
 
-function longQueue(
+function findOverfullQueue(
   { setup, followed }: Readonly<ReplicaState>,
   { waiting }: EntryTracker,
-  more: number,
+  allowance: number,
 ): string | undefined {
   const { config, derived, partition = "" } = setup;
   for (const index of derived?.table.indexes?.filter(isGlobal) ?? []) {
     const name = indexTable(derived?.table.name ?? "", index.name);
-    // What waited for an index that is deleted waits for nothing.
+    // The backlog of a deleted index no longer counts.
     if (followed?.has(`${name} deleted`)) continue;
-    const found = waiting.get(`${partition} ${name}`) ?? 0;
-    const most = queueHolds(config, index);
-    if (found > most + more) {
-      return `the queue has ${counted(found, "entry", "entries")} between ${partition} and ${name}, expected at most ${most} and ${more} of writes under way`;
+    const backlog = waiting.get(`${partition} ${name}`) ?? 0;
+    const limit = computeIndexQueueCapacity(config, index);
+    if (backlog > limit + allowance) {
+      return `the backlog from ${partition} to ${name} has ${counted(backlog, "entry", "entries")}, expected at most ${limit}, plus ${allowance} for in-flight writes`;
     }
   }
   return undefined;

@@ -1,16 +1,16 @@
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { withIndexes } from "../groups/replicas-with.ts";
+import { withIndexes } from "../groups/replica-filters.ts";
 import { trackEntries } from "../indexes/entry-tracker.ts";
 
 /**
- * Holds each entry that an index commits against the committed write of the table that it names. How
- * late it comes, and whether a later one is there already, is not asked here.
+ * Compares each entry that a GSI commits with the table write that it came from. Lag and ordering
+ * are not checked here.
  */
 export const indexShowsWhatWasWritten: Invariant = {
   kind: "invariant",
   name: "index-shows-what-was-written",
-  statement: "An index shows of an item what a committed write made of it, and nothing else.",
+  statement: "Every GSI entry matches a committed write to the table.",
   source: "developer guide, GSI (propagated from the table; sparse indexes)",
   watches: [replica],
   concerns: withIndexes,
@@ -29,10 +29,12 @@ export const indexShowsWhatWasWritten: Invariant = {
         for (const entry of tracker.after(move.who.state, world.now)) {
           checked += 1;
           const { index, place, source, value } = entry;
-          const wanted = tracker.wanted(entry);
-          const says = `${index} shows ${value ?? "nothing"} at ${place} for position ${source}`;
-          if (wanted === undefined) return `${says}, at which no committed write asks for that`;
-          if (wanted.shows !== value) return `${says}, expected ${wanted.shows ?? "nothing"}`;
+          const expected = tracker.wanted(entry);
+          const description = `${index} has ${value ?? "no entry"} at ${place} for table log position ${source}`;
+          if (expected === undefined)
+            return `${description}, but no committed write at that position produces that entry`;
+          if (expected.shows !== value)
+            return `${description}, expected ${expected.shows ?? "no entry"}`;
         }
         return undefined;
       },

@@ -1,22 +1,23 @@
 import type { Address } from "../../../sim/kernel/role.ts";
-import { ballotText } from "../../../sim/parts/ballot.ts";
+import { formatBallot } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Invariant, RoleView } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
 /**
- * Two replicas that would both answer a strong read at the same instant of the simulation's clock,
- * which neither of them can see.
+ * Detects split brain: two replicas that would both serve a strongly consistent read at the same
+ * instant of true simulation time, which neither can observe.
  */
 export const leaseExclusion: Invariant = {
   kind: "invariant",
   name: "lease-exclusion",
-  statement: "At any instant at most one replica would serve writes and strong reads.",
+  statement:
+    "At any time, at most one replica of a group can serve writes and strongly consistent reads.",
   source: "ATC '22, §3, §6.2 (a new leader waits until the old lease has expired)",
   watches: [replica],
 
-  watch: ofEachGroup((world) => {
+  watch: watchEachGroup((world) => {
     // A former leader may no longer be a member, so the current peers are not enough.
     const leaders = new Set<Address>();
     let checked = 0;
@@ -26,14 +27,14 @@ export const leaseExclusion: Invariant = {
       },
       after(step) {
         const move = step.by(replica);
-        if (move === undefined || !serves(move.who)) return undefined;
+        if (move === undefined || !isServingLeader(move.who)) return undefined;
         checked += 1;
         leaders.add(move.who.address);
         for (const member of leaders) {
           if (member === move.who.address) continue;
           const other = world.at(member, replica);
-          if (other === undefined || !serves(other)) continue;
-          return `${describe(move.who)} and ${describe(other)} serve at the same time`;
+          if (other === undefined || !isServingLeader(other)) continue;
+          return `${describeLease(move.who)} and ${describeLease(other)} are serving as leader at the same time`;
         }
         return undefined;
       },
@@ -41,9 +42,9 @@ export const leaseExclusion: Invariant = {
   }),
 };
 
-/** It leads, and its lease runs: it would answer whoever asked. */
-export const serves = ({ state, clock }: RoleView<ReplicaState, unknown>): boolean =>
+/** Whether the replica is the leader and its lease is still valid on its own clock. */
+export const isServingLeader = ({ state, clock }: RoleView<ReplicaState, unknown>): boolean =>
   state.role === "leader" && clock < state.leaseEnd;
 
-const describe = ({ address, state, clock }: RoleView<ReplicaState, unknown>): string =>
-  `${address} (ballot ${ballotText(state.promised)}, lease for another ${(state.leaseEnd - clock) / 1000} ms of its clock)`;
+const describeLease = ({ address, state, clock }: RoleView<ReplicaState, unknown>): string =>
+  `${address} (ballot ${formatBallot(state.promised)}, lease valid for another ${(state.leaseEnd - clock) / 1000} ms on its clock)`;

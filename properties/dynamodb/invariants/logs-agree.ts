@@ -2,24 +2,24 @@ import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
-/** How many of the newest positions are remembered: far more than replicas ever lie apart. */
-const remembered = 1 << 15;
+/** The number of recent positions to remember. It far exceeds any replica's lag. */
+const windowSize = 1 << 15;
 
 /**
- * Compares what replicas commit, position by position: content, not ballot, as a later leader
- * proposes the same record again under its own.
+ * Compares committed records by content and ignores ballots, because a later leader proposes the
+ * same record again under its own ballot.
  */
 export const logsAgree: Invariant = {
   kind: "invariant",
   name: "logs-agree",
-  statement: "Whatever two replicas commit at one position is the same record.",
-  source: "ATC '22, §3 (followers apply in the leader's order); Paxos: one value a position",
+  statement: "All replicas commit the same record at each log position.",
+  source: "ATC '22, §3 (followers apply in the leader's order); Paxos: one value per position",
   watches: [replica],
 
-  watch: ofEachGroup(() => {
-    const ledger: LogRecord[] = [];
+  watch: watchEachGroup(() => {
+    const recentRecords: LogRecord[] = [];
     const committed = new Map<string, number>();
     let checked = 0;
     return {
@@ -37,10 +37,10 @@ export const logsAgree: Invariant = {
           const record = recordAt(state.log, lsn);
           if (record === undefined) continue;
           checked += 1;
-          const before = ledger[lsn % remembered];
-          if (before === undefined || before.lsn < lsn) ledger[lsn % remembered] = record;
+          const before = recentRecords[lsn % windowSize];
+          if (before === undefined || before.lsn < lsn) recentRecords[lsn % windowSize] = record;
           else if (before.lsn === lsn && !isSame(before, record)) {
-            return `${address} commits ${text(record)} at ${lsn}, where ${text(before)} was committed`;
+            return `${address} committed ${describeRecord(record)} at position ${lsn}, where ${describeRecord(before)} was already committed`;
           }
         }
         return undefined;
@@ -55,5 +55,5 @@ const isSame = (left: LogRecord, right: LogRecord): boolean =>
   left.value === right.value &&
   left.order?.kind === right.order?.kind;
 
-const text = ({ request, key, value }: LogRecord): string =>
-  key === "" ? "a leader's own record" : `r${request} ${key}=${value ?? "none"}`;
+const describeRecord = ({ request, key, value }: LogRecord): string =>
+  key === "" ? "a leader's internal record" : `r${request} ${key}=${value ?? "none"}`;

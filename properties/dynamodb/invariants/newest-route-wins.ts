@@ -1,45 +1,47 @@
 import type { Address } from "../../../sim/kernel/role.ts";
-import type { Route } from "../../../sim/systems/dynamodb/messages/path.ts";
+import type { Route } from "../../../sim/systems/dynamodb/messages/routing.ts";
 import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
 import { metadataServer } from "../../../sim/systems/dynamodb/request-path/metadata-service.ts";
 import {
-  floor,
+  findPartitionEntry,
   type PartitionMap,
 } from "../../../sim/systems/dynamodb/request-path/partition-map.ts";
 import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
 import type { Invariant, Step } from "../../property.ts";
 
 /**
- * Routes overtake one another on their way. Whoever keeps a map, and has been told of a version of a
- * partition's route, has no older one: neither what comes late nor what was there before counts.
+ * Route updates can arrive out of order. Once a role has received a version of a partition's route,
+ * neither a late message nor its earlier map may leave it with an older version.
  */
 export const newestRouteWins: Invariant = {
   kind: "invariant",
   name: "newest-route-wins",
-  statement: "No metadata server and no router has an older route than it has been told of.",
+  statement:
+    "A metadata server or router never keeps an older route than the newest one it has received.",
   source: "ATC '22, §6.6 (storage nodes are the authority; caches catch up with them)",
   watches: [metadataServer, requestRouter],
   onOccasion: true,
 
   watch() {
-    const heard = new Map<Address, Heard>();
+    const received = new Map<Address, ReceivedVersions>();
     let checked = 0;
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const keeper = keeperOf(step);
-        if (keeper === undefined || keeper.told.length === 0) return undefined;
-        const { address, starts, map, told } = keeper;
-        const newest = sinceStart(heard, address, starts);
+        const holder = getRouteHolder(step);
+        if (holder === undefined || holder.told.length === 0) return undefined;
+        const { address, starts, map, told } = holder;
+        const newest = getVersionsSinceStart(received, address, starts);
         for (const route of told) {
           checked += 1;
-          // From there on: of a partition that splits, a map has an old route for the part it lacks.
-          const place = `${route.id} ${route.range.from}`;
-          const version = Math.max(newest.get(place) ?? 0, route.version);
-          newest.set(place, version);
-          const stale = staleIn(map, route, version);
+          // Include the range start, because during a split a map may keep the old route for the
+          // other part of the range.
+          const routeKey = `${route.id} ${route.range.from}`;
+          const version = Math.max(newest.get(routeKey) ?? 0, route.version);
+          newest.set(routeKey, version);
+          const stale = findStaleRoute(map, route, version);
           if (stale !== undefined) return `${address} ${stale}`;
         }
         forgetEvicted(step, newest);
@@ -49,17 +51,20 @@ export const newestRouteWins: Invariant = {
   },
 };
 
-/** Versions that a role has been told of since it started last, by partition and first key. */
-interface Heard {
+/**
+ * The newest route versions that a role has received since its last start, by partition and range
+ * start.
+ */
+interface ReceivedVersions {
   readonly starts: number;
   readonly newest: Map<string, number>;
 }
 
-interface Keeper {
+interface RouteHolder {
   readonly address: Address;
   readonly starts: number;
   readonly map: PartitionMap;
-  /** What it has just been told. */
+  /** The routes in the message just received. */
   readonly told: readonly Route[];
 }
 
@@ -67,19 +72,19 @@ interface Keeper {
 function forgetEvicted(step: Step, newest: Map<string, number>): void {
   const state = step.by(requestRouter)?.who.state;
   if (state === undefined || state.cached.size < state.setup.config.routesCached) return;
-  for (const place of newest.keys()) {
-    if (!state.cached.has(place.slice(0, place.indexOf(" ")))) newest.delete(place);
+  for (const routeKey of newest.keys()) {
+    if (!state.cached.has(routeKey.slice(0, routeKey.indexOf(" ")))) newest.delete(routeKey);
   }
 }
 
-function keeperOf(step: Step): Keeper | undefined {
+function getRouteHolder(step: Step): RouteHolder | undefined {
   const move = step.by(metadataServer) ?? step.by(requestRouter);
   if (move?.event?.kind !== "message") return undefined;
   const { address, starts, state } = move.who;
-  return { address, starts, map: state.routes, told: routesIn(move.event.message) };
+  return { address, starts, map: state.routes, told: extractRoutes(move.event.message) };
 }
 
-function routesIn(message: DynamoMessage): readonly Route[] {
+function extractRoutes(message: DynamoMessage): readonly Route[] {
   switch (message.kind) {
     case "route-changed":
     case "pass-route":
@@ -94,21 +99,21 @@ function routesIn(message: DynamoMessage): readonly Route[] {
   }
 }
 
-function sinceStart(
-  heard: Map<Address, Heard>,
+function getVersionsSinceStart(
+  received: Map<Address, ReceivedVersions>,
   address: Address,
   starts: number,
 ): Map<string, number> {
-  const known = heard.get(address);
+  const known = received.get(address);
   if (known?.starts === starts) return known.newest;
   const newest = new Map<string, number>();
-  heard.set(address, { starts, newest });
+  received.set(address, { starts, newest });
   return newest;
 }
 
-/** A map may have forgotten the partition, or know newer ones in its place. */
-function staleIn(map: PartitionMap, { id, table, range }: Route, newest: number) {
-  const entry = floor(map, table, range.from);
+/** It is valid for the map to have evicted the partition or replaced it with newer partitions. */
+function findStaleRoute(map: PartitionMap, { id, table, range }: Route, newest: number) {
+  const entry = findPartitionEntry(map, table, range.from);
   if (entry?.id !== id || entry.version >= newest) return undefined;
-  return `has version ${entry.version} of the route of ${id}, though it was told of ${newest}`;
+  return `has version ${entry.version} of the route for ${id}, although it has received version ${newest}`;
 }

@@ -1,18 +1,18 @@
-import { type Ballot, ballotText } from "../../../sim/parts/ballot.ts";
+import { type Ballot, formatBallot } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { isLeading } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Invariant } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
 
-/** Two leaders of one ballot could commit two records at one position. */
+/** Two leaders with the same ballot could commit different records at the same position. */
 export const oneLeaderPerBallot: Invariant = {
   kind: "invariant",
   name: "one-leader-per-ballot",
-  statement: "No two replicas ever lead by the same ballot.",
+  statement: "Each ballot has at most one leader.",
   source: "ATC '22, §3 (Multi-Paxos); Lamport 2001, §2.2",
   watches: [replica],
 
-  watch: ofEachGroup(() => {
+  watch: watchEachGroup(() => {
     const leaders = new Map<Ballot, string>();
     let checked = 0;
     let newest = { ballot: 0, address: "" };
@@ -31,7 +31,7 @@ export const oneLeaderPerBallot: Invariant = {
         leaders.set(state.promised, address);
         return other === undefined || other === address
           ? undefined
-          : `${address} and ${other} both lead by ballot ${ballotText(state.promised)}`;
+          : `${address} and ${other} have both been leader of ballot ${formatBallot(state.promised)}`;
       },
     };
   }),

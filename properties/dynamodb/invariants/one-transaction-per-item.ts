@@ -1,42 +1,46 @@
 import type { PreparedPart } from "../../../sim/systems/dynamodb/messages/transactions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
+import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 import type { Invariant } from "../../property.ts";
-import { withTransactions } from "../groups/replicas-with.ts";
+import { withTransactions } from "../groups/replica-filters.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 
-/** Looks at logs alone: who waits for whom, record by record. Several may where the setting says so. */
+/**
+ * Follows the prepared transactions of each item in the committed log. `transactionsWaitTogether`
+ * allows several at once.
+ */
 export const oneTransactionPerItem: Invariant = {
   kind: "invariant",
   name: "one-transaction-per-item",
   statement:
-    "An item that waits for one transaction is prepared for no other, unless each may replace it whole.",
+    "An item is prepared for at most one transaction at a time, unless all of them unconditionally overwrite or delete it.",
   source: "ATC '23, §3.3, rule 4; Listings 3 and 4",
   watches: [replica],
   concerns: withTransactions,
   onOccasion: true,
 
   watch() {
-    const committedBy = followCommitted();
-    const waiting = new Map<string, readonly PreparedPart[]>();
+    const readCommitted = followCommitted();
+    const prepared = new Map<string, readonly PreparedPart[]>();
     let checked = 0;
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const { table, records } = committedBy(step) ?? nothing;
-        const together = step.by(replica)?.who.state.setup.config.transactionsWaitTogether ?? false;
+        const { table, records } = readCommitted(step) ?? noRecords;
+        const allowsSeveral =
+          step.by(replica)?.who.state.setup.config.transactionsWaitTogether ?? false;
         for (const { key, lsn, extras } of records) {
-          const place = `${table}/${key}`;
-          const before = waiting.get(place) ?? [];
-          const now = waitingParts(extras);
-          waiting.set(place, now);
-          if (now.length > 0) checked += 1;
-          const come = now.find(({ id }) => before.every((other) => other.id !== id));
-          if (come === undefined || before.length === 0) continue;
-          if (!together || ![...before, come].every(replacesWhole)) {
-            return `${place} is prepared for ${come.id} at ${lsn}, while it waits for ${before[0]?.id}`;
+          const item = `${table}/${key}`;
+          const before = prepared.get(item) ?? [];
+          const current = listPreparedParts(extras);
+          prepared.set(item, current);
+          if (current.length > 0) checked += 1;
+          const added = current.find(({ id }) => before.every((other) => other.id !== id));
+          if (added === undefined || before.length === 0) continue;
+          if (!allowsSeveral || ![...before, added].every(isBlindWrite)) {
+            return `${item} was prepared for transaction ${added.id} at position ${lsn} while still prepared for ${before[0]?.id}`;
           }
         }
         return undefined;
@@ -45,8 +49,10 @@ export const oneTransactionPerItem: Invariant = {
   },
 };
 
-/** Whatever is there: it asks for nothing and leaves nothing of it. */
-const replacesWhole = ({ action: { kind, condition } }: PreparedPart): boolean =>
+/**
+ * Whether the action is an unconditional put or delete, which does not depend on the current item.
+ */
+const isBlindWrite = ({ action: { kind, condition } }: PreparedPart): boolean =>
   condition === undefined && (kind === "put" || kind === "delete");
 
-const nothing = { table: "", records: [] } as const;
+const noRecords = { table: "", records: [] } as const;

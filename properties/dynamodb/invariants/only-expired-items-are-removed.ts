@@ -3,51 +3,56 @@ import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.t
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
-import { withExpiry } from "../groups/replicas-with.ts";
-import { isOfAnItem, type LookedAt, newlyCommitted } from "../recorders/committed-records.ts";
-import { heldAtFirst } from "../recorders/held-at-first.ts";
-import { expiryIn } from "../rules/expiry-in.ts";
+import { withExpiry } from "../groups/replica-filters.ts";
+import {
+  isItemRecord,
+  type LogCursors,
+  readNewlyCommitted,
+} from "../recorders/committed-records.ts";
+import { readInitialItems } from "../recorders/initial-items.ts";
+import { getItemExpiry } from "../rules/item-expiry.ts";
 
 /**
- * Goes by committed writes in their order: what is under a key when its removal takes effect. Clocks
- * disagree: what counts is the clock of the replica that is seen to commit the removal first, the
- * leader's but for rare fail-overs, with a second's grace. What tables hold at the start was never committed here.
+ * Replays committed writes in order to find the item that each TTL delete removes. Because clocks
+ * differ, expiry is checked, with one second of grace, on the replica that commits the delete
+ * first. Except during a failover, that is the leader. Initial items have no log records, so they
+ * are read from the replica's state.
  */
 export const onlyExpiredItemsAreRemoved: Invariant = {
   kind: "invariant",
   name: "only-expired-items-are-removed",
   statement:
-    "What time to live removes is there, has expired within five years, and was not renewed.",
+    "TTL deletes only items that exist and whose current expiry time passed within the last five years.",
   source: "developer guide, TTL",
   watches: [replica],
   concerns: withExpiry,
   onOccasion: true,
 
   watch() {
-    const looked: LookedAt = new Map();
+    const cursors: LogCursors = new Map();
     const expiries = new Map<string, number | undefined>();
-    const begun = new Set<string>();
+    const initialized = new Set<string>();
     let checked = 0;
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const who = step.by(replica)?.who;
-        const table = who?.state.setup.derived?.table;
-        if (who === undefined || table?.expiry === undefined) return undefined;
-        for (const [name, item] of heldAtFirst(begun, who.state)) {
-          expiries.set(name, expiryIn(table, item));
+        const view = step.by(replica)?.who;
+        const table = view?.state.setup.derived?.table;
+        if (view === undefined || table?.expiry === undefined) return undefined;
+        for (const [name, item] of readInitialItems(initialized, view.state)) {
+          expiries.set(name, getItemExpiry(table, item));
         }
-        for (const record of newlyCommitted(looked, who.state)) {
-          if (!isOfAnItem(record)) continue;
-          const name = `${who.state.setup.table} ${record.key}`;
+        for (const record of readNewlyCommitted(cursors, view.state)) {
+          if (!isItemRecord(record)) continue;
+          const name = `${view.state.setup.table} ${record.key}`;
           if (record.byService === true) {
             checked += 1;
-            const reason = whyWrong(expiries, name, who.clock);
-            if (reason !== undefined) return `${name} was removed as expired, ${reason}`;
+            const reason = findInvalidDelete(expiries, name, view.clock);
+            if (reason !== undefined) return `TTL deleted ${name}, ${reason}`;
           }
-          note(expiries, name, record, table);
+          recordExpiry(expiries, name, record, table);
         }
         return undefined;
       },
@@ -55,30 +60,34 @@ export const onlyExpiredItemsAreRemoved: Invariant = {
   },
 };
 
-/** What a committed write leaves; an item without the attribute never expires. */
-function note(
+/**
+ * Records the item's expiry time after a committed write. An item without the TTL attribute never
+ * expires.
+ */
+function recordExpiry(
   expiries: Map<string, number | undefined>,
   name: string,
   record: LogRecord,
   table: TableSpec,
 ): void {
   if (record.value === undefined) expiries.delete(name);
-  else expiries.set(name, expiryIn(table, record));
+  else expiries.set(name, getItemExpiry(table, record));
 }
 
 const fiveYears = 157_680_000;
 const grace = 1;
 
-function whyWrong(
+function findInvalidDelete(
   expiries: ReadonlyMap<string, number | undefined>,
   name: string,
   clock: LocalTime,
 ): string | undefined {
-  if (!expiries.has(name)) return "and was not there";
+  if (!expiries.has(name)) return "but the item did not exist";
   const expiry = expiries.get(name);
-  if (expiry === undefined) return "and never expires";
+  if (expiry === undefined) return "but the item has no expiry time";
   const age = toSeconds(clock) - expiry;
-  if (age < -grace) return `and expires in ${(-age).toFixed(1)} s`;
-  if (age > fiveYears + grace) return `and its number lies ${age.toFixed(0)} s back`;
+  if (age < -grace) return `but the item does not expire for another ${(-age).toFixed(1)} s`;
+  if (age > fiveYears + grace)
+    return `but its expiry time is ${age.toFixed(0)} s in the past, which is more than five years`;
   return undefined;
 }

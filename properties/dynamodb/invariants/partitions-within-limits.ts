@@ -1,34 +1,35 @@
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { Invariant } from "../../property.ts";
-import { nodesUnder } from "../admission/nodes-under.ts";
+import { usesAdmissionMode } from "../admission/admission-mode.ts";
 import { watchPartitions } from "../admission/partition-limits.ts";
-import { mayPass } from "../admission/reference-bucket.ts";
+import { mayAdmit } from "../admission/reference-bucket.ts";
 
 /**
- * Over any window a replica serves no more than its partition's limit times the window, a second's
- * worth at hand, and one request: judged as a bucket kept from what passes the node, which charges
- * answers for what they really cost.
+ * In any window, a replica may serve the partition limit times the window length, plus one second
+ * of burst, plus one request. The check uses a reference token bucket that charges each response
+ * its actual cost.
  */
 export const partitionsWithinLimits: Invariant = {
   kind: "invariant",
   name: "partitions-within-limits",
-  statement: "No replica of a partition serves more than its limit, whatever its table has.",
+  statement:
+    "No replica serves more than the per-partition throughput limit, regardless of the table's capacity.",
   source:
     "ATC '22, §4.2 (partition buckets are capped); developer guide: 3,000 and 1,000; claim H1",
   watches: [storageNode],
-  concerns: nodesUnder("static", "adaptive", "gac"),
-  // Without admission control nobody keeps to a limit.
+  concerns: usesAdmissionMode("static", "adaptive", "gac"),
+  // Without admission control, no limit is enforced.
   onOccasion: true,
 
   watch(world) {
     let checked = 0;
     const after = watchPartitions(world, ({ passage, bucket, tokens }) => {
-      // What has been paid for, as the end of a transaction, takes nothing and is never refused.
+      // A prepaid request, such as a transaction's commit, takes no tokens and is never throttled.
       if (passage.kind !== "admitted" || tokens === 0) return undefined;
       checked += 1;
-      if (mayPass(bucket, tokens)) return undefined;
+      if (mayAdmit(bucket, tokens)) return undefined;
       const { partition, demand } = passage.of;
-      return `admitted a ${demand.kind} of ${tokens} to ${partition}, which had ${bucket.level.toFixed(1)} left of ${bucket.rate} a second`;
+      return `admitted a ${tokens}-unit ${demand.kind} to ${partition}, which had only ${bucket.level.toFixed(1)} of its ${bucket.rate} units per second left`;
     });
     return {
       get checked() {

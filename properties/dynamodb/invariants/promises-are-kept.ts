@@ -1,23 +1,23 @@
-import { ballotText } from "../../../sim/parts/ballot.ts";
+import { formatBallot } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { ofEachGroup } from "../groups/of-each-group.ts";
-import { tellsOfPromise } from "../groups/tells-of-promise.ts";
+import { watchEachGroup } from "../groups/per-group-watcher.ts";
+import { sendsPromise } from "../groups/promise-messages.ts";
 
 /**
- * An acceptor that has said "promised", or has acknowledged a record, may never again obey a lower
- * ballot: not after a crash, and not after its disk was lost, unless it stays out of everything.
+ * After an acceptor has sent a promise or acknowledged a record, it must never accept a lower
+ * ballot. This also applies after a crash, and after disk loss unless the replica stays out of the
+ * protocol.
  */
 export const promisesAreKept: Invariant = {
   kind: "invariant",
   name: "promises-are-kept",
-  statement:
-    "A replica that takes part never goes back behind a ballot it has promised to anybody.",
+  statement: "An active replica never reverts to a lower ballot than one it has promised.",
   source: "Lamport 2001, §2.2: acceptors must remember their promises",
   watches: [replica],
 
-  watch: ofEachGroup(() => {
-    const given = new Map<string, number>();
+  watch: watchEachGroup(() => {
+    const sentPromises = new Map<string, number>();
     let checked = 0;
     return {
       get checked() {
@@ -28,19 +28,20 @@ export const promisesAreKept: Invariant = {
         if (move === undefined || move.who.state.role === "recovering") return undefined;
         const { address, state } = move.who;
         if (state.role === "joining") {
-          // One that was given up and is built anew has promised nothing in this group.
-          given.delete(address);
+          // A replica that was removed and is being rebuilt has made no promises in this group.
+          sentPromises.delete(address);
           return undefined;
         }
-        const promised = given.get(address) ?? 0;
+        const promised = sentPromises.get(address) ?? 0;
         if (state.promised < promised) {
-          return `${address} had promised ${ballotText(promised as never)} and is back at ${ballotText(state.promised)}`;
+          return `${address} had promised ballot ${formatBallot(promised as never)} but reverted to ballot ${formatBallot(state.promised)}`;
         }
-        // Only the newest can be given now, so only a change is worth a look at the messages.
+        // A replica can promise only its newest ballot, so its messages matter only when that
+        // ballot is new.
         if (state.promised === promised) return undefined;
-        if (!move.effects.some((effect) => tellsOfPromise(state, effect))) return undefined;
+        if (!move.effects.some((effect) => sendsPromise(state, effect))) return undefined;
         checked += 1;
-        given.set(address, state.promised);
+        sentPromises.set(address, state.promised);
         return undefined;
       },
     };

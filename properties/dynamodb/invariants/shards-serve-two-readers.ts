@@ -5,14 +5,14 @@ import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-serve
 import type { Invariant } from "../../property.ts";
 
 /**
- * Counts who was given records within a second, half of the time for which a server remembers.
- * Replicators of global tables are not among the readers that customers may have.
+ * Counts the readers that received records within one second, which is half of the time for which a
+ * server remembers them. Global table replicators do not count toward the limit.
  */
 export const shardsServeTwoReaders: Invariant = {
   kind: "invariant",
   name: "shards-serve-two-readers",
-  statement: "Within any second a shard gives its records to no more readers than it serves.",
-  source: "developer guide, quotas (2 readers of a shard); claim S3",
+  statement: "In any second, a stream shard serves no more readers than its limit.",
+  source: "developer guide, quotas (2 readers per shard); claim S3",
   watches: [streamServer],
   onOccasion: true,
 
@@ -41,7 +41,7 @@ export const shardsServeTwoReaders: Invariant = {
           }
           const { streamReaders } = move.who.state.setup.config;
           if (readers.size > streamReaders) {
-            return `${shard} is read by ${[...readers.keys()].join(", ")}, expected at most ${streamReaders}`;
+            return `shard ${shard} served ${[...readers.keys()].join(", ")} within one second, expected at most ${streamReaders} of them`;
           }
         }
         return undefined;

@@ -1,40 +1,42 @@
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Invariant } from "../../property.ts";
-import { withTransactions } from "../groups/replicas-with.ts";
+import { withTransactions } from "../groups/replica-filters.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 
 /**
- * Transactions and single writes are in the order of their timestamps, item by item: what a late
- * transaction would have written is not written any more. Looks at logs alone. A delete leaves its
- * timestamp, too, though no item.
+ * Transactions and single-item writes are applied to each item in timestamp order, so the write of
+ * a late transaction is dropped. A delete also records its timestamp. The check reads only
+ * committed logs.
  */
 export const stampsRise: Invariant = {
   kind: "invariant",
   name: "stamps-rise",
-  statement: "No item is written with a timestamp below that of its last write or delete.",
+  statement:
+    "An item is never written with an earlier timestamp than that of its last write or delete.",
   source: "ATC '23, §3.2, §3.3 (timestamp ordering; maximum delete timestamp)",
   watches: [replica],
   concerns: withTransactions,
   onOccasion: true,
 
   watch() {
-    const committedBy = followCommitted();
-    const stamps = new Map<string, number>();
+    const readCommitted = followCommitted();
+    const timestamps = new Map<string, number>();
     let checked = 0;
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const { table, records } = committedBy(step) ?? nothing;
+        const { table, records } = readCommitted(step) ?? noRecords;
         for (const { key, lsn, extras, deleteStamp } of records) {
-          const stamp = deleteStamp ?? extras?.stamp;
-          if (stamp === undefined) continue;
-          const place = `${table}/${key}`;
-          const last = stamps.get(place) ?? 0;
+          const timestamp = deleteStamp ?? extras?.stamp;
+          if (timestamp === undefined) continue;
+          const item = `${table}/${key}`;
+          const last = timestamps.get(item) ?? 0;
           checked += 1;
-          if (stamp < last) return `${place} has stamp ${stamp} at ${lsn}, after one of ${last}`;
-          stamps.set(place, stamp);
+          if (timestamp < last)
+            return `${item} was written at position ${lsn} with timestamp ${timestamp}, after a write with the later timestamp ${last}`;
+          timestamps.set(item, timestamp);
         }
         return undefined;
       },
@@ -42,4 +44,4 @@ export const stampsRise: Invariant = {
   },
 };
 
-const nothing = { table: "", records: [] } as const;
+const noRecords = { table: "", records: [] } as const;

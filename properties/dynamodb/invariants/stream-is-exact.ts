@@ -6,44 +6,52 @@ import type { StreamRecord } from "../../../sim/systems/dynamodb/streams/message
 import type { PartitionShards } from "../../../sim/systems/dynamodb/streams/shards.ts";
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import type { Invariant } from "../../property.ts";
-import { withStream } from "../groups/replicas-with.ts";
-import { isOfAnItem, type LookedAt, newlyCommitted } from "../recorders/committed-records.ts";
-import { heldAtFirst } from "../recorders/held-at-first.ts";
+import { withStream } from "../groups/replica-filters.ts";
+import {
+  isItemRecord,
+  type LogCursors,
+  readNewlyCommitted,
+} from "../recorders/committed-records.ts";
+import { readInitialItems } from "../recorders/initial-items.ts";
 
 /**
- * Holds what is committed against what the shards hold, record by record. Whether a write changed
- * its item is worked out here anew, from the writes that were committed before it.
+ * Compares the committed log with the stream shards, record by record. It determines independently,
+ * from earlier committed writes, whether a write changed its item.
  */
 export const streamIsExact: Invariant = {
   kind: "invariant",
   name: "stream-is-exact",
   statement:
-    "The shards of a partition hold every committed change of its items once, in order, and no other.",
+    "A partition's stream contains every committed change exactly once, in order, and nothing else.",
   source: "developer guide, Streams (exactly once, in the order of modification); claim S1",
   watches: [replica, streamServer],
   concerns: (first) => withStream(first) || first.by(streamServer) !== undefined,
   onOccasion: true,
 
   watch(world) {
-    const looked: LookedAt = new Map();
+    const cursors: LogCursors = new Map();
     const partitions = new Map<string, Partition>();
     const items = new Map<string, string>();
-    const begun = new Set<string>();
+    const initialized = new Set<string>();
     let checked = 0;
     const compare = (shelf: PartitionShards): string | undefined => {
-      const partition = partitionNamed(partitions, shelf.partition);
-      let place = 0;
+      const partition = getPartition(partitions, shelf.partition);
+      let offset = 0;
       for (const { records } of shelf.shards) {
-        // What has been compared before is the same.
-        for (let at = Math.max(0, partition.held - place); at < records.length; at += 1) {
-          const reason = difference(shelf.partition, records[at]!, partition.changes[place + at]);
+        // Skip the records that were already compared.
+        for (let at = Math.max(0, partition.held - offset); at < records.length; at += 1) {
+          const reason = findMismatch(
+            shelf.partition,
+            records[at]!,
+            partition.changes[offset + at],
+          );
           if (reason !== undefined) return reason;
           checked += 1;
         }
-        place += records.length;
+        offset += records.length;
       }
-      // After a crash a server has only what was on its disk.
-      partition.held = place;
+      // The count can decrease, because a crashed server keeps only what was on its disk.
+      partition.held = offset;
       return undefined;
     };
     return {
@@ -53,14 +61,14 @@ export const streamIsExact: Invariant = {
       after(step) {
         const moved = step.by(replica);
         if (moved !== undefined) {
-          if (moved.event === undefined) noteStored(begun, items, moved.who.state);
-          noteCommitted(looked, partitions, items, moved.who.state);
+          if (moved.event === undefined) recordInitialItems(initialized, items, moved.who.state);
+          recordCommitted(cursors, partitions, items, moved.who.state);
           return undefined;
         }
         const served = step.by(streamServer);
         if (served === undefined) return undefined;
         const { event, who } = served;
-        if (event === undefined) return firstReason(who.state.shelves.values(), compare);
+        if (event === undefined) return findFirstMismatch(who.state.shelves.values(), compare);
         if (event.kind !== "message" || event.message.kind !== "stream-append") return undefined;
         const shelf = who.state.shelves.get(event.message.partition);
         return shelf === undefined ? undefined : compare(shelf);
@@ -70,7 +78,7 @@ export const streamIsExact: Invariant = {
         for (const [name, { changes, held, isOn }] of partitions) {
           if (isOn && held < changes.length) {
             const { sequence, key } = changes[held]!;
-            return `the stream of ${name} lacks ${counted(changes.length - held, "change")}, the first at ${sequence} of ${key}`;
+            return `the stream of ${name} is missing ${counted(changes.length - held, "change")}; the first is sequence number ${sequence}, for ${key}`;
           }
         }
         return undefined;
@@ -84,65 +92,69 @@ type Change = Pick<StreamRecord, "sequence" | "key" | "event">;
 
 interface Partition {
   readonly changes: Change[];
-  /** How many of them the shards hold. */
+  /** The number of these changes that the shards contain. */
   held: number;
-  /** Whether its table has a stream; undefined: nothing has been committed. */
+  /** Whether the table's stream is enabled. Undefined until the first commit. */
   isOn?: boolean;
 }
 
-function partitionNamed(partitions: Map<string, Partition>, name: string): Partition {
+function getPartition(partitions: Map<string, Partition>, name: string): Partition {
   const known = partitions.get(name);
   if (known !== undefined) return known;
-  const fresh: Partition = { changes: [], held: 0 };
-  partitions.set(name, fresh);
-  return fresh;
+  const created: Partition = { changes: [], held: 0 };
+  partitions.set(name, created);
+  return created;
 }
 
-function noteCommitted(
-  looked: LookedAt,
+function recordCommitted(
+  cursors: LogCursors,
   partitions: Map<string, Partition>,
   items: Map<string, string>,
   state: Readonly<ReplicaState>,
 ): void {
   const { derived, helpers, table, partition = "" } = state.setup;
   if (derived?.table.stream === undefined && helpers === undefined) return;
-  const records = newlyCommitted(looked, state);
+  const records = readNewlyCommitted(cursors, state);
   if (records.length === 0) return;
-  const known = partitionNamed(partitions, partition);
+  const known = getPartition(partitions, partition);
   known.isOn ??= derived?.table.stream !== undefined && state.tableIs === undefined;
   for (const record of records) {
     if (record.order?.kind === "table") {
       switchStream(known, record.order.spec.stream !== undefined);
     }
-    const change = changeBy(items, `${table} ${record.key}`, record);
+    const change = deriveChange(items, `${table} ${record.key}`, record);
     if (change !== undefined && known.isOn) known.changes.push(change);
   }
 }
 
-function noteStored(
-  begun: Set<string>,
+function recordInitialItems(
+  initialized: Set<string>,
   items: Map<string, string>,
   state: Readonly<ReplicaState>,
 ): void {
   if (state.setup.derived?.table.stream === undefined) return;
-  for (const [name, item] of heldAtFirst(begun, state)) {
-    const held = textOf(item);
+  for (const [name, item] of readInitialItems(initialized, state)) {
+    const held = serializeItem(item);
     if (held !== undefined) items.set(name, held);
   }
 }
 
-/** What it had not taken when it was switched off, it never will. */
+/** Changes that had not reached the stream when it was disabled are never published. */
 function switchStream(partition: Partition, isOn: boolean): void {
   if (isOn && !partition.isOn) partition.changes.length = partition.held;
   partition.isOn = isOn;
 }
 
-/** What a committed record makes of its item, given all that were committed before it. */
-function changeBy(items: Map<string, string>, name: string, record: LogRecord): Change | undefined {
+/** Returns the change that a committed record makes to its item, if any, and updates `items`. */
+function deriveChange(
+  items: Map<string, string>,
+  name: string,
+  record: LogRecord,
+): Change | undefined {
   const { lsn: sequence, key } = record;
-  if (!isOfAnItem(record)) return undefined;
+  if (!isItemRecord(record)) return undefined;
   const before = items.get(name);
-  const after = textOf(record);
+  const after = serializeItem(record);
   if (before === after) return undefined;
   if (after === undefined) items.delete(name);
   else items.set(name, after);
@@ -150,8 +162,10 @@ function changeBy(items: Map<string, string>, name: string, record: LogRecord): 
   return { sequence, key, event };
 }
 
-/** The same for two items that are alike; undefined: there is none. */
-function textOf({
+/**
+ * Serializes an item so that equal items give equal strings. Returns undefined if there is no item.
+ */
+function serializeItem({
   value,
   bytes,
   extras,
@@ -163,20 +177,20 @@ function textOf({
 const byName = ([left]: readonly [string, unknown], [right]: readonly [string, unknown]): number =>
   left < right ? -1 : left > right ? 1 : 0;
 
-function difference(
+function findMismatch(
   partition: string,
   { sequence, key, event }: StreamRecord,
   change: Change | undefined,
 ): string | undefined {
-  const has = `the stream of ${partition} has ${event} of ${key} at ${sequence}`;
-  if (change === undefined) return `${has}, which is not committed, or not a change`;
+  const description = `the stream of ${partition} has ${event} of ${key} at sequence number ${sequence}`;
+  if (change === undefined) return `${description}, which matches no committed change`;
   if (change.sequence !== sequence || change.key !== key || change.event !== event) {
-    return `${has}, expected ${change.event} of ${change.key} at ${change.sequence}`;
+    return `${description}, expected ${change.event} of ${change.key} at ${change.sequence}`;
   }
   return undefined;
 }
 
-function firstReason(
+function findFirstMismatch(
   shelves: Iterable<PartitionShards>,
   compare: (shelf: PartitionShards) => string | undefined,
 ): string | undefined {

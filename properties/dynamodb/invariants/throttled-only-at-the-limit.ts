@@ -1,20 +1,21 @@
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { Invariant } from "../../property.ts";
-import { nodesUnder } from "../admission/nodes-under.ts";
+import { usesAdmissionMode } from "../admission/admission-mode.ts";
 import { watchPartitions } from "../admission/partition-limits.ts";
-import { mustPass } from "../admission/reference-bucket.ts";
+import { mustAdmit } from "../admission/reference-bucket.ts";
 
 /**
- * The other side of `partitions-within-limits`, under global admission control: there a partition
- * has no smaller share than its limit, and reads and writes have one each.
+ * The converse of `partitions-within-limits`. Under global admission control, a partition may use
+ * its full limit, and reads and writes have separate limits.
  */
 export const throttledOnlyAtTheLimit: Invariant = {
   kind: "invariant",
   name: "throttled-only-at-the-limit",
-  statement: "A partition refuses no request while it serves less than its limit of that kind.",
+  statement:
+    "A partition throttles a read or write only when it has reached its own read or write limit.",
   source: "ATC '22, §4.2; developer guide: limits of reads and writes are independent; claim H4",
   watches: [storageNode],
-  concerns: nodesUnder("gac"),
+  concerns: usesAdmissionMode("gac"),
   onOccasion: true,
 
   watch(world) {
@@ -22,9 +23,9 @@ export const throttledOnlyAtTheLimit: Invariant = {
     const after = watchPartitions(world, ({ passage, bucket, tokens }, { admission }) => {
       if (passage.kind !== "refused" || admission !== "gac") return undefined;
       checked += 1;
-      if (!mustPass(bucket, tokens)) return undefined;
+      if (!mustAdmit(bucket, tokens)) return undefined;
       const { partition, demand } = passage.of;
-      return `refused a ${demand.kind} of ${tokens} to ${partition}, which had ${bucket.level.toFixed(1)} left of ${bucket.rate} a second`;
+      return `throttled a ${tokens}-unit ${demand.kind} to ${partition}, which still had ${bucket.level.toFixed(1)} of its ${bucket.rate} units per second left`;
     });
     return {
       get checked() {

@@ -1,39 +1,42 @@
-/** Whether committed writes of a key stand in the log in the order in which they reached a leader. */
+/**
+ * Measures whether the committed writes of a key are logged in the order in which they reached a
+ * leader.
+ */
 
 import type { RequestId } from "../../../sim/client/operation.ts";
 import { RecentMap } from "../../../sim/parts/recent-map.ts";
 import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
-import { type LookedAt, newlyCommitted } from "./committed-records.ts";
+import { type LogCursors, readNewlyCommitted } from "./committed-records.ts";
 import type { Gauge, ReplicaMove } from "./gauge.ts";
 
-interface Group {
-  /** By request: the how-manieth write it was that a leader of the group took. */
+interface GroupArrivals {
+  /** The sequence number in which the group's leaders accepted each write, by request ID. */
   readonly arrived: RecentMap<RequestId, number>;
   taken: number;
-  /** By key: the arrival of its newest committed write. */
+  /** The arrival number of each key's newest committed write. */
   readonly newest: Map<string, number>;
 }
 
 /**
- * `writesOrdered`: committed writes whose arrival was seen. `writesOutOfOrder`: those of them that
- * had arrived before, or were the very same as, one committed before them under their key.
+ * `writesOrdered` counts the committed writes whose arrival was observed. `writesOutOfOrder` counts
+ * those that arrived before, or duplicate, an earlier committed write of the same key.
  */
 export function gaugeArrivalOrder(): Gauge {
-  const groups = new Map<string, Group>();
-  const looked: LookedAt = new Map();
+  const groups = new Map<string, GroupArrivals>();
+  const cursors: LogCursors = new Map();
   let ordered = 0;
   let outOfOrder = 0;
   return {
     after(move, name) {
-      const group = groups.get(name) ?? emptyGroup();
+      const group = groups.get(name) ?? createGroupArrivals();
       groups.set(name, group);
-      noteArrival(group, move);
-      for (const record of newlyCommitted(looked, move.who.state)) {
+      recordArrival(group, move);
+      for (const record of readNewlyCommitted(cursors, move.who.state)) {
         const arrival = group.arrived.get(record.request);
         if (arrival === undefined) continue;
         ordered += 1;
-        if (arrival <= newestOf(group, record)) outOfOrder += 1;
+        if (arrival <= getNewestArrival(group, record)) outOfOrder += 1;
         else group.newest.set(record.key, arrival);
       }
     },
@@ -47,23 +50,29 @@ export function gaugeArrivalOrder(): Gauge {
   };
 }
 
-/** Writes whose arrival is remembered: far more than wait for a commit, or come a second time. */
-const remembered = 1 << 13;
+/**
+ * The number of arrivals to remember. It far exceeds the number of writes that can be uncommitted
+ * or duplicated.
+ */
+const windowSize = 1 << 13;
 
-const emptyGroup = (): Group => ({
-  arrived: new RecentMap(remembered),
+const createGroupArrivals = (): GroupArrivals => ({
+  arrived: new RecentMap(windowSize),
   taken: 0,
   newest: new Map(),
 });
 
-const newestOf = ({ newest }: Group, { key }: LogRecord): number => newest.get(key) ?? -1;
+const getNewestArrival = ({ newest }: GroupArrivals, { key }: LogRecord): number =>
+  newest.get(key) ?? -1;
 
-/** A write that was taken is the newest of the log; one that was refused has not arrived. */
-function noteArrival(group: Group, { who: { state }, event }: ReplicaMove): void {
+/**
+ * An accepted write is the last record of the log. A rejected write does not count as an arrival.
+ */
+function recordArrival(group: GroupArrivals, { who: { state }, event }: ReplicaMove): void {
   if (event?.kind !== "message" || event.message.kind !== "forward") return;
   const { request } = event.message.request;
-  const taken = recordAt(state.log, state.log.last)?.request === request;
-  if (!taken || group.arrived.get(request) !== undefined) return;
+  const isAccepted = recordAt(state.log, state.log.last)?.request === request;
+  if (!isAccepted || group.arrived.get(request) !== undefined) return;
   group.arrived.set(request, group.taken);
   group.taken += 1;
 }

@@ -1,46 +1,60 @@
-/** From a leader's logging of a record to its commit: what the write quorum costs, and no more. */
+/**
+ * Measures the time from a leader's appending a record to committing it, which isolates the cost of
+ * the write quorum.
+ */
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import { CountedValues } from "../../../sim/parts/counted-values.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { Gauge } from "./gauge.ts";
 
-/** What one leadership has logged and not yet committed. */
+/** The records that one leader has appended in its current ballot but not yet committed. */
 interface Leadership {
   readonly leader: Address;
   readonly ballot: number;
-  /** The record that the first instant is of. */
+  /** The log position of the first entry in `waiting`, which holds append times. */
   next: number;
   waiting: number[];
 }
 
-/** `commitLatencyP50` and `P99`, ms a record, of leaders that commit what they logged. */
-export function gaugeCommits(): Gauge {
+/**
+ * Reports `commitLatencyP50` and `commitLatencyP99` in ms, for records committed by the leader that
+ * appended them.
+ */
+export function createCommitLatencyGauge(): Gauge {
   const groups = new Map<string, Leadership>();
   const times = new CountedValues();
   return {
     after({ who: { address, state } }, name, now) {
       if (state.role !== "leader") return;
       const { promised: ballot, committed, log } = state;
-      let led = groups.get(name);
-      if (led === undefined || led.leader !== address || led.ballot !== ballot) {
-        // What was logged before it served stems from its predecessors.
-        led = { leader: address, ballot, next: log.last + 1, waiting: [] };
-        groups.set(name, led);
+      let leadership = groups.get(name);
+      if (
+        leadership === undefined ||
+        leadership.leader !== address ||
+        leadership.ballot !== ballot
+      ) {
+        // Records logged before this leader started serving came from its predecessors.
+        leadership = { leader: address, ballot, next: log.last + 1, waiting: [] };
+        groups.set(name, leadership);
       }
-      while (led.next + led.waiting.length <= log.last) led.waiting.push(now);
-      const done = committed - led.next + 1;
-      if (done <= 0) return;
-      for (const logged of led.waiting.slice(0, done)) times.add(now - logged);
-      led.waiting = led.waiting.slice(done);
-      led.next += done;
+      while (leadership.next + leadership.waiting.length <= log.last) leadership.waiting.push(now);
+      const newlyCommittedCount = committed - leadership.next + 1;
+      if (newlyCommittedCount <= 0) return;
+      for (const logged of leadership.waiting.slice(0, newlyCommittedCount))
+        times.add(now - logged);
+      leadership.waiting = leadership.waiting.slice(newlyCommittedCount);
+      leadership.next += newlyCommittedCount;
     },
-    measures: () => figuresOf(times),
+    measures: () => computeMetrics(times),
   };
 }
 
-function figuresOf(times: CountedValues): Measures {
+function computeMetrics(times: CountedValues): Measures {
   if (times.size === 0) return {};
-  const at = (share: number): Measure => ({ value: times.quantile(share) / 1_000, unit: "ms" });
-  return { commitLatencyP50: at(0.5), commitLatencyP99: at(0.99) };
+  const percentile = (share: number): Measure => ({
+    value: times.quantile(share) / 1_000,
+    unit: "ms",
+  });
+  return { commitLatencyP50: percentile(0.5), commitLatencyP99: percentile(0.99) };
 }

@@ -1,4 +1,4 @@
-/** What each partition of a fleet commits, record by record, whoever of its members is first. */
+/** Records that a partition has committed, reported when the first of its replicas commits them. */
 
 import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
@@ -6,24 +6,27 @@ import { replica } from "../../../sim/systems/dynamodb/replication-group/replica
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Step } from "../../property.ts";
 
-export interface Committed {
+export interface CommittedRecords {
   readonly table: string;
-  /** In the order of the log; never one twice. */
+  /** In log order. Each record is reported once. */
   readonly records: readonly LogRecord[];
 }
 
-/** Up to where each partition's log has been looked at. */
-export type LookedAt = Map<string, number>;
+/** The last position read from each partition's log. */
+export type LogCursors = Map<string, number>;
 
-/** Records that this replica is the first to commit; mostly none. */
-export function newlyCommitted(
-  looked: LookedAt,
+/**
+ * Returns the records that this replica is the first to commit, usually none, and advances the
+ * cursor.
+ */
+export function readNewlyCommitted(
+  cursors: LogCursors,
   { setup, committed, log }: Readonly<ReplicaState>,
 ): readonly LogRecord[] {
   const { partition = "", born = 0 } = setup;
-  const before = looked.get(partition) ?? born;
+  const before = cursors.get(partition) ?? born;
   if (committed <= before) return none;
-  looked.set(partition, committed);
+  cursors.set(partition, committed);
   const records: LogRecord[] = [];
   for (let lsn = before + 1; lsn <= committed; lsn += 1) {
     const record = recordAt(log, lsn);
@@ -34,16 +37,23 @@ export function newlyCommitted(
 
 const none: readonly LogRecord[] = [];
 
-/** Of customers, or of DynamoDB on their behalf: neither an order nor a leader's own record. */
-export const isOfAnItem = ({ key, order }: LogRecord): boolean => key !== "" && order === undefined;
+/**
+ * Whether the record writes an item, for a client or for DynamoDB itself. Control records and a
+ * leader's internal records do not.
+ */
+export const isItemRecord = ({ key, order }: LogRecord): boolean =>
+  key !== "" && order === undefined;
 
-/** Undefined: this step commits nothing that was not committed before. */
-export function followCommitted(): (step: Step) => Committed | undefined {
-  const looked: LookedAt = new Map();
+/**
+ * Creates a reader that returns the records first committed in a step, or undefined if there are
+ * none.
+ */
+export function followCommitted(): (step: Step) => CommittedRecords | undefined {
+  const cursors: LogCursors = new Map();
   return (step) => {
     const state = step.by(replica)?.who.state;
     if (state === undefined) return undefined;
-    const records = newlyCommitted(looked, state);
+    const records = readNewlyCommitted(cursors, state);
     return records.length === 0 ? undefined : { table: state.setup.table ?? "", records };
   };
 }

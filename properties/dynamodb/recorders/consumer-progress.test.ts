@@ -8,7 +8,7 @@ const short = { ...scenario, duration: seconds(3), cases: scenario.cases.slice(0
 const { recording } = runScenario(short, { seed: 7, changes: {}, mode: "fast", record: true });
 const { consumers = [], film, result } = recording.cases[0]!;
 
-test("what consumers have read adds up to what they applied, and nothing waits in the end", (t) => {
+test("consumers' read counts match the records they applied, and no backlog remains at the end", (t) => {
   t.deepEqual(
     consumers.map(({ role }) => role),
     ["totals", "copies"],
@@ -21,7 +21,7 @@ test("what consumers have read adds up to what they applied, and nothing waits i
   t.true(read > 200);
 });
 
-test("a crash is seen, and what waits meanwhile gets older", (t) => {
+test("records a consumer's crash, during which its backlog ages", (t) => {
   const [{ steps, down } = consumers[0]!] = consumers;
   t.like(down[0], { from: 1_000_000, until: 1_100_000 });
   const oldest = steps.reduce(
@@ -32,7 +32,7 @@ test("a crash is seen, and what waits meanwhile gets older", (t) => {
   t.false(steps.some(({ at }) => at > down[0]!.from && at < down[0]!.until!));
 });
 
-test("the film has them beside the copies, with what they have read", (t) => {
+test("the animation shows consumers and their progress next to the replicas", (t) => {
   const own = film!.copies.filter(({ role }) => role === "copies");
   t.true(own.length > 0 && own.every(({ text }) => /^[\d,]+ read$/.test(text)));
   t.like(film!.roles.at(-1), { role: "copies", zone: "b", part: "keeper" });

@@ -1,18 +1,21 @@
-/** What customers' consumers of streams have read, and since when the oldest record waits for them. */
+/**
+ * Records how much each stream consumer has read, and how long its oldest unread record has been
+ * waiting.
+ */
 
 import type { RoleView, World } from "../../../sim/kernel/observer.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { changeOf } from "../../../sim/systems/dynamodb/streams/change-of.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { ConsumerState } from "../../../sim/systems/dynamodb/streams/consumer/state.ts";
-import { partitionOf } from "../../../sim/systems/dynamodb/streams/homes.ts";
+import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
+import { toStreamRecord } from "../../../sim/systems/dynamodb/streams/stream-record.ts";
 import type { Step } from "../../property.ts";
-import type { ConsumerProgress, ReadSoFar } from "../../result.ts";
-import type { DrawnRecorder } from "../../system-checks.ts";
+import type { ConsumerPosition, ConsumerProgress } from "../../result.ts";
+import type { VisualRecorder } from "../../system-checks.ts";
 import { followCommitted } from "./committed-records.ts";
 
-/** Changes of one partition that its stream has, in the order of its log. */
+/** The changes in one partition's stream, in log order, with their commit times. */
 interface Changes {
   readonly sequences: number[];
   readonly since: SimTime[];
@@ -22,25 +25,25 @@ interface Consumer {
   readonly role: string;
   readonly machine: string;
   readonly table: string;
-  /** By partition: how many of its changes are done. */
+  /** The number of changes processed, by partition. */
   readonly done: Map<string, number>;
-  readonly steps: ReadSoFar[];
+  readonly steps: ConsumerPosition[];
   readonly down: { readonly from: SimTime; until: SimTime | undefined }[];
 }
 
-export function watchConsumers(): DrawnRecorder {
-  const committed = followCommitted();
+export function watchConsumers(): VisualRecorder {
+  const readCommitted = followCommitted();
   const tables = new Map<string, Map<string, Changes>>();
   const consumers = new Map<string, Consumer>();
-  const note = (consumer: Consumer, at: SimTime): void => {
-    const now = progressOf(consumer, tables.get(consumer.table) ?? new Map(), at);
+  const recordProgress = (consumer: Consumer, at: SimTime): void => {
+    const now = computeProgress(consumer, tables.get(consumer.table) ?? new Map(), at);
     const last = consumer.steps.at(-1);
     if (last?.read === now.read && last.waitingSince === now.waitingSince) return;
     if (last?.at === at) consumer.steps.pop();
     consumer.steps.push(now);
   };
-  const take = (step: Step, { now }: World): void => {
-    const { table, records } = committed(step) ?? {};
+  const recordChanges = (step: Step, { now }: World): void => {
+    const { table, records } = readCommitted(step) ?? {};
     const { partition = "", derived } = step.by(replica)?.who.state.setup ?? {};
     const view = derived?.table.stream?.view;
     if (table === undefined || records === undefined || view === undefined) return;
@@ -49,25 +52,25 @@ export function watchConsumers(): DrawnRecorder {
     const changes = partitions.get(partition) ?? { sequences: [], since: [] };
     partitions.set(partition, changes);
     for (const record of records) {
-      if (changeOf(record, view) === undefined) continue;
+      if (toStreamRecord(record, view) === undefined) continue;
       changes.sequences.push(record.lsn);
       changes.since.push(now);
     }
     for (const consumer of consumers.values()) {
       const isWaiting = consumer.steps.at(-1)?.waitingSince !== undefined;
-      if (consumer.table === table && !isWaiting) note(consumer, now);
+      if (consumer.table === table && !isWaiting) recordProgress(consumer, now);
     }
   };
   return {
     observer: {
       onStep(step, world) {
-        take(step, world);
-        const who = step.by(streamConsumer)?.who;
-        if (who === undefined || who.state.setup.replication !== undefined) return;
-        const consumer = consumers.get(who.address) ?? freshConsumer(who);
-        consumers.set(who.address, consumer);
-        lookAt(who.state, consumer, tables.get(consumer.table));
-        note(consumer, world.now);
+        recordChanges(step, world);
+        const actor = step.by(streamConsumer)?.who;
+        if (actor === undefined || actor.state.setup.replication !== undefined) return;
+        const consumer = consumers.get(actor.address) ?? createConsumer(actor);
+        consumers.set(actor.address, consumer);
+        updateProcessedCounts(actor.state, consumer, tables.get(consumer.table));
+        recordProgress(consumer, world.now);
       },
       onMachine(name, change, now) {
         for (const { machine, down } of consumers.values()) {
@@ -87,7 +90,7 @@ export function watchConsumers(): DrawnRecorder {
   };
 }
 
-const freshConsumer = ({
+const createConsumer = ({
   address,
   machine,
   state,
@@ -100,14 +103,14 @@ const freshConsumer = ({
   down: [],
 });
 
-/** What is put aside is done with, too. */
-function lookAt(
+/** Updates the processed counts. Records that the consumer skipped count as processed. */
+function updateProcessedCounts(
   { readings }: Readonly<ConsumerState>,
   { done }: Consumer,
   partitions: ReadonlyMap<string, Changes> | undefined,
 ): void {
   for (const { id, done: upTo } of readings.values()) {
-    const partition = partitionOf(id);
+    const partition = parseShardPartition(id);
     const { sequences = [] } = partitions?.get(partition) ?? {};
     let count = done.get(partition) ?? 0;
     while (count < sequences.length && sequences[count]! <= (upTo ?? -1)) count += 1;
@@ -115,11 +118,11 @@ function lookAt(
   }
 }
 
-function progressOf(
+function computeProgress(
   { done }: Consumer,
   partitions: ReadonlyMap<string, Changes>,
   at: SimTime,
-): ReadSoFar {
+): ConsumerPosition {
   let read = 0;
   let waitingSince: number | undefined;
   for (const [partition, { since }] of partitions) {

@@ -1,4 +1,4 @@
-/** One figure of replication groups, taken from outside. */
+/** A step of a replica, as passed to a gauge. */
 
 import type { MachineChange } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
@@ -10,11 +10,11 @@ import type { Measures, Move } from "../../property.ts";
 
 export type ReplicaMove = Move<ReplicaState, DynamoMessage, DiskRecord>;
 
-/** Looks at one figure of all groups; `group` tells them apart. */
+/** Measures one metric across all replication groups. `group` identifies the group of each step. */
 export interface Gauge {
   after(move: ReplicaMove, group: string, now: SimTime): void;
   onMark?(from: Address, name: string, now: SimTime): void;
   onMachine?(machine: string, change: MachineChange, now: SimTime): void;
-  /** Empty when there was nothing to look at. */
+  /** Returns no metrics if nothing was observed. */
   measures(): Measures;
 }

@@ -1,49 +1,53 @@
-/** How long groups that lost a member were without slack, and without their third copy. */
+/**
+ * Measures how long groups that lost a member ran without a spare log copy, and without a third
+ * storage replica.
+ */
 
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { Gauge } from "./gauge.ts";
 
-/** A group that has begun to build a replica. */
+/** A group that has started to build a replacement replica. */
 interface Healing {
-  /** The last crash of a machine before that. */
+  /** The time of the last machine crash before the rebuild started. */
   readonly since: SimTime;
-  /** When three disks with the recent log stood behind it again. */
+  /** When three disks held the recent log again. */
   slack: SimTime | undefined;
-  /** When three replicas held all of it again. */
+  /** When three storage replicas held all the data again. */
   whole: SimTime | undefined;
 }
 
 /**
- * Seconds from a crash until the slowest of the groups that heal has what it lacked:
- * `slackRestoredAfter` (any disk of two-of-three to spare), `fullyReplicatedAfter` (a storage
- * replica); `groupsHealed` of `groupsHealing`. A time is missing while some group still waits.
+ * Reports the seconds from a crash until the slowest healing group recovered. `slackRestoredAfter`
+ * ends when the two-of-three quorum has a spare disk again, and `fullyReplicatedAfter` when the new
+ * storage replica is complete. Each is omitted while any group is still waiting. `groupsHealed`
+ * counts the finished groups among `groupsHealing`.
  */
-export function gaugeHealing(): Gauge {
+export function createHealingGauge(): Gauge {
   const groups = new Map<string, Healing>();
-  /** Marks come before the step in which they were left. */
-  const left: string[] = [];
+  /** Marks are reported before the step that emitted them, so they are buffered here. */
+  const pendingMarks: string[] = [];
   let crashed: SimTime | undefined;
   return {
     after(_move, group, now) {
-      if (left.length === 0 || crashed === undefined) return;
-      for (const mark of left) note(groups, group, mark, crashed, now);
-      left.length = 0;
+      if (pendingMarks.length === 0 || crashed === undefined) return;
+      for (const mark of pendingMarks) recordMark(groups, group, mark, crashed, now);
+      pendingMarks.length = 0;
     },
     onMark(_from, mark) {
-      if (crashed !== undefined && telling.has(mark)) left.push(mark);
+      if (crashed !== undefined && healingMarks.has(mark)) pendingMarks.push(mark);
     },
     onMachine(_machine, change, now) {
       if (change === "crash" || change === "wipe") crashed = now;
     },
-    measures: () => figuresOf([...groups.values()]),
+    measures: () => computeMetrics([...groups.values()]),
   };
 }
 
-/** What a replica that is being built leaves. */
-const telling = new Set(["join-begun", "log-replica-joined", "replica-healed"]);
+/** The coverage marks that a replica emits while it is being built. */
+const healingMarks = new Set(["join-begun", "log-replica-joined", "replica-healed"]);
 
-function note(
+function recordMark(
   groups: Map<string, Healing>,
   group: string,
   mark: string,
@@ -59,15 +63,15 @@ function note(
   if (mark === "replica-healed") healing.whole ??= now;
 }
 
-function figuresOf(groups: readonly Healing[]): Measures {
+function computeMetrics(groups: readonly Healing[]): Measures {
   if (groups.length === 0) return {};
   const whole = groups.filter((group) => group.whole !== undefined).length;
   return {
-    ...slowest(
+    ...measureSlowest(
       "slackRestoredAfter",
       groups.map(({ since, slack }) => (slack === undefined ? undefined : slack - since)),
     ),
-    ...slowest(
+    ...measureSlowest(
       "fullyReplicatedAfter",
       groups.map((group) => (group.whole === undefined ? undefined : group.whole - group.since)),
     ),
@@ -76,7 +80,10 @@ function figuresOf(groups: readonly Healing[]): Measures {
   };
 }
 
-function slowest(name: string, waits: readonly (number | undefined)[]): Record<string, Measure> {
+function measureSlowest(
+  name: string,
+  waits: readonly (number | undefined)[],
+): Record<string, Measure> {
   const known = waits.filter((wait) => wait !== undefined);
   if (known.length < waits.length) return {};
   return { [name]: { value: Math.max(...known) / 1_000_000, unit: "s" } };

@@ -1,28 +1,31 @@
-/** Counts the messages of a run that carry requests from clients to replicas and back. */
+/** Counts the messages that carry requests from clients to replicas and back. */
 
 import type { MessageRecord, Observer } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { RecentMap } from "../../../sim/parts/recent-map.ts";
-import type { Forward } from "../../../sim/systems/dynamodb/messages/path.ts";
-import { doorOf } from "../../../sim/systems/dynamodb/tables.ts";
+import type { Forward } from "../../../sim/systems/dynamodb/messages/routing.ts";
+import { getHostAddress } from "../../../sim/systems/dynamodb/tables.ts";
 
-/** Messages between machines that arrived while the load lasted. */
+/** Counts of the messages delivered between machines during the workload. */
 export interface PathTraffic {
-  /** Attempts of clients that reached the system. */
+  /** Client attempts that reached the system. */
   readonly attempts: number;
-  /** From client to replica and back: every message on the way, wrong ways included. */
+  /** All messages from client to replica and back, including misrouted ones. */
   readonly messages: number;
-  /** Requests that a router sent to a replica: a wrong way and the right one are two. */
+  /** Requests sent from a router to a replica. A misrouted request and its retry count as two. */
   readonly forwards: number;
-  /** Requests, pages of several partitions apart, that were sent to more than one replica. */
+  /**
+   * Requests that were sent to more than one replica, not counting pages that span several
+   * partitions.
+   */
   readonly secondHops: number;
   readonly lookUps: number;
-  /** Appends, their acknowledgements, and notices of commits. */
+  /** Appends, their acknowledgments, and commit notices. */
   readonly replication: number;
   /** Writes sent to each partition. */
   readonly writes: ReadonlyMap<string, number>;
-  /** From the first attempt to the last. */
+  /** The time from the first attempt to the last. */
   readonly seconds: number;
 }
 
@@ -31,14 +34,14 @@ export interface PathRecorder {
   traffic(): PathTraffic;
 }
 
-/** Far more requests than are on their way at once. */
-const underWay = 1 << 15;
+/** The number of requests to remember. It far exceeds the number that can be in flight. */
+const maxTrackedRequests = 1 << 15;
 
 export function recordPath(loadEnds: SimTime): PathRecorder {
   const counts = { attempts: 0, messages: 0, forwards: 0, secondHops: 0, lookUps: 0 };
   let replication = 0;
   const writes = new Map<string, number>();
-  const hops = new RecentMap<number, number>(underWay);
+  const hops = new RecentMap<number, number>(maxTrackedRequests);
   let first: SimTime | undefined;
   let last = 0;
   const onForward = ({ request, partition }: Forward): void => {
@@ -75,10 +78,11 @@ export function recordPath(loadEnds: SimTime): PathRecorder {
   };
 }
 
-const isWithinMachine = (from: Address, to: Address): boolean => doorOf(from) === doorOf(to);
+const isWithinMachine = (from: Address, to: Address): boolean =>
+  getHostAddress(from) === getHostAddress(to);
 
 const writeKinds = new Set(["put", "update", "delete"]);
 const requestKinds = new Set([...writeKinds, "get", "query", "scan"]);
-const answerKinds = ["done", "rejected", "failed", "not-leader", "wrong-partition"];
-const pathKinds = new Set([...requestKinds, "forward", ...answerKinds]);
+const responseKinds = ["done", "rejected", "failed", "not-leader", "wrong-partition"];
+const pathKinds = new Set([...requestKinds, "forward", ...responseKinds]);
 const replicationKinds = new Set(["append", "append-ack", "append-refused", "commit-notice"]);

@@ -1,4 +1,7 @@
-/** How long after its commit a record is applied by the last storage replica of its group. */
+/**
+ * Measures replica lag: the time from a record's commit until the last storage replica of its group
+ * applies it.
+ */
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import { CountedValues } from "../../../sim/parts/counted-values.ts";
@@ -6,53 +9,63 @@ import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-gro
 import type { Measure, Measures } from "../../property.ts";
 import type { Gauge } from "./gauge.ts";
 
-interface Group {
-  /** By storage replica: up to where it has applied. */
+interface GroupProgress {
+  /** The last position that each storage replica has applied. */
   readonly applied: Map<Address, number>;
-  /** When each record that some replica still lacks was committed; the first one is of `next`. */
+  /** The commit times of the records that some replica still lacks, starting at position `next`. */
   waiting: number[];
   next: number;
 }
 
-const emptyGroup = (): Group => ({ applied: new Map(), waiting: [], next: 1 });
+const createGroupProgress = (): GroupProgress => ({ applied: new Map(), waiting: [], next: 1 });
 
 /**
- * `replicaLagP50`, `P99` and `Max`, ms a record. The first replica that applies a record is the
- * leader that committed it. A replica that is down is behind for as long as it is; records that
- * somebody lacks when the run ends do not count.
+ * Reports `replicaLagP50`, `replicaLagP99` and `replicaLagMax` in ms. The first replica to apply a
+ * record is the leader that committed it. A replica's downtime counts as lag. Records that a
+ * replica still lacks at the end of the run are not counted.
  */
-export function gaugeReplicaLag(): Gauge & { readonly lags: CountedValues } {
-  const groups = new Map<string, Group>();
+export function createReplicaLagGauge(): Gauge & { readonly lags: CountedValues } {
+  const groups = new Map<string, GroupProgress>();
   const lags = new CountedValues();
   return {
     lags,
     after({ who: { address, state } }, name, now) {
       if (state.setup.kind === "log") return;
-      const group = groups.get(name) ?? emptyGroup();
+      const group = groups.get(name) ?? createGroupProgress();
       groups.set(name, group);
       if (group.applied.get(address) === state.committed) return;
       group.applied.set(address, state.committed);
       while (group.next + group.waiting.length <= state.committed) group.waiting.push(now);
-      const everywhere = appliedByAll(group, state) - group.next + 1;
-      if (everywhere <= 0) return;
-      for (const committed of group.waiting.slice(0, everywhere)) lags.add(now - committed);
-      group.waiting = group.waiting.slice(everywhere);
-      group.next += everywhere;
+      const fullyApplied = findMinApplied(group, state) - group.next + 1;
+      if (fullyApplied <= 0) return;
+      for (const committed of group.waiting.slice(0, fullyApplied)) lags.add(now - committed);
+      group.waiting = group.waiting.slice(fullyApplied);
+      group.next += fullyApplied;
     },
-    measures: () => figuresOf(lags),
+    measures: () => computeMetrics(lags),
   };
 }
 
-function appliedByAll({ applied }: Group, { members, logMembers }: Readonly<ReplicaState>): number {
-  let least = Number.POSITIVE_INFINITY;
+function findMinApplied(
+  { applied }: GroupProgress,
+  { members, logMembers }: Readonly<ReplicaState>,
+): number {
+  let min = Number.POSITIVE_INFINITY;
   for (const member of members) {
-    if (!logMembers.includes(member)) least = Math.min(least, applied.get(member) ?? 0);
+    if (!logMembers.includes(member)) min = Math.min(min, applied.get(member) ?? 0);
   }
-  return least;
+  return min;
 }
 
-function figuresOf(lags: CountedValues): Measures {
+function computeMetrics(lags: CountedValues): Measures {
   if (lags.size === 0) return {};
-  const at = (share: number): Measure => ({ value: lags.quantile(share) / 1_000, unit: "ms" });
-  return { replicaLagP50: at(0.5), replicaLagP99: at(0.99), replicaLagMax: at(1) };
+  const percentile = (share: number): Measure => ({
+    value: lags.quantile(share) / 1_000,
+    unit: "ms",
+  });
+  return {
+    replicaLagP50: percentile(0.5),
+    replicaLagP99: percentile(0.99),
+    replicaLagMax: percentile(1),
+  };
 }

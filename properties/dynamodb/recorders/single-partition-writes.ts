@@ -1,4 +1,4 @@
-import { itemKeyOf, itemName } from "../../../sim/client/item-key.ts";
+import { itemName, toItemKey } from "../../../sim/client/item-key.ts";
 import type { Step } from "../../../sim/kernel/observer.ts";
 import { parseItemKey } from "../../../sim/parts/primary-key.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
@@ -24,7 +24,7 @@ export function followSinglePartitionWrites() {
       // `made` means that the record left the value as it was.
       if (request === undefined || record.extras?.made !== undefined) return undefined;
       const { partition: key, sort } = parseItemKey(record.key);
-      const part = { item: itemName(itemKeyOf({ key, sort, table })), token: `at-once/${request}` };
+      const part = { item: itemName(toItemKey({ key, sort, table })), token: `at-once/${request}` };
       return { request, position: record.lsn, value: record.value, part };
     },
   };

@@ -1,4 +1,4 @@
-/** Changes of tables' throughput while a run went on: how many, when the last, and what they came to. */
+/** Metrics of changes to table throughput during a run. */
 
 import { controlPlane } from "../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { hasFleet } from "../../../sim/systems/dynamodb/control-plane/control-state.ts";
@@ -6,9 +6,9 @@ import type { Measures } from "../../property.ts";
 import type { Recorder } from "../../system-checks.ts";
 
 /**
- * "tableChanges": changes that came into force, of indexes too; "lastTableChange": when the last did;
- * "writeUnitsBought" and "readUnitsBought": units a second of the changed tables at the end. None of them
- * where nothing was changed.
+ * Reports `tableChanges`, the number of changes that took effect on tables and indexes, and
+ * `lastTableChange`, the time of the last one. `writeUnitsBought` and `readUnitsBought` are the
+ * final provisioned WCU and RCU of the changed tables. Returns no metrics if nothing changed.
  */
 export function recordTableChanges(): Recorder {
   let changes = 0;
@@ -23,23 +23,23 @@ export function recordTableChanges(): Recorder {
     },
     measures({ world }): Measures {
       if (changes === 0) return {};
-      const bought = { read: 0, write: 0 };
+      const provisioned = { read: 0, write: 0 };
       for (const { state } of world.playing(controlPlane)) {
         if (!hasFleet(state)) continue;
         for (const [table, { onDemand, read, write }] of state.capacity.rates) {
           if (onDemand || table.includes("/")) continue;
-          bought.read += read;
-          bought.write += write;
+          provisioned.read += read;
+          provisioned.write += write;
         }
       }
       return {
         tableChanges: { value: changes, unit: "count" },
         lastTableChange: { value: last / 1_000_000, unit: "s" },
-        ...(bought.write === 0
+        ...(provisioned.write === 0
           ? {}
           : {
-              writeUnitsBought: { value: bought.write, unit: "count" },
-              readUnitsBought: { value: bought.read, unit: "count" },
+              writeUnitsBought: { value: provisioned.write, unit: "count" },
+              readUnitsBought: { value: provisioned.read, unit: "count" },
             }),
       };
     },

@@ -50,7 +50,7 @@ const overloaded = (admission: "gac" | "static" | "none") =>
 const least = (levels: readonly (readonly [at: number, units: number])[]): number =>
   Math.min(...levels.map(([, units]) => units));
 
-test("a partition that is asked for more than its share is seen to run dry, and by which key", (t) => {
+test("shows an overloaded partition running out of tokens, and its busiest key", (t) => {
   const buckets = overloaded("static")!.buckets;
   t.deepEqual(
     buckets.map(({ of, side }) => `${side}s of a ${of}`),
@@ -65,7 +65,7 @@ test("a partition that is asked for more than its share is seen to run dry, and 
   t.true(Math.abs(busiest!.share - 0.8) < 0.1);
 });
 
-test("a table's tokens are seen where routers get theirs", (t) => {
+test("shows a table's tokens at the server that issues them to routers", (t) => {
   const [table, partition] = overloaded("gac")!.buckets;
   t.like(table, { name: "orders", of: "table", side: "write", perSecond: bought });
   t.true(least(table!.levels) < 0.1 * bought);
@@ -73,6 +73,6 @@ test("a table's tokens are seen where routers get theirs", (t) => {
   t.true(least(partition!.levels) > 500, "it could have served more than the table had");
 });
 
-test("who admits everybody has no tokens", (t) => {
+test("records no tokens without admission control", (t) => {
   t.is(overloaded("none"), undefined);
 });

@@ -1,37 +1,40 @@
 /**
- * Where the log has what transactions wrote. A part is prepared by one record and carried out by a later
- * one of the same item, which bears the transaction's timestamp; one that was cancelled, or overtaken by a
- * later write, leaves none.
+ * The log position at which a transaction wrote an item. One record prepares the item, and a later
+ * record with the transaction's timestamp applies the write. A canceled or superseded write has no
+ * position.
  */
 
-import { itemKeyOf, itemName } from "../../../sim/client/item-key.ts";
+import { itemName, toItemKey } from "../../../sim/client/item-key.ts";
 import { parseItemKey } from "../../../sim/parts/primary-key.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type {
   PreparedPart,
   TransactionId,
 } from "../../../sim/systems/dynamodb/messages/transactions.ts";
-import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
+import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 
 export interface TransactionWrite {
   readonly id: TransactionId;
-  /** The item's name, as histories have it. */
+  /** The item's name as it appears in histories. */
   readonly item: string;
   readonly position: number;
 }
 
-/** To be shown every committed record of a table with transactions, in the order of the log. */
+/**
+ * The returned function must be called, in log order, with every committed record of a table that
+ * uses transactions.
+ */
 export function followTransactionWrites(): (
   table: string,
   record: LogRecord,
 ) => TransactionWrite | undefined {
   const prepared = new Map<string, readonly PreparedPart[]>();
   return (table, { key, lsn, extras, deleteStamp }) => {
-    const place = `${table} ${key}`;
-    const before = prepared.get(place) ?? [];
-    const waiting = waitingParts(extras);
-    if (waiting.length > 0) prepared.set(place, waiting);
-    else prepared.delete(place);
+    const itemId = `${table} ${key}`;
+    const before = prepared.get(itemId) ?? [];
+    const waiting = listPreparedParts(extras);
+    if (waiting.length > 0) prepared.set(itemId, waiting);
+    else prepared.delete(itemId);
     const written = deleteStamp ?? (extras?.made === undefined ? extras?.stamp : undefined);
     const part = before.find(
       ({ id, stamp }) => stamp === written && waiting.every((other) => other.id !== id),
@@ -40,7 +43,7 @@ export function followTransactionWrites(): (
     const { partition, sort } = parseItemKey(key);
     return {
       id: part.id,
-      item: itemName(itemKeyOf({ key: partition, sort, table })),
+      item: itemName(toItemKey({ key: partition, sort, table })),
       position: lsn,
     };
   };

@@ -1,36 +1,42 @@
-/** What tables and their queues take, as the developer guide publishes it. */
+/**
+ * The throughput of tables and the capacity of their index queues, following the Developer Guide.
+ */
 
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { Capacity, IndexSpec } from "../../../sim/systems/dynamodb/tables.ts";
 
-/** Highest peaks that a new table on demand is taken to have had, units a second. */
-const firstPeak = { read: 6_000, write: 2_000 } as const;
+/** The previous peak assumed for a new on-demand table, in units per second. */
+const initialPeak = { read: 6_000, write: 2_000 } as const;
 
 /**
- * Units a second that a table takes at once: what was bought, or twice its highest peak so far (capacity
- * modes), as much as it was warmed up for or had before it was on demand; never beyond its maximum.
+ * The units per second that a table can serve immediately. For a provisioned table, this is its
+ * capacity. For an on-demand table, it is the largest of twice its previous peak, its warm
+ * throughput and its former provisioned capacity, capped at its maximum.
  */
-export function takesAtOnce(
+export function computeInstantCapacity(
   capacity: Capacity,
   direction: "read" | "write",
   { tableQuota }: Config,
 ): number {
   if (capacity.mode === "provisioned") return capacity[direction];
   const { switchedFrom } = capacity;
-  const [peak, warm, most] =
+  const [peak, warm, max] =
     direction === "read"
       ? [capacity.peakRead, capacity.warmRead, capacity.maxRead]
       : [capacity.peakWrite, capacity.warmWrite, capacity.maxWrite];
   const proven = Math.max(
-    2 * (peak ?? firstPeak[direction]),
+    2 * (peak ?? initialPeak[direction]),
     warm ?? 0,
     switchedFrom?.[direction] ?? 0,
   );
-  return Math.min(proven, tableQuota, most ?? tableQuota);
+  return Math.min(proven, tableQuota, max ?? tableQuota);
 }
 
-/** Entries that may wait between a partition and an index: so long at the index's rate, or a few. */
-export function queueHolds(config: Config, { capacity }: IndexSpec): number {
-  const rate = takesAtOnce(capacity ?? { mode: "on-demand" }, "write", config);
+/**
+ * The capacity of the queue from a partition to an index: `indexBacklogTime` at the index's write
+ * rate, but at least `indexBacklogLeast` entries.
+ */
+export function computeIndexQueueCapacity(config: Config, { capacity }: IndexSpec): number {
+  const rate = computeInstantCapacity(capacity ?? { mode: "on-demand" }, "write", config);
   return Math.max(config.indexBacklogLeast, (rate * config.indexBacklogTime) / 1_000_000);
 }

@@ -1,10 +1,10 @@
 /**
- * What an item of DynamoDB's API weighs (developer guide, item sizes and formats), by its text as replicas
- * keep it. Written apart from what they count by.
+ * Computes the size of a DynamoDB item from its stored JSON (Developer Guide, item sizes and
+ * formats). It is independent of the implementation that replicas use.
  */
 
 import type { Value } from "../../../sim/parts/condition.ts";
-import { decimalOf } from "../../../sim/parts/decimal.ts";
+import { parseDecimal } from "../../../sim/parts/decimal.ts";
 import { utf8Length } from "../../../sim/parts/utf8.ts";
 
 type Members = Readonly<Record<string, unknown>>;
@@ -18,7 +18,7 @@ const membersSize = (members: Members): number =>
     0,
   );
 
-/** `value` is as `{ "S": "text" }`. */
+/** `value` is an attribute value such as `{ "S": "text" }`. */
 function valueSize(value: unknown): number {
   const [type = "", content] = Object.entries(value as Members)[0] ?? [];
   switch (type) {
@@ -43,9 +43,12 @@ function textSize(type: string, text: string): number {
   return type === "B" ? Math.floor((text.replace(/=+$/, "").length * 3) / 4) : numberSize(text);
 }
 
-/** Two digits a byte on either side of the point, zeros at the ends left out; one more, and one for a sign. */
+/**
+ * A number takes one byte per two digits on each side of the decimal point, without leading and
+ * trailing zeros, plus one byte, plus one more if it is negative.
+ */
 function numberSize(text: string): number {
-  const { negative = false, digits = "", exponent = 0 } = decimalOf(text) ?? {};
+  const { negative = false, digits = "", exponent = 0 } = parseDecimal(text) ?? {};
   const whole = digits.slice(0, Math.max(0, exponent));
   const pairs = Math.ceil(whole.length / 2) + Math.ceil((digits.length - whole.length) / 2);
   return 1 + pairs + (negative ? 1 : 0);

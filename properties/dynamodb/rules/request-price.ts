@@ -1,19 +1,20 @@
 /**
- * What requests take of the limits that admission keeps, before anybody has looked at an item and once
- * they are answered (developer guide, read and write operations, transactions).
+ * The capacity that a request consumes, both as estimated at admission and as charged on response
+ * (Developer Guide, read and write operations, transactions).
  */
 
 import type { Demand, Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
-import type { AnyRequest } from "../../../sim/systems/dynamodb/messages/own.ts";
+import type { AnyRequest } from "../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { PartAction } from "../../../sim/systems/dynamodb/messages/transactions.ts";
 import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
 import { readUnits, writeUnits } from "../../rules/capacity-units.ts";
 
-/** Which of a table's two capacities it takes from. */
-export const sideOf = ({ kind }: Demand): Direction => (kind === "write" ? "write" : "read");
+/** Whether the demand uses read or write capacity. */
+export const getCapacityDirection = ({ kind }: Demand): Direction =>
+  kind === "write" ? "write" : "read";
 
-/** By what the request itself says. */
-export function askedBy(request: AnyRequest): Demand {
+/** Derives the demand from the request alone, without reading the item. */
+export function getRequestDemand(request: AnyRequest): Demand {
   const { table = "" } = request;
   switch (request.kind) {
     case "get":
@@ -27,12 +28,12 @@ export function askedBy(request: AnyRequest): Demand {
     case "delete":
       return { table, kind: "write", bytes: 0 };
     case "prepare-part":
-      return { table, kind: "write", bytes: sizeOf(request.part.action), times: 2 };
+      return { table, kind: "write", bytes: getActionBytes(request.part.action), times: 2 };
     case "write-together": {
-      const sizes = request.actions.map(({ action }) => sizeOf(action));
+      const sizes = request.actions.map(({ action }) => getActionBytes(action));
       return { table, kind: "write", bytes: Math.max(...sizes), times: 2 * sizes.length };
     }
-    // Paid for when it was prepared.
+    // The prepare already paid for these.
     case "commit-part":
     case "cancel-part":
       return { table, kind: "write", bytes: 0, times: 0 };
@@ -44,37 +45,40 @@ export function askedBy(request: AnyRequest): Demand {
   }
 }
 
-const sizeOf = (action: PartAction): number => ("bytes" in action ? action.bytes : 0);
+const getActionBytes = (action: PartAction): number => ("bytes" in action ? action.bytes : 0);
 
-/** A read may find nothing, and a write what is no larger than itself. */
-export const unitsBefore = ({ kind, bytes, times = 1 }: Demand): number =>
+/**
+ * The minimum cost: a read may find no item, and a write may replace an item no larger than itself.
+ */
+export const estimateRequestUnits = ({ kind, bytes, times = 1 }: Demand): number =>
   kind === "write"
     ? times * writeUnits(0, bytes)
     : readUnits(0, kind === "strong-read" ? "strong" : "eventual");
 
-type Answer = Extract<
+type ReplicaResponse = Extract<
   DynamoMessage,
   { readonly kind: "done" | "rejected" | "failed" | "not-leader" | "wrong-partition" }
 >;
 
 /**
- * Units by this answer; 0: the request never ran. One that may yet take effect, or was refused for what
- * the item is like, costs what was known before, unless the answer says.
+ * The units consumed according to a response, or 0 if the request never ran. If the outcome is
+ * unknown or the item's state caused a rejection, the cost is the estimate unless the response
+ * reports one.
  */
-export function unitsAfter(answer: Answer, before: number): number {
-  switch (answer.kind) {
+export function computeChargedUnits(response: ReplicaResponse, estimate: number): number {
+  switch (response.kind) {
     case "done":
-      return answer.units ?? 0;
+      return response.units ?? 0;
     case "failed":
-      return before;
+      return estimate;
     case "rejected":
-      return answer.units ?? (refusedForTheItem.has(answer.reason) ? before : 0);
+      return response.units ?? (chargedRejections.has(response.reason) ? estimate : 0);
     default:
       return 0;
   }
 }
 
-const refusedForTheItem: ReadonlySet<string> = new Set([
+const chargedRejections: ReadonlySet<string> = new Set([
   "condition-failed",
   "transaction-conflict",
   "transaction-canceled",

@@ -1,6 +1,6 @@
 /**
- * The rules as checks have them beside the protocol's own, over drawn cases: where they differ, one of the
- * two is wrong.
+ * Compares the checker's rules with the protocol's implementation on random inputs. A difference
+ * means that one of them has a bug.
  */
 
 import test from "ava";
@@ -17,22 +17,22 @@ import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { isNewer } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
-import { chargeOf } from "../../../sim/systems/dynamodb/replication-group/write-units.ts";
+import { computeWriteCharge } from "../../../sim/systems/dynamodb/replication-group/write-units.ts";
 import type { Capacity, IndexSpec, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import * as published from "../../rules/capacity-units.ts";
-import { isMet } from "../../rules/condition.ts";
+import { isConditionMet } from "../../rules/condition.ts";
 import { isMajority } from "../../rules/majority.ts";
-import { takesAtOnce } from "./capacity.ts";
+import { computeInstantCapacity } from "./capacity.ts";
 import { owns } from "./key-range.ts";
 import { isLater } from "./last-writer.ts";
-import { chargeByLog } from "./write-charge.ts";
+import { computeChargeFromLog } from "./write-charge.ts";
 
 const seeded = { seed: 1, numRuns: 500 };
 const few = fc.integer({ min: 0, max: 5 });
 const bytes = fc.integer({ min: 0, max: 9_000 });
 const value = fc.option(fc.oneof(few, fc.constantFrom("", "5")), { nil: undefined });
 
-test("a majority", (t) => {
+test("checker and protocol agree on majorities", (t) => {
   for (let members = 1; members < 9; members += 1) {
     for (let some = 0; some <= members; some += 1) {
       t.is(isMajority(some, members), some >= majority(members), `${some} of ${members}`);
@@ -40,7 +40,7 @@ test("a majority", (t) => {
   }
 });
 
-test("capacity units of reads and writes", (t) => {
+test("checker and protocol agree on read and write capacity units", (t) => {
   const same = fc.property(bytes, bytes, (one, other) => {
     t.is(published.writeUnits(one, other), writeUnits(one, other));
     for (const how of ["strong", "eventual"] as const) {
@@ -50,19 +50,19 @@ test("capacity units of reads and writes", (t) => {
   fc.assert(same, seeded);
 });
 
-test("conditions", (t) => {
+test("checker and protocol agree on conditions", (t) => {
   const condition = fc.oneof(
     fc.record({ kind: fc.constantFrom("exists", "absent") }),
     fc.record({ kind: fc.constant("equals"), value: fc.oneof(few, fc.constant("5")) }),
     fc.record({ kind: fc.constantFrom("below", "at-least"), value: few }),
   ) as fc.Arbitrary<Condition>;
   const same = fc.property(condition, value, (each, item) => {
-    t.is(isMet(each, item), satisfies(each, item));
+    t.is(isConditionMet(each, item), satisfies(each, item));
   });
   fc.assert(same, seeded);
 });
 
-test("the last writer, and the owner of a key", (t) => {
+test("checker and protocol agree on the last writer and on key ownership", (t) => {
   const version = fc.record({ stamp: few, region: fc.constantFrom("eu", "us") });
   fc.assert(
     fc.property(version, version, (one, other) => t.is(isLater(one, other), isNewer(one, other))),
@@ -76,7 +76,7 @@ test("the last writer, and the owner of a key", (t) => {
   );
 });
 
-test("what a table takes at once", (t) => {
+test("checker and protocol agree on a table's instant capacity", (t) => {
   const config = configure({});
   const units = fc.option(fc.integer({ min: 1, max: 90_000 }), { nil: undefined });
   const rates = fc.record({ read: fc.nat(9_000), write: fc.nat(9_000) });
@@ -95,12 +95,12 @@ test("what a table takes at once", (t) => {
   ) as fc.Arbitrary<Capacity>;
   const same = fc.property(capacity, fc.constantFrom("read", "write"), (each, direction) => {
     const rate = tableRate({ name: "orders", capacity: each }, direction, config.tableQuota);
-    t.is(takesAtOnce(each, direction, config), rate);
+    t.is(computeInstantCapacity(each, direction, config), rate);
   });
   fc.assert(same, seeded);
 });
 
-test("what a write costs, on indexes and in other Regions too", (t) => {
+test("checker and protocol agree on the cost of a write, including indexes and other Regions", (t) => {
   const attributes = fc.record(
     { day: few, city: fc.constantFrom("Rome", "Oslo") },
     { requiredKeys: [] },
@@ -142,7 +142,10 @@ test("what a write costs, on indexes and in other Regions too", (t) => {
       const before = { ...found, lsn: 1 as Lsn };
       const record = { key, lsn, request, before, ...left } as LogRecord;
       const write = { kind: "delete", key, request, condition: undefined } as const;
-      t.deepEqual(chargeByLog(state, record), chargeOf(state, write, before, left));
+      t.deepEqual(
+        computeChargeFromLog(state, record),
+        computeWriteCharge(state, write, before, left),
+      );
     },
   );
   fc.assert(same, seeded);

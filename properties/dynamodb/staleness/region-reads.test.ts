@@ -26,7 +26,7 @@ function globalTable() {
   return { reads, commit, read };
 }
 
-test("a read misses what its own Region has not committed yet", (t) => {
+test("a read misses writes that its own Region has not committed yet", (t) => {
   const { reads, commit, read } = globalTable();
   commit("eu", "eu", 5, 50);
   read("eu:orders", 60);
@@ -46,7 +46,7 @@ test("a read misses what its own Region has not committed yet", (t) => {
   });
 });
 
-test("a newer write of its own Region will do, and other tables have no say", (t) => {
+test("a newer local write makes a read fresh, and other tables are ignored", (t) => {
   const { reads, commit, read } = globalTable();
   commit("us", "us", 10, 1_000);
   commit("eu", "eu", 11, 1_200);

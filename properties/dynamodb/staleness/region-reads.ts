@@ -1,6 +1,7 @@
 /**
- * What reads of a global table miss of other Regions' writes. Answers do not say which write of another
- * Region they show, but logs do: a read is held against what its own Region had committed as it began.
+ * Measures how many writes from other Regions the reads of a global table miss. Responses do not
+ * identify remote writes, so each read is compared with what its own Region had committed when the
+ * read began.
  */
 
 import type { Invoked } from "../../../sim/client/facts.ts";
@@ -9,7 +10,7 @@ import { itemKey } from "../../../sim/parts/primary-key.ts";
 import type { RegionalReplica } from "../../../sim/systems/dynamodb/global-tables/regional-replica.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import type { StalenessCurve } from "../../result.ts";
-import { type Tally, tallyOf } from "../../staleness/tally.ts";
+import { createStalenessTally, type StalenessTally } from "../../staleness/tally.ts";
 import { isLater } from "../rules/last-writer.ts";
 
 interface Write {
@@ -17,18 +18,18 @@ interface Write {
   readonly committed: SimTime;
 }
 
-/** An item of a global table, in all Regions. */
+/** One item of a global table, across all Regions. */
 interface Item {
-  /** In the order of their first commit. */
+  /** In order of first commit. */
   readonly writes: Write[];
-  /** By Region: the newest version committed there. */
+  /** The newest version committed in each Region. */
   readonly newest: Map<string, Version>;
 }
 
 export interface RegionReads {
-  /** Undefined: no item that another Region had written was read. */
+  /** Returns undefined if no read targeted an item that another Region had written. */
   curve(): StalenessCurve | undefined;
-  /** A Region has committed a write, its own or another's. */
+  /** Records that a Region committed a local or replicated write. */
   committed(replica: RegionalReplica, table: string, key: string, write: Write): void;
   invoked(fact: Invoked, now: SimTime): void;
 }
@@ -36,13 +37,13 @@ export interface RegionReads {
 export function watchRegionReads(): RegionReads {
   const regions = new Map<string, RegionalReplica>();
   const items = new Map<string, Item>();
-  const tally = tallyOf("region");
+  const tally = createStalenessTally("region");
   return {
     curve: tally.curve,
     committed(replica, table, key, write) {
       regions.set(table, replica);
       const name = `${replica.of} ${key}`;
-      const item = items.get(name) ?? emptyItem();
+      const item = items.get(name) ?? createItem();
       items.set(name, item);
       const { version } = write;
       if (version.region === replica.region) item.writes.push(write);
@@ -53,21 +54,27 @@ export function watchRegionReads(): RegionReads {
       const replica = regions.get(request.table ?? "");
       if (replica === undefined || request.kind !== "get") return;
       const item = items.get(`${replica.of} ${itemKey(request.key, request.sort)}`);
-      if (item !== undefined) noteRead(tally, item, replica.region, now);
+      if (item !== undefined) recordRead(tally, item, replica.region, now);
     },
   };
 }
 
-const emptyItem = (): Item => ({ writes: [], newest: new Map() });
+const createItem = (): Item => ({ writes: [], newest: new Map() });
 
-function noteRead(tally: Tally, { writes, newest }: Item, region: string, now: SimTime): void {
-  const others = writes.filter(({ version }) => version.region !== region);
-  if (others.length === 0) return;
-  const has = newest.get(region);
-  const isMissing = ({ version }: Write): boolean => has === undefined || isLater(version, has);
-  tally.noteRead(others.filter(isMissing).length);
+function recordRead(
+  tally: StalenessTally,
+  { writes, newest }: Item,
+  region: string,
+  now: SimTime,
+): void {
+  const remoteWrites = writes.filter(({ version }) => version.region !== region);
+  if (remoteWrites.length === 0) return;
+  const localVersion = newest.get(region);
+  const isMissing = ({ version }: Write): boolean =>
+    localVersion === undefined || isLater(version, localVersion);
+  tally.noteRead(remoteWrites.filter(isMissing).length);
   let next = 0;
-  for (const write of others.toReversed()) {
+  for (const write of remoteWrites.toReversed()) {
     const after = now - write.committed;
     if (after >= next) next = tally.noteWrite(after, !isMissing(write));
   }

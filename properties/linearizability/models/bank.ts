@@ -1,6 +1,6 @@
 import { anyFootprint, illegal, type Model } from "../model.ts";
 
-/** Accounts by number; a read saw the balance of each. */
+/** Accounts are numbered. A read returns all balances. */
 export type BankCall =
   | {
       readonly kind: "transfer";
@@ -10,19 +10,19 @@ export type BankCall =
     }
   | { readonly kind: "read"; readonly balances: Balances };
 
-/** By account. */
+/** Indexed by account. */
 type Balances = readonly number[];
 
 /**
- * Accounts with money in them that is moved and counted. `initial` undefined: nobody knows what was
- * in them at first, and the first read to take effect tells. Balances may fall below nothing:
- * whether that is allowed is the bank's own rule.
+ * A model of transfers between accounts. If `initial` is undefined, the first read to take effect
+ * determines the balances. Negative balances are allowed, because overdraft rules belong to the
+ * application.
  */
 export const bank = (initial: Balances | undefined): Model<Balances | undefined, BankCall> => ({
   name: "bank",
   initial,
   step(balances, call) {
-    if (call.kind === "transfer") return balances && moved(balances, call);
+    if (call.kind === "transfer") return balances && applyTransfer(balances, call);
     if (balances === undefined) return call.balances;
     return isSame(balances, call.balances) ? balances : illegal;
   },
@@ -30,19 +30,19 @@ export const bank = (initial: Balances | undefined): Model<Balances | undefined,
   rank: () => 0,
   footprint(call) {
     if (call.kind === "transfer") return anyFootprint;
-    const seen = [call.balances];
-    if (initial === undefined) return { ...anyFootprint, leaves: seen };
-    return { isReadOnly: true, watches: seen, needs: true, leaves: seen, lowers: false };
+    const observed = [call.balances];
+    if (initial === undefined) return { ...anyFootprint, leaves: observed };
+    return { isReadOnly: true, watches: observed, needs: true, leaves: observed, lowers: false };
   },
   signature: (call) => JSON.stringify(call),
 });
 
-function moved(
+function applyTransfer(
   balances: Balances,
   { from, to, amount }: Extract<BankCall, { readonly kind: "transfer" }>,
 ): Balances {
-  const left = balances.with(from, balances[from]! - amount);
-  return left.with(to, left[to]! + amount);
+  const debited = balances.with(from, balances[from]! - amount);
+  return debited.with(to, debited[to]! + amount);
 }
 
 const isSame = (one: Balances, other: Balances): boolean =>

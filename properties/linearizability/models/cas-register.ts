@@ -1,7 +1,7 @@
 import { illegal, type Model } from "../model.ts";
 import { type RegisterCall, type RegisterValue, register } from "./register.ts";
 
-/** `answer` is `undefined` while nobody knows whether the comparison succeeded. */
+/** `answer` is undefined if the outcome of the comparison is unknown. */
 interface CompareAndSet {
   readonly kind: "compare-and-set";
   readonly from: RegisterValue;
@@ -11,7 +11,7 @@ interface CompareAndSet {
 
 export type CasRegisterCall = RegisterCall | CompareAndSet;
 
-/** A register that can also be set on condition that it holds a given value. */
+/** A register that also supports compare-and-set. */
 export const casRegister: Model<RegisterValue, CasRegisterCall> = {
   name: "cas-register",
   initial: undefined,

@@ -4,7 +4,7 @@ export type CounterCall =
   | { readonly kind: "add"; readonly amount: number }
   | { readonly kind: "read"; readonly sum: number };
 
-/** A number that is added to, 0 at first. */
+/** A counter that starts at 0. */
 export const counter: Model<number, CounterCall> = {
   name: "counter",
   initial: 0,

@@ -1,19 +1,19 @@
 import { anyFootprint, illegal, type Model } from "../model.ts";
 
-/** A key of etcd as a range shows it. */
+/** A key-value pair as returned by an etcd range request. */
 export interface EtcdItem {
   readonly key: string;
   readonly value: string;
-  /** The revision of the store that its last write made. */
+  /** The store revision created by the key's last write. */
   readonly revision: number;
 }
 
 export interface EtcdRange {
   readonly kind: "range";
   readonly start: string;
-  /** The first key behind the range; empty where `start` alone is meant. */
+  /** The exclusive end of the range. Empty if only `start` is requested. */
   readonly end: string;
-  /** How many items at most; 0: all. */
+  /** The maximum number of items, or 0 for no limit. */
   readonly limit: number;
 }
 
@@ -25,7 +25,7 @@ export type EtcdOperation =
 export type EtcdRequest =
   | {
       readonly kind: "txn";
-      /** Revisions that the last writes of keys must have; 0: the key must not exist. */
+      /** The revision that each key's last write must have. 0 means that the key must not exist. */
       readonly conditions: readonly { readonly key: string; readonly revision: number }[];
       readonly success: readonly EtcdOperation[];
       readonly failure: readonly EtcdOperation[];
@@ -33,7 +33,7 @@ export type EtcdRequest =
   | { readonly kind: "grant" | "revoke"; readonly lease: string }
   | { readonly kind: "nothing" };
 
-/** What one operation came back with. */
+/** The result of one operation. */
 export interface EtcdResult {
   readonly items: readonly EtcdItem[];
   readonly count: number;
@@ -42,15 +42,15 @@ export interface EtcdResult {
 
 export interface EtcdCall {
   readonly request: EtcdRequest;
-  /** Of the store after it; undefined where the answer is not known. */
+  /** The store's revision after the call, or undefined if it is unknown. */
   readonly revision: number | undefined;
-  /** Undefined where nobody heard of them. */
+  /** Undefined if the results are unknown. */
   readonly answer:
     | { readonly failed: boolean; readonly results: readonly EtcdResult[] }
     | undefined;
 }
 
-interface Stored {
+interface StoredValue {
   readonly value: string;
   readonly revision: number;
   readonly lease: string;
@@ -58,25 +58,25 @@ interface Stored {
 
 export interface EtcdState {
   readonly revision: number;
-  readonly items: ReadonlyMap<string, Stored>;
+  readonly items: ReadonlyMap<string, StoredValue>;
   readonly leases: ReadonlySet<string>;
 }
 
 /**
- * The key-value store of etcd: every transaction that writes makes one new revision of the whole
- * store, and every answer names the revision that it saw.
+ * A model of etcd's key-value store. Every transaction that writes creates one new revision of the
+ * whole store, and every response reports the revision that it saw.
  */
 export const etcd: Model<EtcdState, EtcdCall> = {
   name: "etcd",
   initial: { revision: 1, items: new Map(), leases: new Set() },
   step(state, { request, revision, answer }) {
-    // Most orders fail here already, before anything is copied.
+    // Most illegal orders fail these cheap tests, before any state is copied.
     if (revision !== undefined && revision - state.revision > 1) return illegal;
     if (revision !== undefined && revision < state.revision) return illegal;
-    const { next, failed, results } = applied(state, request);
+    const { next, failed, results } = applyRequest(state, request);
     if (revision !== undefined && next.revision !== revision) return illegal;
     if (answer === undefined) return next;
-    return answer.failed === failed && areSame(answer.results, results) ? next : illegal;
+    return answer.failed === failed && areSameResults(answer.results, results) ? next : illegal;
   },
   keyOf: ({ revision, items, leases }) =>
     JSON.stringify([revision, [...items].sort(byKey), [...leases].sort(byText)]),
@@ -95,13 +95,13 @@ export const isReadOnly = (request: EtcdRequest): boolean =>
   (request.kind === "txn" &&
     [...request.success, ...request.failure].every(({ kind }) => kind === "range"));
 
-interface Applied {
+interface RequestOutcome {
   readonly next: EtcdState;
   readonly failed: boolean;
   readonly results: readonly EtcdResult[];
 }
 
-function applied(state: EtcdState, request: EtcdRequest): Applied {
+function applyRequest(state: EtcdState, request: EtcdRequest): RequestOutcome {
   switch (request.kind) {
     case "nothing":
       return { next: state, failed: false, results: [] };
@@ -110,52 +110,58 @@ function applied(state: EtcdState, request: EtcdRequest): Applied {
       return { next: { ...state, leases }, failed: false, results: [] };
     }
     case "revoke":
-      return { next: revoked(state, request.lease), failed: false, results: [] };
+      return { next: revokeLease(state, request.lease), failed: false, results: [] };
     case "txn": {
       const failed = request.conditions.some(
         ({ key, revision }) => (state.items.get(key)?.revision ?? 0) !== revision,
       );
-      return { ...run(state, failed ? request.failure : request.success), failed };
+      return { ...runOperations(state, failed ? request.failure : request.success), failed };
     }
   }
 }
 
-function revoked(state: EtcdState, lease: string): EtcdState {
+function revokeLease(state: EtcdState, lease: string): EtcdState {
   const leases = new Set(state.leases);
   leases.delete(lease);
   const items = new Map([...state.items].filter(([, item]) => item.lease !== lease));
-  const isLess = items.size < state.items.size;
-  return { revision: state.revision + (isLess ? 1 : 0), items, leases };
+  const hasDeletedKeys = items.size < state.items.size;
+  return { revision: state.revision + (hasDeletedKeys ? 1 : 0), items, leases };
 }
 
-function run(state: EtcdState, operations: readonly EtcdOperation[]): Omit<Applied, "failed"> {
+function runOperations(
+  state: EtcdState,
+  operations: readonly EtcdOperation[],
+): Omit<RequestOutcome, "failed"> {
   const revision = state.revision + 1;
-  let items: Map<string, Stored> | undefined;
+  let items: Map<string, StoredValue> | undefined;
   const results = operations.map((operation): EtcdResult => {
-    if (operation.kind === "range") return shown(items ?? state.items, operation);
+    if (operation.kind === "range") return readRange(items ?? state.items, operation);
     const { key } = operation;
     if (operation.kind === "delete") {
-      if (!(items ?? state.items).has(key)) return nothing;
+      if (!(items ?? state.items).has(key)) return emptyResult;
       items ??= new Map(state.items);
       items.delete(key);
-      return { ...nothing, deleted: 1 };
+      return { ...emptyResult, deleted: 1 };
     }
     const { value, lease } = operation;
-    if (lease !== "" && !state.leases.has(lease)) return nothing;
+    if (lease !== "" && !state.leases.has(lease)) return emptyResult;
     items ??= new Map(state.items);
     items.set(key, { value, revision, lease });
-    return nothing;
+    return emptyResult;
   });
   return { next: items === undefined ? state : { ...state, revision, items }, results };
 }
 
-const nothing: EtcdResult = { items: [], count: 0, deleted: 0 };
+const emptyResult: EtcdResult = { items: [], count: 0, deleted: 0 };
 
-function shown(items: ReadonlyMap<string, Stored>, { start, end, limit }: EtcdRange): EtcdResult {
+function readRange(
+  items: ReadonlyMap<string, StoredValue>,
+  { start, end, limit }: EtcdRange,
+): EtcdResult {
   if (end === "") {
     const item = items.get(start);
     return item === undefined
-      ? nothing
+      ? emptyResult
       : { items: [{ key: start, ...item }], count: 1, deleted: 0 };
   }
   const within = [...items].filter(([key]) => key >= start && key < end).sort(byKey);
@@ -167,10 +173,10 @@ function shown(items: ReadonlyMap<string, Stored>, { start, end, limit }: EtcdRa
   };
 }
 
-const areSame = (one: readonly EtcdResult[], two: readonly EtcdResult[]): boolean =>
+const areSameResults = (one: readonly EtcdResult[], two: readonly EtcdResult[]): boolean =>
   one.length === two.length &&
-  one.every(({ items, count, deleted }, place) => {
-    const other = two[place]!;
+  one.every(({ items, count, deleted }, position) => {
+    const other = two[position]!;
     return (
       count === other.count &&
       deleted === other.deleted &&

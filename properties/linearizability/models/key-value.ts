@@ -1,17 +1,18 @@
 import type { Operation } from "../../../sim/client/history.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
-import { isMet } from "../../rules/condition.ts";
+import { isConditionMet } from "../../rules/condition.ts";
 import { type Footprint, illegal, type Model } from "../model.ts";
 
-/** One item, or none. */
+/** An item's value, or undefined if it does not exist. */
 type Item = Value | undefined;
 
 /**
- * One key of a table: put, get, update (add) and delete, each write with an optional condition.
+ * A model of one key of a table, with put, get, update (add) and delete. Each write may have a
+ * condition.
  *
- * A write refused for its condition is information: the condition was false at some instant. An
- * unfinished write whose condition is false where it would take effect has none. The answers to put
- * and delete say nothing that the client did not say itself; the answer to an update is the sum.
+ * A failed condition shows that the condition was false at some instant. An unfinished write has no
+ * effect if its condition is false when it is applied. Responses to puts and deletes carry no
+ * value, and the response to an update is the new sum.
  */
 export const keyValue: Model<Item, Operation> = {
   name: "key-value",
@@ -20,17 +21,17 @@ export const keyValue: Model<Item, Operation> = {
   step(item, operation) {
     if (operation.kind === "get") return operation.result === item ? item : illegal;
     const { condition, outcome } = operation;
-    const allowed = isMet(condition, item);
+    const allowed = isConditionMet(condition, item);
     if (outcome === "fail") return allowed ? illegal : item;
-    if (outcome === "ok") return allowed ? written(item, operation) : illegal;
-    const next = allowed ? written(item, operation) : item;
+    if (outcome === "ok") return allowed ? applyWrite(item, operation) : illegal;
+    const next = allowed ? applyWrite(item, operation) : item;
     return next === illegal ? item : next;
   },
 
   keyOf: (item) => item,
-  // Updates that add never come back to a smaller number, nor to no item.
+  // Increments never lead to a smaller number or to an absent item.
   rank: (item) => (typeof item === "number" ? item : Number.NEGATIVE_INFINITY),
-  footprint: footprintOf,
+  footprint: computeFootprint,
 
   signature({ kind, argument, condition, outcome, result }) {
     const answer = outcome === "ok" ? result : undefined;
@@ -38,7 +39,7 @@ export const keyValue: Model<Item, Operation> = {
   },
 };
 
-function written(item: Item, operation: Operation): Item | typeof illegal {
+function applyWrite(item: Item, operation: Operation): Item | typeof illegal {
   if (operation.kind === "put") return operation.argument;
   if (operation.kind === "delete") return undefined;
   if (typeof item === "string") return illegal;
@@ -46,29 +47,30 @@ function written(item: Item, operation: Operation): Item | typeof illegal {
   return operation.outcome === "ok" && operation.result !== sum ? illegal : sum;
 }
 
-function footprintOf(operation: Operation): Footprint<Item> {
+function computeFootprint(operation: Operation): Footprint<Item> {
   const { kind, argument, result, condition, outcome } = operation;
   if (kind === "get") {
-    const seen = [result];
-    return { isReadOnly: true, watches: seen, needs: true, leaves: seen, lowers: false };
+    const observed = [result];
+    return { isReadOnly: true, watches: observed, needs: true, leaves: observed, lowers: false };
   }
-  const watches = watchedBy(operation);
+  const watches = listWatchedStates(operation);
   if (outcome === "fail") {
     return { isReadOnly: true, watches, needs: false, leaves: undefined, lowers: false };
   }
-  const isTied = kind === "update" || condition?.kind === "equals" || condition?.kind === "absent";
+  const needsWatchedState =
+    kind === "update" || condition?.kind === "equals" || condition?.kind === "absent";
   return {
     isReadOnly: false,
     watches,
-    needs: watches !== undefined && isTied,
-    leaves: leftBy(operation),
+    needs: watches !== undefined && needsWatchedState,
+    leaves: listResultStates(operation),
     lowers: kind !== "update" || (argument as number) < 0,
   };
 }
 
-/** The items that a write tells from all others. */
-function watchedBy(write: Operation): readonly Item[] | undefined {
-  if (write.kind === "update" && write.outcome !== "fail") return addedTo(write);
+/** Lists the states that a write distinguishes from all others. */
+function listWatchedStates(write: Operation): readonly Item[] | undefined {
+  if (write.kind === "update" && write.outcome !== "fail") return listPriorStates(write);
   switch (write.condition?.kind) {
     case undefined:
       return [];
@@ -83,9 +85,11 @@ function watchedBy(write: Operation): readonly Item[] | undefined {
   }
 }
 
-/** The items to which an update can have added; no short list while its answer is unknown. */
-function addedTo({ outcome, result, argument }: Operation): readonly Item[] | undefined {
-  // Taking a fraction away again need not give back what it was added to.
+/**
+ * Lists the states to which an update can have been applied. Undefined if its result is unknown.
+ */
+function listPriorStates({ outcome, result, argument }: Operation): readonly Item[] | undefined {
+  // Floating-point subtraction does not always undo an addition.
   if (outcome !== "ok" || !Number.isSafeInteger(result) || !Number.isSafeInteger(argument)) {
     return undefined;
   }
@@ -93,7 +97,12 @@ function addedTo({ outcome, result, argument }: Operation): readonly Item[] | un
   return before === 0 ? [0, undefined] : [before];
 }
 
-function leftBy({ kind, outcome, result, argument }: Operation): readonly Item[] | undefined {
+function listResultStates({
+  kind,
+  outcome,
+  result,
+  argument,
+}: Operation): readonly Item[] | undefined {
   if (kind === "put") return [argument];
   if (kind === "delete") return [undefined];
   return outcome === "ok" ? [result] : undefined;

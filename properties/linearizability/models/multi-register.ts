@@ -1,21 +1,21 @@
 import { anyFootprint, illegal, type Model } from "../model.ts";
 import type { RegisterValue } from "./register.ts";
 
-/** One step of a transaction; a read whose answer nobody knows is left out. */
+/** One step of a transaction. Reads with an unknown result are omitted. */
 export interface RegisterStep {
   readonly kind: "read" | "write";
   readonly register: number;
   readonly value: RegisterValue;
 }
 
-/** Reads and writes of several registers that take effect together, in this order. */
+/** Reads and writes of several registers that take effect atomically, in this order. */
 export interface MultiRegisterCall {
   readonly steps: readonly RegisterStep[];
 }
 
 type Values = readonly RegisterValue[];
 
-/** Several registers, by number; `initial` has the value of each. */
+/** A model of several numbered registers. `initial` holds their initial values. */
 export const multiRegister = (initial: Values): Model<Values, MultiRegisterCall> => ({
   name: "multi-register",
   initial,

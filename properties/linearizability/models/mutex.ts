@@ -9,7 +9,9 @@ const footprints: Readonly<Record<MutexCall["kind"], Footprint<boolean>>> = {
   release: { isReadOnly: false, watches: [true], needs: true, leaves: [false], lowers: true },
 };
 
-/** A lock, free at first. It may be released by another than took it: only one can hold it. */
+/**
+ * A lock that starts unlocked. The model does not track the owner, so any client may release it.
+ */
 export const mutex: Model<boolean, MutexCall> = {
   name: "mutex",
   initial: false,

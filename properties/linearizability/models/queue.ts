@@ -1,26 +1,29 @@
 import { anyFootprint, illegal, type Model } from "../model.ts";
 
-/** Values by number. A dequeue of "unknown" took whatever was first, if there was anything. */
+/** Values are numbered. A dequeue of "unknown" removed the first element, if there was one. */
 export type QueueCall =
   | { readonly kind: "enqueue"; readonly value: number }
   | { readonly kind: "dequeue"; readonly value: number | "empty" | "unknown" };
 
-/** What is in it, first to last, a character or two each: short, and equal for equal queues. */
-type Waiting = string;
+/**
+ * The queue's contents, first to last, with one code point per element, so that they are compact
+ * and comparable with `===`.
+ */
+type QueueContents = string;
 
-/** First in, first out; empty at first. */
-export const queue: Model<Waiting, QueueCall> = {
+/** A FIFO queue that starts empty. */
+export const queue: Model<QueueContents, QueueCall> = {
   name: "queue",
   initial: "",
-  step(waiting, { kind, value }) {
-    if (kind === "enqueue") return waiting + String.fromCodePoint(letter(value));
-    if (value === "empty") return waiting === "" ? waiting : illegal;
-    if (waiting === "") return value === "unknown" ? waiting : illegal;
-    const first = waiting.codePointAt(0)!;
-    if (value !== "unknown" && first !== letter(value)) return illegal;
-    return waiting.slice(first > 0xffff ? 2 : 1);
+  step(contents, { kind, value }) {
+    if (kind === "enqueue") return contents + String.fromCodePoint(toCodePoint(value));
+    if (value === "empty") return contents === "" ? contents : illegal;
+    if (contents === "") return value === "unknown" ? contents : illegal;
+    const first = contents.codePointAt(0)!;
+    if (value !== "unknown" && first !== toCodePoint(value)) return illegal;
+    return contents.slice(first > 0xffff ? 2 : 1);
   },
-  keyOf: (waiting) => waiting,
+  keyOf: (contents) => contents,
   rank: () => 0,
   footprint({ kind, value }) {
     if (kind === "enqueue" || value !== "empty") return anyFootprint;
@@ -29,8 +32,8 @@ export const queue: Model<Waiting, QueueCall> = {
   signature: ({ kind, value }) => `${kind} ${value}`,
 };
 
-/** Numbers from 0, without the code points that make pairs. */
-const letter = (value: number): number => (value < 0xd800 ? value : value + 0x800);
+/** Maps a value to a code point, skipping the surrogate range. */
+const toCodePoint = (value: number): number => (value < 0xd800 ? value : value + 0x800);
 
-/** How many different values there is a letter for. */
-export const mostValues = 0x110000 - 0x800;
+/** The number of distinct values that can be encoded. */
+export const maxQueueValues = 0x110000 - 0x800;

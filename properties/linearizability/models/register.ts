@@ -2,12 +2,12 @@ import { illegal, type Model } from "../model.ts";
 
 export type RegisterValue = string | number | undefined;
 
-/** `undefined` is the value of a register never written. */
+/** A register that was never written has the value `undefined`. */
 export type RegisterCall =
   | { readonly kind: "read"; readonly value: RegisterValue }
   | { readonly kind: "write"; readonly value: RegisterValue };
 
-/** One value that is read and written. */
+/** A read/write register. */
 export const register: Model<RegisterValue, RegisterCall> = {
   name: "register",
   initial: undefined,

@@ -1,12 +1,12 @@
 import { anyFootprint, illegal, type Model } from "../model.ts";
 
-/** `value`: what is put or appended, or what a get returned. */
+/** `value` is the string that was put or appended, or that a get returned. */
 export interface TextCall {
   readonly kind: "get" | "put" | "append";
   readonly value: string;
 }
 
-/** One text that is read, replaced and added to at its end; empty at first. */
+/** A string that starts empty and supports get, put and append. */
 export const text: Model<string, TextCall> = {
   name: "text",
   initial: "",

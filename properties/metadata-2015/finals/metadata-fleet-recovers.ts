@@ -2,65 +2,80 @@ import { at, type Duration, seconds, toSeconds } from "../../../sim/kernel/time.
 import { counted } from "../../../sim/parts/counted.ts";
 import type { FinalProperty } from "../../property.ts";
 import {
-  answeredInTime,
-  awayAt,
-  departures,
+  computeTimelyShare,
+  countOutOfService,
+  createUnknownFinding,
   type Fleet,
-  fleetOf,
+  formatWholePercent,
+  getMetadataFleet,
   isFinding,
-  percent,
-  unknown,
-  wholeSeconds,
-} from "./metadata-figures.ts";
-import { phasesOf } from "./metadata-phases.ts";
+  listDepartures,
+  toSecondRange,
+} from "./fleet-metrics.ts";
+import { describeStormPhases } from "./storm-phases.ts";
 
-/** A server or two may be late with a question, storm or no storm: not more than this share. */
-const mayBeAway = 0.05;
+/**
+ * The share of servers that may be out of service. A few miss a renewal even without a retry storm.
+ */
+const maxOutOfServiceShare = 0.05;
 
-interface Recovery {
+interface RecoveryOptions {
   readonly disruption: { readonly from: Duration; readonly until: Duration };
   readonly within: Duration;
   readonly until: Duration;
 }
 
 /**
- * From `within` after the disruption has gone, to `until`, at no instant more than one server
- * in twenty is out of service.
+ * Checks that at most one server in twenty is out of service, from `within` after the disruption
+ * ends up to `until`.
  */
-export const metadataFleetRecovers = (options: Recovery): FinalProperty => ({
+export const metadataFleetRecovers = (options: RecoveryOptions): FinalProperty => ({
   kind: "final",
   name: "metadata-fleet-recovers",
-  statement: `From ${toSeconds(options.within)} s after the disruption at least 95 % of the storage servers are in service.`,
+  statement: `From ${toSeconds(options.within)} s after the disruption, at least 95% of the storage servers are in service.`,
   source: "claim O3; PES15",
 
   judge(world) {
-    const fleet = fleetOf(world);
+    const fleet = getMetadataFleet(world);
     if (isFinding(fleet)) return fleet;
     const { disruption, within, until } = options;
     const begins = (disruption.until + within) as Duration;
-    if (begins >= until || world.now < until) return unknown("the run ends too early to tell");
+    if (begins >= until || world.now < until)
+      return createUnknownFinding("the run is too short to check recovery");
     const count = fleet.servers.length;
-    const left = departures(fleet).filter((instant) => instant <= until);
-    const reason = storyOf(fleet, left, options);
-    const looks = [begins, ...left.filter((instant) => instant > begins)];
-    const bad = looks.find((instant) => awayAt(fleet, instant) > count * mayBeAway);
-    if (bad === undefined) return { verdict: "holds", checked: count, reason };
-    const where = `${toSeconds(begins)} s: ${awayAt(fleet, begins)} of ${counted(count, "server")} away; ${reason}`;
-    return { verdict: "broken", checked: count, reason: where, at: at(bad as Duration) };
+    const departureTimes = listDepartures(fleet).filter((instant) => instant <= until);
+    const reason = summarizeOutage(fleet, departureTimes, options);
+    const checkTimes = [begins, ...departureTimes.filter((instant) => instant > begins)];
+    const violationTime = checkTimes.find(
+      (instant) => countOutOfService(fleet, instant) > count * maxOutOfServiceShare,
+    );
+    if (violationTime === undefined) return { verdict: "holds", checked: count, reason };
+    const message = `at ${toSeconds(begins)} s, ${countOutOfService(fleet, begins)} of ${counted(count, "server")} were out of service; ${reason}`;
+    return {
+      verdict: "broken",
+      checked: count,
+      reason: message,
+      at: at(violationTime as Duration),
+    };
   },
 });
 
-/** The whole story in a line. */
-function storyOf(fleet: Fleet, left: readonly number[], { disruption, until }: Recovery): string {
-  const share = (instant: number): number => awayAt(fleet, instant) / fleet.servers.length;
-  const most = left.reduce((worst, instant) => Math.max(worst, share(instant)), 0);
-  const before = answeredInTime(fleet, wholeSeconds(seconds(0), disruption.from));
-  const last = answeredInTime(fleet, wholeSeconds((until - seconds(20)) as Duration, until));
+/** Summarizes the outage in one line. */
+function summarizeOutage(
+  fleet: Fleet,
+  departureTimes: readonly number[],
+  { disruption, until }: RecoveryOptions,
+): string {
+  const share = (instant: number): number =>
+    countOutOfService(fleet, instant) / fleet.servers.length;
+  const peak = departureTimes.reduce((worst, instant) => Math.max(worst, share(instant)), 0);
+  const before = computeTimelyShare(fleet, toSecondRange(seconds(0), disruption.from));
+  const last = computeTimelyShare(fleet, toSecondRange((until - seconds(20)) as Duration, until));
   return [
-    `out of service at most ${percent(most)}, at the end ${percent(share(until))}`,
+    `servers out of service: ${formatWholePercent(peak)} at the peak, ${formatWholePercent(share(until))} at the end`,
     before === undefined || last === undefined
-      ? "nobody asks"
-      : `answered in time ${percent(before)} before, ${percent(last)} at the end`,
-    phasesOf(fleet, disruption, until),
+      ? "no membership requests to compare"
+      : `membership requests served in time: ${formatWholePercent(before)} before the disruption, ${formatWholePercent(last)} at the end`,
+    describeStormPhases(fleet, disruption, until),
   ].join("; ");
 }

@@ -1,21 +1,21 @@
 import { at, type Duration, seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import type { FinalProperty } from "../../property.ts";
 import {
-  fleetOf,
+  computeOfferedLoad,
+  createUnknownFinding,
+  formatWholePercent,
+  getMetadataFleet,
   isFinding,
   listIntervals,
-  offeredLoad,
-  percent,
-  unknown,
-  wholeSeconds,
-} from "./metadata-figures.ts";
+  toSecondRange,
+} from "./fleet-metrics.ts";
 
-/** Load is looked at in intervals of this many seconds: questions come one by one. */
+/** Load is averaged over intervals of this many seconds, to smooth out individual requests. */
 const interval = 10;
 
 /**
- * The load that a disruption brings goes when the disruption has gone: from `within` after it, what
- * is asked of the metadata service is again less than it can do. If not, the overload feeds itself.
+ * Checks that the offered load on the metadata service is below its capacity again from `within`
+ * after the disruption. If it is not, the overload is self-sustaining: a metastable failure.
  */
 export const metadataOverloadEnds = (options: {
   readonly disruption: { readonly from: Duration; readonly until: Duration };
@@ -24,28 +24,31 @@ export const metadataOverloadEnds = (options: {
 }): FinalProperty => ({
   kind: "final",
   name: "metadata-overload-ends",
-  statement: `From ${toSeconds(options.within)} s after the disruption the metadata service is asked for less than its capacity.`,
+  statement: `From ${toSeconds(options.within)} s after the disruption, the load on the metadata service is below its capacity.`,
   source: "claim O3; Bronson et al., HotOS '21 (metastable failures)",
 
   judge(world) {
-    const fleet = fleetOf(world);
+    const fleet = getMetadataFleet(world);
     if (isFinding(fleet)) return fleet;
     const { disruption, within, until } = options;
-    const begins = wholeSeconds((disruption.until + within) as Duration, until);
+    const begins = toSecondRange((disruption.until + within) as Duration, until);
     if (begins.from + interval > begins.until || world.now < until) {
-      return unknown("the run ends too early to tell");
+      return createUnknownFinding("the run is too short to check recovery");
     }
-    const before = offeredLoad(fleet, wholeSeconds(seconds(0), disruption.from));
-    if (before >= 1) return unknown(`the load is ${percent(before)} of capacity to begin with`);
+    const before = computeOfferedLoad(fleet, toSecondRange(seconds(0), disruption.from));
+    if (before >= 1)
+      return createUnknownFinding(
+        `the load was already ${formatWholePercent(before)} of capacity before the disruption`,
+      );
     const loads = listIntervals(begins, interval).map((from) => ({
       from,
-      load: offeredLoad(fleet, { from, until: from + interval }),
+      load: computeOfferedLoad(fleet, { from, until: from + interval }),
     }));
-    const most = loads.reduce((worst, one) => (one.load > worst.load ? one : worst));
+    const peak = loads.reduce((worst, one) => (one.load > worst.load ? one : worst));
     const checked = loads.length;
-    const reason = `the load is ${percent(before)} of capacity before, at most ${percent(most.load)} from ${begins.from} s on`;
-    const over = loads.find(({ load }) => load >= 1);
-    if (over === undefined) return { verdict: "holds", checked, reason };
-    return { verdict: "broken", checked, reason, at: at(seconds(over.from)) };
+    const reason = `the load was ${formatWholePercent(before)} of capacity before the disruption, and at most ${formatWholePercent(peak.load)} from ${begins.from} s on`;
+    const overloaded = loads.find(({ load }) => load >= 1);
+    if (overloaded === undefined) return { verdict: "holds", checked, reason };
+    return { verdict: "broken", checked, reason, at: at(seconds(overloaded.from)) };
   },
 });

@@ -1,4 +1,4 @@
-/** The properties of the metadata system on small fleets whose numbers are known. */
+/** Tests the metadata service checks on small fleets with known results. */
 
 import test from "ava";
 import { crash } from "../../../sim/faults/crash.ts";
@@ -22,8 +22,8 @@ const overloadEnds = metadataOverloadEnds(timeline);
 const constant = metadataWorkIsConstant({ stretch: seconds(4), until: timeline.until });
 const storm: readonly FaultSpec[] = [cut({ groups: [["metadata"], ["a"]], ...disruption })];
 
-/** Thirty servers and one core: the fleet of 2015, a quarter of its size. */
-function judged(
+/** Thirty servers and one core, which is a quarter of the 2015 fleet model. */
+function runChecks(
   property: FinalProperty,
   config: Partial<Config>,
   faults: readonly FaultSpec[] = storm,
@@ -34,60 +34,63 @@ function judged(
   return property.judge(world, marks);
 }
 
-test("a storm without end breaks both promises of recovery, and says with what numbers", (t) => {
-  const fleet = judged(recovers, {});
+test("an endless retry storm fails both recovery checks, which report the numbers", (t) => {
+  const fleet = runChecks(recovers, {});
   t.is(fleet.verdict, "broken");
   t.is(fleet.at, (disruption.until + timeline.within) as typeof fleet.at);
   t.regex(
     fleet.reason,
     /^52 s: 30 of 30 servers away; out of service at most 100 %, at the end 100 %/,
   );
-  const load = judged(overloadEnds, {});
+  const load = runChecks(overloadEnds, {});
   t.is(load.verdict, "broken");
-  // 30 servers x 200 ms a second, on one core.
+  // 30 servers each request 200 ms of CPU per second, on one core.
   t.regex(load.reason, /at most 600 % from 52 s on$/);
 });
 
-test("the phases of a storm are told with their virtual times, and that there was none", (t) => {
+test("the phases of a storm are reported with their times, as is the absence of a storm", (t) => {
   t.regex(
-    judged(recovers, {}).reason,
+    runChecks(recovers, {}).reason,
     /; 20 s no network until 22 s; 20 s most questions in a second, 30; from \d+ s on no answer in time; [\d.]+ s first server out of service; [\d.]+ s most of them, 30 of 30; 90 s still 30$/,
   );
-  t.regex(judged(recovers, { backOff: true }).reason, /, 30 of 30; [\d.]+ s the last one is back$/);
-  t.regex(judged(recovers, { constantWork: true }).reason, /; nobody leaves service$/);
+  t.regex(
+    runChecks(recovers, { backOff: true }).reason,
+    /, 30 of 30; [\d.]+ s the last one is back$/,
+  );
+  t.regex(runChecks(recovers, { constantWork: true }).reason, /; nobody leaves service$/);
 });
 
-test("without a storm both hold, and the load is what the sums say", (t) => {
-  t.is(judged(recovers, {}, []).verdict, "holds");
-  const load = judged(overloadEnds, {}, []);
+test("without a storm both checks hold, and the load matches the expected sum", (t) => {
+  t.is(runChecks(recovers, {}, []).verdict, "holds");
+  const load = runChecks(overloadEnds, {}, []);
   t.is(load.verdict, "holds");
   t.regex(load.reason, /^the load is (5\d|6\d) % of capacity before/);
 });
 
-test("questions come in a storm, so that work is constant only where it is pushed", (t) => {
-  t.is(judged(constant, {}).verdict, "broken");
-  const pushed = judged(constant, { constantWork: true });
+test("requests spike in a storm, so the work is constant only if membership is pushed", (t) => {
+  t.is(runChecks(constant, {}).verdict, "broken");
+  const pushed = runChecks(constant, { constantWork: true });
   t.is(pushed.verdict, "holds");
-  // 30 pushes in 4 s, or 31 of them: 600 to 620 ms of 4 s.
+  // 30 or 31 pushes in 4 s take 600 to 620 ms of CPU time.
   t.is(pushed.reason, "between 15 % and 16 % of capacity in 23 intervals");
 });
 
-test("a run that ends too early, or that lost its logs, leaves all of it unknown", (t) => {
+test("all verdicts are unknown if the run ends too early or lost its logs", (t) => {
   const early = seconds(40);
   for (const property of [recovers, overloadEnds, constant]) {
-    t.is(judged(property, {}, storm, early).verdict, "unknown", property.name);
+    t.is(runChecks(property, {}, storm, early).verdict, "unknown", property.name);
   }
   const crashed = [crash({ machine: "storage-a-01", from: seconds(5), until: seconds(6) })];
   const all = [recovers, overloadEnds, constant];
   for (const property of [...all, metadataLeasesWithinGrants, metadataNobodyServesWithoutALease]) {
-    const { verdict, reason } = judged(property, {}, crashed);
+    const { verdict, reason } = runChecks(property, {}, crashed);
     t.is(verdict, "unknown");
     t.is(reason, "storage-a-01 has been restarted");
   }
 });
 
-test("a service overloaded to begin with shows nothing about a storm", (t) => {
-  const { verdict } = judged(overloadEnds, { renewal: seconds(5) });
+test("the verdict is unknown if the service was overloaded before the disruption", (t) => {
+  const { verdict } = runChecks(overloadEnds, { renewal: seconds(5) });
   t.is(verdict, "unknown");
 });
 
@@ -102,12 +105,12 @@ for (const [name, { property, config }] of Object.entries(catchers)) {
 
   test(`${bug} is caught by ${bugs[bug].caughtBy}: ${bugs[bug].mistake}`, (t) => {
     t.is(property.name, bugs[bug].caughtBy);
-    t.is(judged(property, { ...config, bugs: [bug] }).verdict, "broken");
-    t.is(judged(property, config).verdict, "holds", "with the mistake switched off");
+    t.is(runChecks(property, { ...config, bugs: [bug] }).verdict, "broken");
+    t.is(runChecks(property, config).verdict, "holds", "with the mistake switched off");
   });
 }
 
 test("an overload in the last, partial interval is found", (t) => {
   const late = cut({ groups: [["metadata"], ["a"]], from: seconds(82), until: seconds(84) });
-  t.is(judged(overloadEnds, {}, [late]).verdict, "broken");
+  t.is(runChecks(overloadEnds, {}, [late]).verdict, "broken");
 });

@@ -2,21 +2,24 @@ import { at, type Duration, seconds, toSeconds } from "../../../sim/kernel/time.
 import { counted } from "../../../sim/parts/counted.ts";
 import type { FinalProperty } from "../../property.ts";
 import {
-  fleetOf,
+  computeOfferedLoad,
+  createUnknownFinding,
+  formatWholePercent,
+  getMetadataFleet,
   isFinding,
   listIntervals,
-  offeredLoad,
-  percent,
-  unknown,
-  wholeSeconds,
-} from "./metadata-figures.ts";
+  toSecondRange,
+} from "./fleet-metrics.ts";
 
-/** A push more or less at the bounds of an interval, one in a hundred or so. */
+/**
+ * Allows for a push that falls on either side of an interval boundary, which changes the load by
+ * about 1%.
+ */
 const tolerance = 0.05;
 
 /**
- * The load on the metadata service is the same in every interval of `stretch` up to `until`, whatever
- * happens to the fleet. `stretch` is to be a whole number of seconds.
+ * Checks that the load on the metadata service is the same in every interval of length `stretch` up
+ * to `until`, whatever happens to the fleet. `stretch` must be a whole number of seconds.
  */
 export const metadataWorkIsConstant = (options: {
   readonly stretch: Duration;
@@ -24,25 +27,26 @@ export const metadataWorkIsConstant = (options: {
 }): FinalProperty => ({
   kind: "final",
   name: "metadata-work-is-constant",
-  statement: `In every ${toSeconds(options.stretch)} s the metadata service is asked for the same work.`,
+  statement: `The load on the metadata service is the same in every ${toSeconds(options.stretch)} s interval.`,
   source: "claim O3; ATC '22, §6.6 (constant work)",
 
   judge(world) {
-    const fleet = fleetOf(world);
+    const fleet = getMetadataFleet(world);
     if (isFinding(fleet)) return fleet;
     const { stretch, until } = options;
     const length = toSeconds(stretch);
-    const starts = listIntervals(wholeSeconds(seconds(0), until), length);
+    const starts = listIntervals(toSecondRange(seconds(0), until), length);
     const count = starts.length;
-    if (until < 2 * stretch || world.now < until) return unknown("the run ends too early to tell");
-    const whole = offeredLoad(fleet, wholeSeconds(seconds(0), until));
-    if (whole === 0) return unknown("nothing was asked of the metadata service");
-    const loads = starts.map((from) => offeredLoad(fleet, { from, until: from + length }));
-    const least = loads.reduce((low, load) => Math.min(low, load));
-    const most = loads.reduce((high, load) => Math.max(high, load));
-    const reason = `between ${percent(least)} and ${percent(most)} of capacity in ${counted(count, "interval")}`;
-    const odd = loads.findIndex((load) => Math.abs(load - whole) > whole * tolerance);
-    if (odd === -1) return { verdict: "holds", checked: count, reason };
-    return { verdict: "broken", checked: count, reason, at: at(seconds(starts[odd]!)) };
+    if (until < 2 * stretch || world.now < until)
+      return createUnknownFinding("the run is too short to compare intervals");
+    const meanLoad = computeOfferedLoad(fleet, toSecondRange(seconds(0), until));
+    if (meanLoad === 0) return createUnknownFinding("the metadata service had no load");
+    const loads = starts.map((from) => computeOfferedLoad(fleet, { from, until: from + length }));
+    const min = loads.reduce((low, load) => Math.min(low, load));
+    const max = loads.reduce((high, load) => Math.max(high, load));
+    const reason = `the load was between ${formatWholePercent(min)} and ${formatWholePercent(max)} of capacity in ${counted(count, "interval")}`;
+    const outlier = loads.findIndex((load) => Math.abs(load - meanLoad) > meanLoad * tolerance);
+    if (outlier === -1) return { verdict: "holds", checked: count, reason };
+    return { verdict: "broken", checked: count, reason, at: at(seconds(starts[outlier]!)) };
   },
 });

@@ -1,44 +1,44 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { onePrimaryOneCopy } from "../../finals/one-primary-one-copy.ts";
 import type { FinalProperty } from "../../property.ts";
-import { copiesIn, setsOf } from "../copies.ts";
+import { describeReplicaSetCopies, groupReplicaSets } from "../copies.ts";
 
-const about = {
+const description = {
   name: "mongodb-members-converge",
   source: "MongoDB's manual, replication",
   keepers: "members",
   kept: "document",
 } as const;
 
-const ofSet = (name: string) =>
+const createSetCheck = (name: string) =>
   onePrimaryOneCopy({
-    ...about,
+    ...description,
     primaries: (world) =>
-      (setsOf(world).get(name) ?? [])
+      (groupReplicaSets(world).get(name) ?? [])
         .filter(({ state }) => state.leading?.isWritable === true)
         .map(({ address }) => address),
     machines: (world) =>
-      (setsOf(world).get(name) ?? [])
+      (groupReplicaSets(world).get(name) ?? [])
         .filter(({ state }) => !state.spec.isArbiter)
         .map(({ address }) => address),
-    copiesOf: (world) => copiesIn(setsOf(world).get(name) ?? []),
+    copiesOf: (world) => describeReplicaSetCopies(groupReplicaSets(world).get(name) ?? []),
   });
 
-/** Of a sharded cluster each replica set for itself. */
+/** In a sharded cluster, each replica set is checked separately. */
 export const mongodbMembersConverge: FinalProperty = {
-  ...ofSet(""),
-  judge(world, ...seen) {
-    const names = [...setsOf(world).keys()];
+  ...createSetCheck(""),
+  judge(world, ...rest) {
+    const names = [...groupReplicaSets(world).keys()];
     const [only = ""] = names;
-    if (names.length < 2) return ofSet(only).judge(world, ...seen);
+    if (names.length < 2) return createSetCheck(only).judge(world, ...rest);
     let checked = 0;
     for (const name of names) {
-      const finding = ofSet(name).judge(world, ...seen);
+      const finding = createSetCheck(name).judge(world, ...rest);
       if (finding.verdict === "broken") return { ...finding, reason: `${name}: ${finding.reason}` };
       checked += finding.checked;
     }
     const verdict = checked === 0 ? "unknown" : "holds";
-    const reason = `${counted(names.length, "replica set")}, ${counted(checked, "document")}`;
+    const reason = `checked ${counted(names.length, "replica set")} with ${counted(checked, "document")}`;
     return { verdict, checked, reason };
   },
 };

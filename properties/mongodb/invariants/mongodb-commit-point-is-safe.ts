@@ -2,7 +2,7 @@ import { counted } from "../../../sim/parts/counted.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
-import { opTimeText, termPart } from "../entry-times.ts";
+import { formatOpTime, getOpTimeTerm } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 import { ReplicationProgress } from "../replication-progress.ts";
 
@@ -26,20 +26,21 @@ export const mongodbCommitPointIsSafe: Invariant = {
       const tree = updateTree(move.who);
       progress.record(move, tree);
       const known = newest.get(tree) ?? 0;
-      if (leading !== undefined && term > termPart(known) && tree.lacksDurable(last, known)) {
-        return `${address} was elected in term ${term} without the committed entry ${opTimeText(known)}`;
+      if (leading !== undefined && term > getOpTimeTerm(known) && tree.lacksDurable(last, known)) {
+        return `${address} was elected in term ${term} without the committed entry ${formatOpTime(known)}`;
       }
       if (committed === 0) return undefined;
       count();
       const report = (problem: string): string =>
-        `${address} has the commit point ${opTimeText(committed)}, but ${problem}`;
+        `${address} has the commit point ${formatOpTime(committed)}, but ${problem}`;
       if (!tree.contains(last, committed)) return report("that entry is not in its oplog");
       if (tree.lacksDurable(Math.max(known, committed), Math.min(known, committed))) {
-        return report(`${opTimeText(known)} was committed on another branch of the oplog`);
+        return report(`${formatOpTime(known)} was committed on another branch of the oplog`);
       }
       if (committed <= known) return undefined;
       newest.set(tree, committed);
-      if (termPart(committed) !== term) return report("the primary of that term did not commit it");
+      if (getOpTimeTerm(committed) !== term)
+        return report("the primary of that term did not commit it");
       const where = setup.config.majorityJournaled ? "journal" : "memory";
       const holders = progress.findHolders(where, committed, state, tree);
       if (2 * holders.length > setup.members.length) return undefined;

@@ -3,7 +3,7 @@ import { member } from "../../../sim/systems/mongodb/member.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { findViolation, formatContent, isSameContent } from "../../rules/expected-write.ts";
-import { opTimeText } from "../entry-times.ts";
+import { formatOpTime } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
 /** Checks each member as it changes, because a later write or a restart can repair a wrong document. */
@@ -27,10 +27,10 @@ export const mongodbDocumentsMatchOplog: Invariant = {
       const durable = journaled.get(address) ?? 0;
       journaled.set(address, state.role === "initial-sync" ? 0 : state.journal.has);
       if (event === undefined && who.disk.length > 0 && !tree.contains(last, durable)) {
-        return `${address} restarted at ${opTimeText(last)}, although it had journaled ${opTimeText(durable)}`;
+        return `${address} restarted at ${formatOpTime(last)}, although it had journaled ${formatOpTime(durable)}`;
       }
       if (!tree.contains(last, applied) || !tree.contains(last, state.journal.has)) {
-        return `${address} counts an entry as applied or journaled that is not in its oplog, which ends at ${opTimeText(last)}`;
+        return `${address} counts an entry as applied or journaled that is not in its oplog, which ends at ${formatOpTime(last)}`;
       }
       const before = compared.get(address) ?? 0;
       const isReloaded =
@@ -43,7 +43,7 @@ export const mongodbDocumentsMatchOplog: Invariant = {
         count();
         const [actual, expected] = [documents.get(key)?.at(-1), tree.read(key, applied)?.change];
         if (isSameContent(actual, expected)) return undefined;
-        return `${address} has ${formatContent(actual)} for ${key}, but its oplog up to ${opTimeText(applied)} gives ${formatContent(expected)}`;
+        return `${address} has ${formatContent(actual)} for ${key}, but its oplog up to ${formatOpTime(applied)} gives ${formatContent(expected)}`;
       });
     });
   },

@@ -2,7 +2,7 @@ import { member } from "../../../sim/systems/mongodb/member.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
-import { type EntryName, entryName, opTimeText, timeOf } from "../entry-times.ts";
+import { type EntryName, formatOpTime, getEntryName, toOpTime } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
 export const mongodbMajorityStays: Invariant = {
@@ -27,10 +27,10 @@ export const mongodbMajorityStays: Invariant = {
       for (const { concern, at } of acknowledged(step)) {
         if (!finalConcerns.has(concern) || at === 0) continue;
         count();
-        all.add(entryName(state, at));
+        all.add(getEntryName(state, at));
         const known = newest.get(tree)?.at ?? 0;
         if (tree.lacksDurable(Math.max(at, known), Math.min(at, known))) {
-          return `${address} reported ${opTimeText(at)} as majority-committed, but no oplog has both it and the majority-committed ${opTimeText(known)}`;
+          return `${address} reported ${formatOpTime(at)} as majority-committed, but no oplog has both it and the majority-committed ${formatOpTime(known)}`;
         }
         if (at > known) newest.set(tree, { at, term: state.term });
       }
@@ -38,15 +38,15 @@ export const mongodbMajorityStays: Invariant = {
       if (final === undefined) return undefined;
       const isLaterPrimary = state.leading?.isWritable === true && state.term > final.term;
       if (isLaterPrimary && tree.lacksDurable(state.last, final.at)) {
-        return `${address} is the primary of term ${state.term} but lacks ${opTimeText(final.at)}, which a client saw as majority-committed`;
+        return `${address} is the primary of term ${state.term} but lacks ${formatOpTime(final.at)}, which a client saw as majority-committed`;
       }
       for (const effect of effects) {
         if (effect.kind !== "persist" || effect.record.kind !== "undone") continue;
         const lost = effect.record.entries
-          .map(timeOf)
-          .find((at) => all.has(entryName(state, at)) && tree.lacksDurable(state.last, at));
+          .map(toOpTime)
+          .find((at) => all.has(getEntryName(state, at)) && tree.lacksDurable(state.last, at));
         if (lost !== undefined) {
-          return `${address} rolled back ${opTimeText(lost)}, which a client saw as majority-committed`;
+          return `${address} rolled back ${formatOpTime(lost)}, which a client saw as majority-committed`;
         }
       }
       return undefined;

@@ -1,14 +1,14 @@
-import { knownHash } from "../../../sim/parts/key-hash.ts";
+import { getCachedKeyHash } from "../../../sim/parts/key-hash.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import {
   type ClusterMap,
   type Move,
-  mapName,
+  mapDocumentName,
 } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { findViolation, formatContent, isSameContent } from "../../rules/expected-write.ts";
-import { setName } from "../entry-times.ts";
+import { getReplicaSetName } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
 interface ShardContents {
@@ -37,7 +37,7 @@ export const mongodbMigrationsAreComplete: Invariant = {
       const tree = updateTree(who);
       if (leading === undefined || event?.kind !== "message") return undefined;
       const { message } = event;
-      const shard = setName(who.state);
+      const shard = getReplicaSetName(who.state);
       const { reception, donation } = leading.shard!;
       if (message.kind === "move-part" && reception?.move.id === message.id)
         received.set(`${shard} ${message.id}`, { tree, last });
@@ -78,10 +78,10 @@ export const mongodbMigrationsAreComplete: Invariant = {
 };
 
 const isInRange = ({ from, to }: Move, key: string): boolean =>
-  knownHash(key) >= from && (to === undefined || knownHash(key) < to);
+  getCachedKeyHash(key) >= from && (to === undefined || getCachedKeyHash(key) < to);
 
 function knowsOutcome({ id, donor }: Move, { tree, last }: ShardContents): boolean {
-  const text = tree.read(mapName, last)?.change.value;
+  const text = tree.read(mapDocumentName, last)?.change.value;
   if (text === undefined) return false;
   const { version, moves }: ClusterMap = JSON.parse(String(text));
   return version > id && !moves.some((each) => each.id === id && each.donor === donor);

@@ -1,5 +1,5 @@
 import { member } from "../../../sim/systems/mongodb/member.ts";
-import { mapName } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
+import { mapDocumentName } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { trackOplogs } from "../oplog-tree.ts";
@@ -37,7 +37,7 @@ export const mongodbMigrationsUseCommittedData: Invariant = {
         }
         if (message.kind !== "cluster-map") continue;
         count();
-        const committed = tree.read(mapName, state.committed)?.change.value;
+        const committed = tree.read(mapDocumentName, state.committed)?.change.value;
         if (
           committed === undefined ||
           JSON.parse(String(committed)).version < message.map.version

@@ -1,7 +1,7 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { Invariant } from "../../property.ts";
-import { setName } from "../entry-times.ts";
+import { getReplicaSetName } from "../entry-times.ts";
 
 export const mongodbOnePrimaryATerm: Invariant = {
   kind: "invariant",
@@ -23,7 +23,7 @@ export const mongodbOnePrimaryATerm: Invariant = {
         const { address, state } = step.by(member)!.who;
         if (state.leading === undefined) return undefined;
         checked += 1;
-        const name = `${setName(state)} ${state.term}`;
+        const name = `${getReplicaSetName(state)} ${state.term}`;
         const known = elected.get(name);
         if (known === undefined) elected.set(name, address);
         if (known === undefined || known === address) return undefined;

@@ -3,12 +3,15 @@ import { counted } from "../../../sim/parts/counted.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { Invariant } from "../../property.ts";
 
-/** Watches who is heard: every message of another member counts, be it passed on or its own. */
+/**
+ * Tracks when each member last heard from each other member. Both direct and forwarded messages
+ * count.
+ */
 export const mongodbPrimaryReachesAMajority: Invariant = {
   kind: "invariant",
   name: "mongodb-primary-reaches-a-majority",
   statement:
-    "A primary that hears from fewer than a majority, itself included, steps down within twice the election time-out.",
+    "A primary that cannot reach a majority of the replica set, counting itself, steps down within twice the election timeout.",
   source: "MongoDB's manual, replica set primary",
   watches: [member],
   // Faults can keep a short run from electing a primary.
@@ -16,8 +19,10 @@ export const mongodbPrimaryReachesAMajority: Invariant = {
 
   watch(world) {
     let checked = 0;
-    const heard = new Map<Address, Map<Address, number>>();
-    /** Since when somebody should have stepped down: who was paused has yet to notice. */
+    const lastContact = new Map<Address, Map<Address, number>>();
+    /**
+     * When each primary was first seen without a majority. A paused primary needs time to notice.
+     */
     const overdue = new Map<Address, number>();
     return {
       get checked() {
@@ -28,23 +33,23 @@ export const mongodbPrimaryReachesAMajority: Invariant = {
         const { address, state } = who;
         const { now } = world;
         const { members, config } = state.setup;
-        const own = heard.get(address) ?? new Map<Address, number>();
-        heard.set(address, own);
+        const contacts = lastContact.get(address) ?? new Map<Address, number>();
+        lastContact.set(address, contacts);
         if (event?.kind === "message") {
           const { from, message } = event;
-          own.set(message.kind === "position" ? message.member : from, now);
+          contacts.set(message.kind === "position" ? message.member : from, now);
         }
         if (state.leading === undefined) return void overdue.delete(address);
         checked += 1;
         const since = now - 1.5 * config.electionTimeout;
-        const near = members.filter(
-          (each) => each.address === address || (own.get(each.address) ?? 0) >= since,
+        const reachable = members.filter(
+          (each) => each.address === address || (contacts.get(each.address) ?? 0) >= since,
         );
-        if (2 * near.length > members.length || since < 0) return void overdue.delete(address);
+        if (2 * reachable.length > members.length || since < 0) return void overdue.delete(address);
         const from = overdue.get(address) ?? now;
         overdue.set(address, from);
         if (now - from < config.electionTimeout / 2) return undefined;
-        return `${address} is still the primary, and hears ${near.length} of ${counted(members.length, "member")}`;
+        return `${address} is still the primary although it can reach only ${reachable.length} of ${counted(members.length, "member")}`;
       },
     };
   },

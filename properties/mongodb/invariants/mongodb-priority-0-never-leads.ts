@@ -4,7 +4,7 @@ import type { Invariant } from "../../property.ts";
 export const mongodbPriority0NeverLeads: Invariant = {
   kind: "invariant",
   name: "mongodb-priority-0-never-leads",
-  statement: "No member of priority 0 and no arbiter becomes the primary.",
+  statement: "Arbiters and members with priority 0 never become the primary.",
   source: "MongoDB's manual, priority 0 replica set members",
   watches: [member],
   // Faults can keep a short run from electing a primary.
@@ -24,7 +24,7 @@ export const mongodbPriority0NeverLeads: Invariant = {
           (each) => each.address === address,
         )!;
         if (!isArbiter && priority > 0) return undefined;
-        return `${address} is the primary, with priority ${priority}`;
+        return `${address} became the primary although it is not electable (priority ${priority})`;
       },
     };
   },

@@ -3,7 +3,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { clientDriver } from "../../../sim/systems/mongodb/client-driver.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
-import { opTimeText } from "../entry-times.ts";
+import { formatOpTime } from "../entry-times.ts";
 
 export const mongodbSessionsAreCausal: Invariant = {
   kind: "invariant",
@@ -38,7 +38,7 @@ export const mongodbSessionsAreCausal: Invariant = {
       if (min === undefined) return undefined;
       count();
       if (at >= min) return undefined;
-      return `${event.from} served read r${response.request} at ${opTimeText(at)}, but the session of ${client} had seen ${opTimeText(min)}`;
+      return `${event.from} served read r${response.request} at ${formatOpTime(at)}, but the session of ${client} had seen ${formatOpTime(min)}`;
     });
   },
 };

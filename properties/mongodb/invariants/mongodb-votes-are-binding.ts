@@ -2,10 +2,13 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
-import { nowOnDisk } from "../../now-on-disk.ts";
+import { listDurableRecords } from "../../durable-records.ts";
 import type { Invariant } from "../../property.ts";
 
-/** Two primaries in one term need a rare race. The broken promises that allow the race are far more common. */
+/**
+ * Two primaries in one term require a rare race, so this checks the voting rules that prevent it.
+ * Violations of those are far more frequent.
+ */
 export const mongodbVotesAreBinding: Invariant = {
   kind: "invariant",
   name: "mongodb-votes-are-binding",
@@ -30,7 +33,7 @@ export const mongodbVotesAreBinding: Invariant = {
         empty.add(address);
         lastVote.delete(address);
       }
-      for (const record of nowOnDisk(move)) {
+      for (const record of listDurableRecords(move)) {
         if (record.kind === "checkpoint") empty.delete(address);
         if (record.kind !== "voted") continue;
         if (empty.has(address))

@@ -4,7 +4,7 @@ import type { FinalProperty } from "../../property.ts";
 export const relationalIndexesWhole: FinalProperty = {
   kind: "final",
   name: "relational-indexes-whole",
-  statement: "On every server the indexes have exactly what its rows have.",
+  statement: "On every server, each secondary index exactly matches the rows of its table.",
   source: "MySQL manual, clustered and secondary indexes; claim K8",
 
   judge(world) {
@@ -12,26 +12,27 @@ export const relationalIndexesWhole: FinalProperty = {
     for (const { address, state } of world.playing(server)) {
       const { rows, indexes } = state.database;
       for (const { spec, entries } of indexes) {
-        const due = new Set<string>();
+        const expected = new Set<string>();
         for (const [name, { value, of, attributes }] of rows) {
-          const under = attributes?.[spec.key];
-          if (value === undefined || under === undefined || of?.table !== spec.table) continue;
-          due.add(`${name} under ${under}`);
+          const indexKey = attributes?.[spec.key];
+          if (value === undefined || indexKey === undefined || of?.table !== spec.table) continue;
+          expected.add(`row ${name} under key ${indexKey}`);
         }
-        const found = new Set<string>();
-        for (const [under, names] of entries) {
-          for (const name of names) found.add(`${name} under ${under}`);
+        const actual = new Set<string>();
+        for (const [indexKey, names] of entries) {
+          for (const name of names) actual.add(`row ${name} under key ${indexKey}`);
         }
-        checked += found.size;
-        const wrong =
-          [...due].find((each) => !found.has(each)) ?? [...found].find((each) => !due.has(each));
-        if (wrong === undefined) continue;
-        const reason = `${address}: ${spec.name} ${found.has(wrong) ? "has" : "lacks"} ${wrong}`;
+        checked += actual.size;
+        const mismatch =
+          [...expected].find((each) => !actual.has(each)) ??
+          [...actual].find((each) => !expected.has(each));
+        if (mismatch === undefined) continue;
+        const reason = `on ${address}, index ${spec.name} ${actual.has(mismatch) ? "has an extra entry for" : "is missing"} ${mismatch}`;
         return { verdict: "broken", checked, reason };
       }
     }
     return checked === 0
       ? { verdict: "unknown", checked, reason: "no index has an entry" }
-      : { verdict: "holds", checked, reason: `all ${checked} entries are those of the rows` };
+      : { verdict: "holds", checked, reason: `all ${checked} index entries match their rows` };
   },
 };

@@ -1,6 +1,6 @@
 import { server } from "../../../sim/systems/relational/server.ts";
 import { onePrimaryOneCopy } from "../../finals/one-primary-one-copy.ts";
-import { copiesOf } from "../copies.ts";
+import { describeRelationalCopies } from "../copies.ts";
 
 export const relationalServersConverge = onePrimaryOneCopy({
   name: "relational-servers-converge",
@@ -12,7 +12,7 @@ export const relationalServersConverge = onePrimaryOneCopy({
       .playing(server)
       .filter(({ state }) => state.leading?.isOpen === true)
       .map(({ address }) => address),
-  copiesOf,
+  copiesOf: describeRelationalCopies,
   machines: (world) =>
     world
       .playing(server)

@@ -1,14 +1,15 @@
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { Invariant } from "../../property.ts";
 
-/** Looks at answers, not at who believes to be the primary. */
+/** Checks the responses that servers send, not which server believes that it is the primary. */
 export const relationalNewestPrimaryAnswers: Invariant = {
   kind: "invariant",
   name: "relational-newest-primary-answers",
-  statement: "With fencing no primary answers once a newer one has.",
+  statement:
+    "With fencing, an old primary never serves a request after a newer primary has served one.",
   source: "Patroni, how it works",
   watches: [server],
-  // Where there is fencing.
+  // Applies only with fencing.
   onOccasion: true,
 
   watch() {
@@ -23,13 +24,13 @@ export const relationalNewestPrimaryAnswers: Invariant = {
         const { leading, timeline, setup } = who.state;
         // Until it opens, a new primary serves only the reads that any standby may serve.
         if (leading?.isOpen !== true || !setup.config.fencing) return undefined;
-        const answers = effects.some(
+        const hasResponded = effects.some(
           (effect) => effect.kind === "send" && effect.message.kind === "done",
         );
-        if (!answers) return undefined;
+        if (!hasResponded) return undefined;
         checked += 1;
         if (timeline < newest.timeline) {
-          return `${who.address} answers as primary of timeline ${timeline} after ${newest.who} has, of timeline ${newest.timeline}`;
+          return `${who.address} served a request as primary of timeline ${timeline} after ${newest.who} had served one in the newer timeline ${newest.timeline}`;
         }
         newest = { timeline, who: who.address };
         return undefined;

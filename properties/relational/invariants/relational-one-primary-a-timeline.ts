@@ -5,7 +5,7 @@ import type { Invariant } from "../../property.ts";
 export const relationalOnePrimaryATimeline: Invariant = {
   kind: "invariant",
   name: "relational-one-primary-a-timeline",
-  statement: "No two servers are ever primary of the same timeline.",
+  statement: "Each timeline has at most one primary.",
   source: "PostgreSQL manual, timelines",
   watches: [server],
   // Faults can keep a short run from promoting a primary.

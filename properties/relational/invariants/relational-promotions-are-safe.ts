@@ -5,9 +5,9 @@ import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
-import { nowOnDisk } from "../../now-on-disk.ts";
+import { listDurableRecords } from "../../durable-records.ts";
 import type { Invariant } from "../../property.ts";
-import { placeOf, placeText } from "../places.ts";
+import { formatWalPosition, toWalPosition } from "../log-positions.ts";
 
 /** Checks what servers believe, so that a violation does not depend on a request arriving at the right time. */
 export const relationalPromotionsAreSafe: Invariant = {
@@ -23,7 +23,7 @@ export const relationalPromotionsAreSafe: Invariant = {
     return countingWatcher((step, count) => {
       const move = step.by(server)!;
       const { address, state } = move.who;
-      for (const record of nowOnDisk(move)) {
+      for (const record of listDurableRecords(move)) {
         if (record.kind !== "voted") continue;
         if (state.timeline < record.timeline)
           return `${address} has forgotten that it voted in timeline ${record.timeline}`;
@@ -41,9 +41,9 @@ export const relationalPromotionsAreSafe: Invariant = {
         effects.some(({ kind }) => kind === "persist")
       ) {
         const own = recordAt(state.wal.log, state.wal.log.last);
-        const candidate = placeOf(event.message.end as WalRecord);
-        if (own !== undefined && candidate < placeOf(own)) {
-          return `${address} is at ${placeText(placeOf(own))} but voted for ${event.from}, which is at ${placeText(candidate)}`;
+        const candidate = toWalPosition(event.message.end as WalRecord);
+        if (own !== undefined && candidate < toWalPosition(own)) {
+          return `${address} is at ${formatWalPosition(toWalPosition(own))} but voted for ${event.from}, which is at ${formatWalPosition(candidate)}`;
         }
       }
       const hasMark = (name: string): boolean =>

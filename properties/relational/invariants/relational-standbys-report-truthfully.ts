@@ -2,7 +2,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
-import { nowOnDisk } from "../../now-on-disk.ts";
+import { listDurableRecords } from "../../durable-records.ts";
 import type { Invariant } from "../../property.ts";
 
 export const relationalStandbysReportTruthfully: Invariant = {
@@ -23,7 +23,7 @@ export const relationalStandbysReportTruthfully: Invariant = {
       const { address, state } = move.who;
       const { log } = state.wal;
       if (move.event === undefined) onDisk.set(address, 0);
-      for (const record of nowOnDisk(move)) {
+      for (const record of listDurableRecords(move)) {
         if (record.kind === "records") onDisk.set(address, record.records.at(-1)!.lsn);
         if (record.kind === "rewound")
           onDisk.set(address, Math.min(record.after, onDisk.get(address)!));

@@ -1,73 +1,77 @@
 import { type BankCall, bank } from "../../linearizability/models/bank.ts";
-import { callInWords } from "../call-in-words.ts";
-import { type Datum, datumText, isMap } from "../datum.ts";
+import { describeStoredCall } from "../call-description.ts";
+import { type Datum, formatEdn, isMap } from "../datum.ts";
 import { FormatError } from "../format-error.ts";
-import { type Contradiction, type ObjectHistory, objectHistory } from "../object-history.ts";
+import { buildHistoryByObject, type Contradiction, type ObjectHistory } from "../object-history.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { numberOf } from "./multi-registers.ts";
-import { unknownTo } from "./registers.ts";
+import { internName } from "./multi-registers.ts";
+import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
- * A bank whose accounts are read together and between which money is transferred. What was in them
- * at first is what the first read says, if nothing had been moved by then; else nobody knows.
- *
- * @throws FormatError for anything else
+ * Builds the history of a bank with transfers and reads of all accounts. The initial balances come
+ * from the first read if no transfer had started by then, and are unknown otherwise.
+ * @throws FormatError for any other operation
  */
-export function bankOf(stored: readonly StoredCall[]): ObjectHistory<BankCall> {
+export function buildBankHistory(stored: readonly StoredCall[]): ObjectHistory<BankCall> {
   const numbers = new Map<string, number>();
-  for (const call of stored) nameAccounts(call, numbers);
-  const calls = new Map(stored.map((call) => [call, callOf(call, numbers)]));
+  for (const call of stored) numberAccounts(call, numbers);
+  const calls = new Map(stored.map((call) => [call, toBankCall(call, numbers)]));
   return {
-    ...objectHistory(bank(initialOf(stored, calls)), stored, (call) => calls.get(call)),
-    contradiction: contradictionOf(stored, calls),
+    ...buildHistoryByObject(bank(inferInitialBalances(stored, calls)), stored, (call) =>
+      calls.get(call),
+    ),
+    contradiction: findContradiction(stored, calls),
   };
 }
 
-/** JSON has only texts for names in a map: there the account 0 is "0". */
-const nameOf = (account: Datum): string =>
-  typeof account === "string" ? account : datumText(account);
+/** JSON map keys are always strings, so account 0 appears there as "0". */
+const toAccountName = (account: Datum): string =>
+  typeof account === "string" ? account : formatEdn(account);
 
-function nameAccounts({ f, asked, answer }: StoredCall, numbers: Map<string, number>): void {
+function numberAccounts({ f, asked, answer }: StoredCall, numbers: Map<string, number>): void {
   if (f === "read" && isMap(answer)) {
-    for (const account of answer.keys()) numberOf(numbers, nameOf(account));
+    for (const account of answer.keys()) internName(numbers, toAccountName(account));
   }
   if (f !== "transfer" || !isMap(asked)) return;
-  for (const end of ["from", "to"]) numberOf(numbers, nameOf(asked.get(end) ?? null));
+  for (const end of ["from", "to"]) internName(numbers, toAccountName(asked.get(end) ?? null));
 }
 
-function callOf(call: StoredCall, numbers: ReadonlyMap<string, number>): BankCall | undefined {
+function toBankCall(call: StoredCall, numbers: ReadonlyMap<string, number>): BankCall | undefined {
   const { f, asked, answer, outcome, line, lastLine } = call;
-  if (f === "transfer") return outcome === "fail" ? undefined : transferOf(asked, line, numbers);
-  if (f !== "read") throw unknownTo("bank", call, "transfer or read");
+  if (f === "transfer") return outcome === "fail" ? undefined : parseTransfer(asked, line, numbers);
+  if (f !== "read") throw createUnsupportedOperationError("bank", call, "transfer or read");
   if (outcome !== "ok" || answer === null) return undefined;
-  if (!isMap(answer)) throw wrong(lastLine, answer, "a map of accounts and balances");
+  if (!isMap(answer)) throw createValueError(lastLine, answer, "a map of accounts and balances");
   const balances = Array.from(numbers, () => 0);
   for (const [account, balance] of answer) {
-    balances[numbers.get(nameOf(account))!] = numberIn(balance, lastLine);
+    balances[numbers.get(toAccountName(account))!] = parseNumber(balance, lastLine);
   }
   return { kind: "read", balances };
 }
 
-function transferOf(asked: Datum, line: number, numbers: ReadonlyMap<string, number>): BankCall {
+function parseTransfer(asked: Datum, line: number, numbers: ReadonlyMap<string, number>): BankCall {
   if (!isMap(asked) || !["from", "to", "amount"].every((name) => asked.has(name))) {
-    throw wrong(line, asked, "{:from A :to B :amount N}");
+    throw createValueError(line, asked, "{:from A :to B :amount N}");
   }
-  const [from, to] = ["from", "to"].map((end) => numbers.get(nameOf(asked.get(end)!))!);
-  const amount = numberIn(asked.get("amount")!, line);
+  const [from, to] = ["from", "to"].map((end) => numbers.get(toAccountName(asked.get(end)!))!);
+  const amount = parseNumber(asked.get("amount")!, line);
   return { kind: "transfer", from: from!, to: to!, amount };
 }
 
-function numberIn(datum: Datum, line: number): number {
+function parseNumber(datum: Datum, line: number): number {
   if (typeof datum === "number") return datum;
-  throw wrong(line, datum, "a number");
+  throw createValueError(line, datum, "a number");
 }
 
-const wrong = (line: number, datum: Datum, expected: string): FormatError =>
-  new FormatError(line, `found ${datumText(datum)}, expected ${expected}`);
+const createValueError = (line: number, datum: Datum, expected: string): FormatError =>
+  new FormatError(line, `found ${formatEdn(datum)}, expected ${expected}`);
 
 type Calls = ReadonlyMap<StoredCall, BankCall | undefined>;
 
-function initialOf(stored: readonly StoredCall[], calls: Calls): readonly number[] | undefined {
+function inferInitialBalances(
+  stored: readonly StoredCall[],
+  calls: Calls,
+): readonly number[] | undefined {
   const reads = stored.filter((call) => calls.get(call)?.kind === "read");
   const first = reads.reduce<StoredCall | undefined>(
     (best, call) => (best === undefined || call.returned < best.returned ? call : best),
@@ -75,14 +79,14 @@ function initialOf(stored: readonly StoredCall[], calls: Calls): readonly number
   );
   const read = first && calls.get(first);
   if (first === undefined || read?.kind !== "read") return undefined;
-  const isMoved = stored.some(
+  const hasEarlierTransfer = stored.some(
     (call) => calls.get(call)?.kind === "transfer" && call.invoked < first.returned,
   );
-  return isMoved ? undefined : read.balances;
+  return hasEarlierTransfer ? undefined : read.balances;
 }
 
-/** Transfers keep the sum, so every two reads have the same. */
-function contradictionOf(stored: readonly StoredCall[], calls: Calls): Contradiction | undefined {
+/** Transfers preserve the total, so all reads must have the same total. */
+function findContradiction(stored: readonly StoredCall[], calls: Calls): Contradiction | undefined {
   let first: { readonly call: StoredCall; readonly total: number } | undefined;
   for (const call of stored) {
     const read = calls.get(call);
@@ -90,8 +94,8 @@ function contradictionOf(stored: readonly StoredCall[], calls: Calls): Contradic
     const total = read.balances.reduce((sum, balance) => sum + balance, 0);
     first ??= { call, total };
     if (total === first.total) continue;
-    const because = `the balances come to ${first.total} in one read and to ${total} in another`;
-    return { because, operations: [callInWords(first.call), callInWords(call)] };
+    const because = `the balances add up to ${first.total} in one read and to ${total} in another`;
+    return { because, operations: [describeStoredCall(first.call), describeStoredCall(call)] };
   }
   return undefined;
 }

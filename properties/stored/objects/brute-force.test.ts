@@ -1,31 +1,31 @@
-/** Checks of objects, with all their short cuts, against trying every order. */
+/** Compares the optimized object checkers with a brute-force search of every order. */
 
 import test from "ava";
-import { type RandomStream, streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import { isLinearizable } from "../../linearizability/brute-force.ts";
-import { growSet, membersOf, type SetCall } from "../../linearizability/models/grow-set.ts";
+import { encodeMembers, growSet, type SetCall } from "../../linearizability/models/grow-set.ts";
 import type { Datum } from "../datum.ts";
-import { judgedObject } from "../judged-object.ts";
-import { type ObjectHistory, objectHistory } from "../object-history.ts";
+import { buildHistoryByObject, type ObjectHistory } from "../object-history.ts";
+import { checkObjectHistory } from "../object-verdict.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { bankOf } from "./banks.ts";
-import { counterOf } from "./counters.ts";
-import { multiRegistersOf } from "./multi-registers.ts";
-import { mutexesOf } from "./mutexes.ts";
-import { queueOf } from "./queues.ts";
-import { setOf } from "./sets.ts";
+import { buildBankHistory } from "./banks.ts";
+import { buildCounterHistory } from "./counters.ts";
+import { buildMultiRegisterHistory } from "./multi-registers.ts";
+import { buildMutexHistory } from "./mutexes.ts";
+import { buildQueueHistory } from "./queues.ts";
+import { buildSetHistory } from "./sets.ts";
 
 type Answer = Pick<StoredCall, "f" | "asked" | "answer">;
 
 interface Trial {
-  /** What a call may ask. */
+  /** Draws a random request. */
   draw(random: RandomStream): Pick<StoredCall, "f" | "asked">;
-  /** What an object answers: a new one for each history. */
+  /** Creates a new reference object for each history. It returns the response to a request. */
   object(): (asked: Pick<StoredCall, "f" | "asked">) => Answer | undefined;
-  /** An answer that it might not give. */
+  /** Draws a response that may be incorrect. */
   lie(random: RandomStream, call: Answer): Datum;
   read(calls: readonly StoredCall[]): ObjectHistory;
-  /** The same without any short cut; absent where there is none. */
+  /** Builds the history without optimizations. Missing if the checker has none. */
   plain?(calls: readonly StoredCall[]): ObjectHistory;
 }
 
@@ -44,7 +44,7 @@ const trials: Readonly<Record<string, Trial>> = {
       };
     },
     lie: () => nil,
-    read: (calls) => mutexesOf(calls) as ObjectHistory,
+    read: (calls) => buildMutexHistory(calls) as ObjectHistory,
   },
   set: {
     draw: (random) =>
@@ -59,8 +59,8 @@ const trials: Readonly<Record<string, Trial>> = {
     },
     lie: (random, { f, asked }) =>
       f === "add" ? asked : [0, 1, 2, 3].filter(() => random.below(2) === 0),
-    read: (calls) => setOf(calls) as ObjectHistory,
-    plain: (calls) => objectHistory(growSet(4), calls, plainSetCall) as ObjectHistory,
+    read: (calls) => buildSetHistory(calls) as ObjectHistory,
+    plain: (calls) => buildHistoryByObject(growSet(4), calls, plainSetCall) as ObjectHistory,
   },
   queue: {
     draw: (random) =>
@@ -76,7 +76,7 @@ const trials: Readonly<Record<string, Trial>> = {
       };
     },
     lie: (random, { f, asked }) => (f === "enqueue" ? asked : random.below(4)),
-    read: (calls) => queueOf(calls) as ObjectHistory,
+    read: (calls) => buildQueueHistory(calls) as ObjectHistory,
   },
   counter: {
     draw: (random) =>
@@ -90,7 +90,7 @@ const trials: Readonly<Record<string, Trial>> = {
       };
     },
     lie: (random, { f, asked }) => (f === "add" ? asked : random.below(8) - 1),
-    read: (calls) => counterOf(calls) as ObjectHistory,
+    read: (calls) => buildCounterHistory(calls) as ObjectHistory,
   },
   bank: {
     draw(random) {
@@ -117,7 +117,7 @@ const trials: Readonly<Record<string, Trial>> = {
         [1, 10 - one + (random.below(8) === 0 ? 1 : 0)],
       ]);
     },
-    read: (calls) => bankOf(calls) as ObjectHistory,
+    read: (calls) => buildBankHistory(calls) as ObjectHistory,
   },
   "multi-register": {
     draw(random) {
@@ -141,28 +141,28 @@ const trials: Readonly<Record<string, Trial>> = {
       (answer as readonly (readonly Datum[])[]).map(([kind, key, value]) =>
         kind === "write" ? [kind, key!, value!] : [kind!, key!, random.below(4)],
       ),
-    read: (calls) => multiRegistersOf(calls, dialect) as ObjectHistory,
+    read: (calls) => buildMultiRegisterHistory(calls, dialect) as ObjectHistory,
   },
 };
 
 function plainSetCall({ f, asked, answer, outcome }: StoredCall): SetCall | undefined {
   if (f === "add") return outcome === "fail" ? undefined : { kind: f, element: asked as number };
   if (outcome !== "ok") return undefined;
-  return { kind: "read", members: membersOf(answer as readonly number[], 4) };
+  return { kind: "read", members: encodeMembers(answer as readonly number[], 4) };
 }
 
 const rounds = 1_500;
 
 for (const [name, trial] of Object.entries(trials)) {
-  test(`a ${name} is judged as by trying every order of ${rounds} random histories`, (t) => {
-    const random = streamsOf(20_260_101)(name);
+  test(`the ${name} checker agrees with brute force on ${rounds} random histories`, (t) => {
+    const random = createStreams(20_260_101)(name);
     const count = { holds: 0, broken: 0, unknown: 0 };
     for (let round = 0; round < rounds; round += 1) {
       const calls = drawCalls(random, trial);
       const history = trial.read(calls);
       const legal = history.parts.length === 0 ? "unknown" : "holds";
       const expected = isRight(trial.plain?.(calls) ?? history) ? legal : "broken";
-      const { verdict, contradiction } = judgedObject(history);
+      const { verdict, contradiction } = checkObjectHistory(history);
       if (verdict !== expected) t.fail(`round ${round}: ${verdict}, expected ${expected}`);
       if (verdict === "broken" && contradiction!.length === 0) t.fail(`round ${round}: no reason`);
       count[expected] += 1;
@@ -172,11 +172,17 @@ for (const [name, trial] of Object.entries(trials)) {
   });
 }
 
-/** What is known on sight is left aside: the search, or trying all, must come to the same. */
+/**
+ * Ignores directly detected contradictions, because the search or brute force must reach the same
+ * verdict.
+ */
 const isRight = ({ parts, model }: ObjectHistory): boolean =>
   parts.every((part) => isLinearizable(part, model));
 
-/** Up to seven calls that overlap; what an object would answer, and in most histories a lie. */
+/**
+ * Draws up to seven overlapping calls with correct responses. In most histories, one response is
+ * then corrupted.
+ */
 function drawCalls(random: RandomStream, trial: Trial): readonly StoredCall[] {
   const answer = trial.object();
   const drawn = Array.from({ length: 1 + random.below(7) }, () => {

@@ -1,70 +1,72 @@
 import { type CounterCall, counter } from "../../linearizability/models/counter.ts";
-import { callInWords } from "../call-in-words.ts";
-import { datumText } from "../datum.ts";
+import { describeStoredCall } from "../call-description.ts";
+import { formatEdn } from "../datum.ts";
 import { FormatError } from "../format-error.ts";
-import { type Contradiction, type ObjectHistory, objectHistory } from "../object-history.ts";
+import { buildHistoryByObject, type Contradiction, type ObjectHistory } from "../object-history.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { unknownTo } from "./registers.ts";
+import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
- * A counter that is added to and read, 0 at first.
- *
- * @throws FormatError for anything else
+ * Builds the history of a counter that starts at 0 and supports add and read.
+ * @throws FormatError for any other operation
  */
-export function counterOf(stored: readonly StoredCall[]): ObjectHistory<CounterCall> {
-  const history = objectHistory(counter, stored, callOf);
-  return { ...history, contradiction: contradictionOf(stored) };
+export function buildCounterHistory(stored: readonly StoredCall[]): ObjectHistory<CounterCall> {
+  const history = buildHistoryByObject(counter, stored, toCounterCall);
+  return { ...history, contradiction: findContradiction(stored) };
 }
 
-function callOf(call: StoredCall): CounterCall | undefined {
+function toCounterCall(call: StoredCall): CounterCall | undefined {
   const { f, asked, answer, outcome } = call;
   if (f === "add") {
-    return outcome === "fail" ? undefined : { kind: "add", amount: numberIn(asked, call.line) };
+    return outcome === "fail" ? undefined : { kind: "add", amount: parseNumber(asked, call.line) };
   }
-  if (f !== "read") throw unknownTo("counter", call, "add or read");
+  if (f !== "read") throw createUnsupportedOperationError("counter", call, "add or read");
   if (outcome !== "ok" || answer === null) return undefined;
-  return { kind: "read", sum: numberIn(answer, call.lastLine) };
+  return { kind: "read", sum: parseNumber(answer, call.lastLine) };
 }
 
-function numberIn(datum: StoredCall["asked"], line: number): number {
+function parseNumber(datum: StoredCall["asked"], line: number): number {
   if (typeof datum === "number") return datum;
-  throw new FormatError(line, `a counter has the value ${datumText(datum)}, expected a number`);
+  throw new FormatError(line, `a counter has the value ${formatEdn(datum)}, expected a number`);
 }
 
-interface Step {
+interface BoundChange {
   readonly time: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** A read outside the least and the greatest that the adds around it can have summed up to. */
-function contradictionOf(stored: readonly StoredCall[]): Contradiction | undefined {
+/** Finds a read outside the range that the earlier and concurrent adds allow. */
+function findContradiction(stored: readonly StoredCall[]): Contradiction | undefined {
   const reads = stored.flatMap((call) => {
-    const read = callOf(call);
+    const read = toCounterCall(call);
     return read?.kind === "read" ? [{ call, sum: read.sum }] : [];
   });
-  const bounds = boundsOf(stored);
+  const bounds = createBoundsLookup(stored);
   for (const { call, sum } of reads) {
     const { least, greatest } = bounds(call);
     if (sum >= least && sum <= greatest) continue;
-    const because = `a read is ${sum}, where the adds until then make ${least} to ${greatest}`;
-    return { because, operations: [callInWords(call)] };
+    const because = `a read returned ${sum}, but the adds until then allow only ${least} to ${greatest}`;
+    return { because, operations: [describeStoredCall(call)] };
   }
   return undefined;
 }
 
-/** What is certain by the time that a read begins, and what is possible by the time it returns. */
-function boundsOf(stored: readonly StoredCall[]) {
-  const steps: Step[] = [];
+/**
+ * Returns a function that bounds a read by the adds that completed before it began and those that
+ * started before it returned.
+ */
+function createBoundsLookup(stored: readonly StoredCall[]) {
+  const steps: BoundChange[] = [];
   for (const call of stored) {
-    const add = callOf(call);
+    const add = toCounterCall(call);
     if (add?.kind !== "add") continue;
     const { amount } = add;
     const [up, down] = [Math.max(0, amount), Math.min(0, amount)];
     steps.push({ time: call.invoked, low: down, high: up });
     if (call.outcome === "ok") steps.push({ time: call.returned, low: up, high: down });
   }
-  const sums = summed(steps);
+  const sums = createPrefixSums(steps);
   return ({ invoked, returned }: StoredCall) => {
     const before = sums((time) => time < invoked);
     const after = sums((time) => time <= returned);
@@ -72,8 +74,8 @@ function boundsOf(stored: readonly StoredCall[]) {
   };
 }
 
-/** Sums of the steps whose times are early enough, by their kind. */
-function summed(steps: readonly Step[]) {
+/** Returns a function that gives the prefix sums of the steps up to a time, by kind. */
+function createPrefixSums(steps: readonly BoundChange[]) {
   const sorted = [...steps].sort((one, two) => one.time - two.time);
   const sums = [{ certain: 0, risked: 0, possible: 0, surelyLess: 0 }];
   for (const { low, high } of sorted) {

@@ -4,26 +4,26 @@ import {
   etcd,
   isReadOnly,
 } from "../../linearizability/models/etcd.ts";
-import { partOf, type Timed } from "../../linearizability/part.ts";
+import { createPart, type TimedCall } from "../../linearizability/part.ts";
 import type { EtcdRecord, EtcdReport } from "../etcd-operations.ts";
 import type { ObjectHistory } from "../object-history.ts";
 
-/** What one file tells: of one client, in etcd's own reports. */
+/** The contents of one report file, which in etcd's reports belongs to one client. */
 export interface EtcdFile extends EtcdReport {
   readonly name: string;
 }
 
-/** One store of etcd, with the requests of all files. */
-export function etcdStoreOf(files: readonly EtcdFile[]): ObjectHistory<EtcdCall> {
+/** Builds the history of one etcd store from the requests in all files. */
+export function buildEtcdHistory(files: readonly EtcdFile[]): ObjectHistory<EtcdCall> {
   const all = files.flatMap(({ name, records }) => records.map((record) => ({ name, ...record })));
-  const seen = firstShown(all, files);
-  const rankOf = ranksOf(all, seen);
-  const words = new Map<EtcdCall, string>();
-  const timed = all.map(({ name, line, client, call, invoked, returned }): Timed<EtcdCall> => {
-    const shown = returned === undefined ? shownOf(call, seen) : undefined;
+  const observations = findFirstObservations(all, files);
+  const rankOf = rankTimes(all, observations);
+  const descriptions = new Map<EtcdCall, string>();
+  const timed = all.map(({ name, line, client, call, invoked, returned }): TimedCall<EtcdCall> => {
+    const shown = returned === undefined ? findObservation(call, observations) : undefined;
     const known = shown === undefined ? call : { ...call, revision: shown.revision };
     const where = files.length > 1 ? `line ${line} of ${name}` : `line ${line}`;
-    words.set(known, `client ${client} ${inWords(call)} (${where})`);
+    descriptions.set(known, `client ${client} ${describeCall(call)} (${where})`);
     const ended = returned ?? (shown === undefined ? undefined : later(shown.at, invoked));
     return {
       call: known,
@@ -31,28 +31,32 @@ export function etcdStoreOf(files: readonly EtcdFile[]): ObjectHistory<EtcdCall>
       returned: ended === undefined ? Infinity : rankOf.get(ended)!,
     };
   });
-  const parts = timed.length === 0 ? [] : [partOf("the store", timed)];
-  return { model: etcd, parts, wordsOf: (call) => words.get(call)! };
+  const parts = timed.length === 0 ? [] : [createPart("the store", timed)];
+  return { model: etcd, parts, wordsOf: (call) => descriptions.get(call)! };
 }
 
 /**
- * Every revision is the work of one request. A sentence, where these are too few: then the files of
- * some clients are missing, and what those wrote would seem to come from nowhere.
+ * Each revision is created by one request. Returns an error message if there are too few write
+ * requests, because some clients' files must then be missing and their writes would look like
+ * violations.
  */
-export function missingWriters(files: readonly EtcdFile[]): string | undefined {
+export function describeMissingWriters(files: readonly EtcdFile[]): string | undefined {
   const calls = files.flatMap(({ records }) => records.map(({ call }) => call));
   const writers = calls.filter(({ request }) => !isReadOnly(request)).length;
-  const last = calls.reduce((most, { revision = 1 }) => Math.max(most, revision), 1);
+  const last = calls.reduce((max, { revision = 1 }) => Math.max(max, revision), 1);
   if (last - 1 <= writers) return undefined;
-  return `the store was written to ${last - 1} times, of which these files can tell ${writers}: expected the operations.json of every client`;
+  return `the store had ${last - 1} writes, but these files contain only ${writers}: expected the operations.json of every client`;
 }
 
 const later = (one: bigint, two: bigint): bigint => (one > two ? one : two);
 
-/** Times as small numbers in the same order. */
-function ranksOf(records: readonly EtcdRecord[], seen: ShownItems): ReadonlyMap<bigint, number> {
+/** Maps timestamps to small integers in the same order. */
+function rankTimes(
+  records: readonly EtcdRecord[],
+  observations: Observations,
+): ReadonlyMap<bigint, number> {
   const times = new Set<bigint>();
-  for (const shown of seen.values()) if (shown !== undefined) times.add(shown.at);
+  for (const shown of observations.values()) if (shown !== undefined) times.add(shown.at);
   for (const { invoked, returned } of records) {
     times.add(invoked);
     if (returned !== undefined) times.add(returned);
@@ -61,19 +65,22 @@ function ranksOf(records: readonly EtcdRecord[], seen: ShownItems): ReadonlyMap<
   return new Map(Array.from(sorted, (time, rank) => [time, rank]));
 }
 
-interface Shown {
+interface Observation {
   readonly revision: number;
-  /** When the first answer that shows it had come. */
+  /** The time of the first response that contained the value. */
   readonly at: bigint;
 }
 
-/** By item with its value; undefined where not all agree on the revision. */
-type ShownItems = ReadonlyMap<string, Shown | undefined>;
+/** Keyed by item and value. An entry is undefined if the responses disagree on the revision. */
+type Observations = ReadonlyMap<string, Observation | undefined>;
 
-function firstShown(records: readonly EtcdRecord[], files: readonly EtcdFile[]): ShownItems {
-  const shown = new Map<string, Shown | undefined>();
-  const see = (item: EtcdItem, at: bigint): void => {
-    const name = nameOf(item);
+function findFirstObservations(
+  records: readonly EtcdRecord[],
+  files: readonly EtcdFile[],
+): Observations {
+  const shown = new Map<string, Observation | undefined>();
+  const observe = (item: EtcdItem, at: bigint): void => {
+    const name = toItemId(item);
     const before = shown.get(name);
     if (before === undefined && shown.has(name)) return;
     if (before !== undefined && before.revision !== item.revision) shown.set(name, undefined);
@@ -83,14 +90,14 @@ function firstShown(records: readonly EtcdRecord[], files: readonly EtcdFile[]):
   };
   for (const { call, returned } of records) {
     for (const { items } of call.answer?.results ?? []) {
-      for (const item of items) see(item, returned!);
+      for (const item of items) observe(item, returned!);
     }
   }
-  for (const { events } of files) for (const event of events) see(event, event.time);
-  // What was written more than once may be another's.
+  for (const { events } of files) for (const event of events) observe(event, event.time);
+  // A value that was written more than once cannot be attributed to one write.
   const written = new Set<string>();
   for (const { call } of records) {
-    for (const name of putsOf(call)) {
+    for (const name of listPuts(call)) {
       if (written.has(name)) shown.delete(name);
       written.add(name);
     }
@@ -98,37 +105,39 @@ function firstShown(records: readonly EtcdRecord[], files: readonly EtcdFile[]):
   return shown;
 }
 
-const nameOf = ({ key, value }: Pick<EtcdItem, "key" | "value">): string =>
+const toItemId = ({ key, value }: Pick<EtcdItem, "key" | "value">): string =>
   JSON.stringify([key, value]);
 
-function putsOf({ request }: EtcdCall): readonly string[] {
+function listPuts({ request }: EtcdCall): readonly string[] {
   if (request.kind !== "txn") return [];
   return [...request.success, ...request.failure].flatMap((each) =>
-    each.kind === "put" ? [nameOf(each)] : [],
+    each.kind === "put" ? [toItemId(each)] : [],
   );
 }
 
-/** A write that nobody answered, and whose value somebody read, took effect before that. */
-const shownOf = (call: EtcdCall, seen: ShownItems): Shown | undefined =>
-  putsOf(call)
-    .map((name) => seen.get(name))
+/** A write without a response must have taken effect before its value was first read. */
+const findObservation = (call: EtcdCall, observations: Observations): Observation | undefined =>
+  listPuts(call)
+    .map((name) => observations.get(name))
     .find((shown) => shown);
 
-function inWords({ request, revision, answer }: EtcdCall): string {
+function describeCall({ request, revision, answer }: EtcdCall): string {
   const at = revision === undefined ? "" : ` at revision ${revision}`;
   if (request.kind !== "txn") {
-    return request.kind === "nothing" ? `kept house${at}` : `${request.kind}ed a lease${at}`;
+    return request.kind === "nothing"
+      ? `ran maintenance${at}`
+      : `${request.kind === "grant" ? "granted" : "revoked"} a lease${at}`;
   }
-  const asked = answer?.failed === true ? request.failure : request.success;
-  const steps = asked.map((each, place) => {
+  const operations = answer?.failed === true ? request.failure : request.success;
+  const steps = operations.map((each, index) => {
     if (each.kind === "put") return `put ${each.key} = ${each.value}`;
     if (each.kind === "delete") return `deleted ${each.key}`;
-    const items = answer?.results[place]?.items ?? [];
+    const items = answer?.results[index]?.items ?? [];
     const shown = items.slice(0, 3).map(({ key, value }) => `${key} = ${value}`);
     const more = items.length > 3 ? [`${items.length - 3} more`] : [];
     const found = [...shown, ...more].join(", ");
     return `read ${each.start}${each.end === "" ? "" : ` to ${each.end}`}, got ${found || "nothing"}`;
   });
-  const condition = request.conditions.length === 0 ? "" : " on condition";
-  return `${steps.join("; ")}${condition}${at}${answer === undefined ? ", never answered" : ""}`;
+  const condition = request.conditions.length === 0 ? "" : " conditionally";
+  return `${steps.join("; ")}${condition}${at}${answer === undefined ? ", no response" : ""}`;
 }

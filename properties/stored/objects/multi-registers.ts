@@ -3,46 +3,49 @@ import {
   multiRegister,
   type RegisterStep,
 } from "../../linearizability/models/multi-register.ts";
-import { type Datum, datumText, isList } from "../datum.ts";
+import { type Datum, formatEdn, isList } from "../datum.ts";
 import { FormatError } from "../format-error.ts";
-import { type Dialect, type ObjectHistory, objectHistory } from "../object-history.ts";
+import { buildHistoryByObject, type Dialect, type ObjectHistory } from "../object-history.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { registerValue, unknownTo } from "./registers.ts";
+import { createUnsupportedOperationError, toRegisterValue } from "./registers.ts";
 
 /**
- * Several registers that transactions read and write, `[[:read :x nil] [:write :y 2]]`.
- *
- * @throws FormatError for what is no such transaction
+ * Builds the history of several registers that are accessed by transactions such as `[[:read :x
+ * nil] [:write :y 2]]`.
+ * @throws FormatError for any other operation
  */
-export function multiRegistersOf(
+export function buildMultiRegisterHistory(
   stored: readonly StoredCall[],
   dialect: Dialect,
 ): ObjectHistory<MultiRegisterCall> {
   const numbers = new Map<string, number>();
-  const calls = stored.map((call) => ({ call, steps: stepsOf(call, numbers, dialect) }));
+  const calls = stored.map((call) => ({ call, steps: parseSteps(call, numbers, dialect) }));
   const model = multiRegister(Array.from(numbers, () => dialect.initial));
   const byCall = new Map(calls.map(({ call, steps }) => [call, { steps }]));
-  return objectHistory(model, stored, (call) =>
+  return buildHistoryByObject(model, stored, (call) =>
     call.outcome === "fail" ? undefined : byCall.get(call),
   );
 }
 
-function stepsOf(
+function parseSteps(
   call: StoredCall,
   numbers: Map<string, number>,
   { nilIsAValue }: Dialect,
 ): readonly RegisterStep[] {
   const { f, asked, answer, outcome } = call;
-  if (f !== "txn") throw unknownTo("multi-register", call, "txn");
+  if (f !== "txn") throw createUnsupportedOperationError("multi-register", call, "txn");
   const value = outcome === "ok" ? answer : asked;
-  if (!isList(value)) throw noSteps(call, value);
+  if (!isList(value)) throw createInvalidStepsError(call, value);
   return value.flatMap((datum) => {
-    const [name, key, seen] = isList(datum) ? datum : [];
+    const [name, key, operand] = isList(datum) ? datum : [];
     const kind = kinds.get(name ?? null);
-    if (kind === undefined || key === undefined || seen === undefined) throw noSteps(call, datum);
-    const isUnknown = outcome !== "ok" || (seen === null && !nilIsAValue);
+    if (kind === undefined || key === undefined || operand === undefined)
+      throw createInvalidStepsError(call, datum);
+    const isUnknown = outcome !== "ok" || (operand === null && !nilIsAValue);
     if (kind === "read" && isUnknown) return [];
-    return [{ kind, register: numberOf(numbers, datumText(key)), value: registerValue(seen) }];
+    return [
+      { kind, register: internName(numbers, formatEdn(key)), value: toRegisterValue(operand) },
+    ];
   });
 }
 
@@ -53,16 +56,16 @@ const kinds: ReadonlyMap<Datum, RegisterStep["kind"]> = new Map([
   ["w", "write"],
 ]);
 
-const noSteps = ({ line }: StoredCall, datum: Datum): FormatError =>
+const createInvalidStepsError = ({ line }: StoredCall, datum: Datum): FormatError =>
   new FormatError(
     line,
-    `found ${datumText(datum)}, expected a list of [:read KEY VALUE] and [:write KEY VALUE]`,
+    `found ${formatEdn(datum)}, expected a list of [:read KEY VALUE] and [:write KEY VALUE]`,
   );
 
-/** The number of a name: names are numbered from 0 as they are met. */
-export function numberOf(numbers: Map<string, number>, name: string): number {
-  const known = numbers.get(name);
-  if (known !== undefined) return known;
+/** Returns the number of a name. Names are numbered from 0 in order of first appearance. */
+export function internName(numbers: Map<string, number>, name: string): number {
+  const existing = numbers.get(name);
+  if (existing !== undefined) return existing;
   numbers.set(name, numbers.size);
   return numbers.size - 1;
 }

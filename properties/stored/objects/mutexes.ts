@@ -1,12 +1,16 @@
 import { type MutexCall, mutex } from "../../linearizability/models/mutex.ts";
-import { type ObjectHistory, objectHistory } from "../object-history.ts";
+import { buildHistoryByObject, type ObjectHistory } from "../object-history.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { unknownTo } from "./registers.ts";
+import { createUnsupportedOperationError } from "./registers.ts";
 
-/** Locks that are acquired and released. @throws FormatError for anything else */
-export const mutexesOf = (stored: readonly StoredCall[]): ObjectHistory<MutexCall> =>
-  objectHistory(mutex, stored, (call) => {
+/**
+ * Builds the history of locks that support acquire and release.
+ * @throws FormatError for any other operation
+ */
+export const buildMutexHistory = (stored: readonly StoredCall[]): ObjectHistory<MutexCall> =>
+  buildHistoryByObject(mutex, stored, (call) => {
     const { f, outcome } = call;
-    if (f !== "acquire" && f !== "release") throw unknownTo("mutex", call, "acquire or release");
+    if (f !== "acquire" && f !== "release")
+      throw createUnsupportedOperationError("mutex", call, "acquire or release");
     return outcome === "fail" ? undefined : { kind: f };
   });

@@ -1,38 +1,37 @@
-import { growSet, membersOf, type SetCall } from "../../linearizability/models/grow-set.ts";
-import { callInWords } from "../call-in-words.ts";
-import { type Datum, datumText, isList } from "../datum.ts";
+import { encodeMembers, growSet, type SetCall } from "../../linearizability/models/grow-set.ts";
+import { describeStoredCall } from "../call-description.ts";
+import { type Datum, formatEdn, isList } from "../datum.ts";
 import { FormatError } from "../format-error.ts";
-import { type Contradiction, type ObjectHistory, objectHistory } from "../object-history.ts";
+import { buildHistoryByObject, type Contradiction, type ObjectHistory } from "../object-history.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { numberOf } from "./multi-registers.ts";
-import { unknownTo } from "./registers.ts";
+import { internName } from "./multi-registers.ts";
+import { createUnsupportedOperationError } from "./registers.ts";
 
 /**
- * A set that elements are added to and that is read as a whole.
- *
- * @throws FormatError for anything else
+ * Builds the history of a set that supports adding an element and reading all elements.
+ * @throws FormatError for any other operation
  */
-export function setOf(stored: readonly StoredCall[]): ObjectHistory<SetCall> {
+export function buildSetHistory(stored: readonly StoredCall[]): ObjectHistory<SetCall> {
   const numbers = new Map<string, number>();
-  const reads = stored.filter(isAnsweredRead).map((call) => readOf(call, numbers));
-  const adds = stored.filter(isAdd).map((call) => addOf(call, numbers));
-  const seen = firstSeen(adds, reads);
+  const reads = stored.filter(isCompletedRead).map((call) => parseRead(call, numbers));
+  const adds = stored.filter(isAdd).map((call) => parseAdd(call, numbers));
+  const evidence = findFirstEvidence(adds, reads);
   const model = growSet(numbers.size);
   const bySource = new Map<StoredCall, SetCall>([
     ...adds.map(({ call, element }) => [call, { kind: "add", element }] as const),
     ...reads.map(({ call, elements }) => {
-      return [call, { kind: "read", members: membersOf(elements, numbers.size) }] as const;
+      return [call, { kind: "read", members: encodeMembers(elements, numbers.size) }] as const;
     }),
   ]);
   const elementOf = new Map(adds.map(({ call, element }) => [call, element]));
   return {
-    ...objectHistory(
+    ...buildHistoryByObject(
       model,
-      stored.filter((call) => isOfUse(call, elementOf, seen)),
+      stored.filter((call) => isRelevant(call, elementOf, evidence)),
       (call) => bySource.get(call),
-      (call) => returnAsSeen(call, adds, elementOf, seen),
+      (call) => inferReturnTime(call, adds, elementOf, evidence),
     ),
-    contradiction: contradictionOf(adds, reads, seen, [...numbers.keys()]),
+    contradiction: findContradiction(adds, reads, evidence, [...numbers.keys()]),
   };
 }
 
@@ -46,86 +45,97 @@ interface Read {
   readonly elements: readonly number[];
 }
 
-const isAnsweredRead = ({ f, outcome, answer }: StoredCall): boolean =>
+const isCompletedRead = ({ f, outcome, answer }: StoredCall): boolean =>
   f === "read" && outcome === "ok" && answer !== null;
 
 function isAdd(call: StoredCall): boolean {
-  if (call.f !== "add" && call.f !== "read") throw unknownTo("set", call, "add or read");
+  if (call.f !== "add" && call.f !== "read")
+    throw createUnsupportedOperationError("set", call, "add or read");
   return call.f === "add" && call.outcome !== "fail";
 }
 
-function readOf(call: StoredCall, numbers: Map<string, number>): Read {
+function parseRead(call: StoredCall, numbers: Map<string, number>): Read {
   const { answer, lastLine } = call;
   if (!isList(answer)) {
-    throw new FormatError(lastLine, `a set was read as ${datumText(answer)}, expected a list`);
+    throw new FormatError(lastLine, `a set was read as ${formatEdn(answer)}, expected a list`);
   }
-  return { call, elements: answer.map((datum: Datum) => numberOf(numbers, datumText(datum))) };
+  return { call, elements: answer.map((datum: Datum) => internName(numbers, formatEdn(datum))) };
 }
 
-const addOf = (call: StoredCall, numbers: Map<string, number>): Add => ({
+const parseAdd = (call: StoredCall, numbers: Map<string, number>): Add => ({
   call,
-  element: numberOf(numbers, datumText(call.asked)),
+  element: internName(numbers, formatEdn(call.asked)),
 });
 
-/** What shows an element to be in, and since when at the latest. */
-interface Shown {
+/** The call that first proves that an element is in the set, and the time at which it returned. */
+interface MembershipEvidence {
   readonly by: StoredCall;
   readonly at: number;
 }
 
-function firstSeen(adds: readonly Add[], reads: readonly Read[]): ReadonlyMap<number, Shown> {
-  const seen = new Map<number, Shown>();
-  const see = (element: number, by: StoredCall): void => {
-    const before = seen.get(element);
-    if (before === undefined || by.returned < before.at) seen.set(element, { by, at: by.returned });
+function findFirstEvidence(
+  adds: readonly Add[],
+  reads: readonly Read[],
+): ReadonlyMap<number, MembershipEvidence> {
+  const evidence = new Map<number, MembershipEvidence>();
+  const record = (element: number, by: StoredCall): void => {
+    const before = evidence.get(element);
+    if (before === undefined || by.returned < before.at)
+      evidence.set(element, { by, at: by.returned });
   };
-  for (const { element, call } of adds) if (call.outcome === "ok") see(element, call);
-  for (const { elements, call } of reads) for (const element of elements) see(element, call);
-  return seen;
+  for (const { element, call } of adds) if (call.outcome === "ok") record(element, call);
+  for (const { elements, call } of reads) for (const element of elements) record(element, call);
+  return evidence;
 }
 
-/** An unfinished add of what nobody has seen leaves no trace. */
-const isOfUse = (
+/** An unfinished add whose element was never read can be ignored. */
+const isRelevant = (
   call: StoredCall,
   elementOf: ReadonlyMap<StoredCall, number>,
-  seen: ReadonlyMap<number, Shown>,
-): boolean => call.outcome !== "info" || seen.has(elementOf.get(call) ?? -1);
+  evidence: ReadonlyMap<number, MembershipEvidence>,
+): boolean => call.outcome !== "info" || evidence.has(elementOf.get(call) ?? -1);
 
-/** An unfinished add of what has been seen must have taken effect by then, if it is the only one. */
-function returnAsSeen(
+/**
+ * An unfinished add must have taken effect by the time its element was read, if it is the only add
+ * of that element.
+ */
+function inferReturnTime(
   call: StoredCall,
   adds: readonly Add[],
   elementOf: ReadonlyMap<StoredCall, number>,
-  seen: ReadonlyMap<number, Shown>,
+  evidence: ReadonlyMap<number, MembershipEvidence>,
 ): number {
   if (call.outcome !== "info" || call.f !== "add") return call.returned;
   const element = elementOf.get(call)!;
   const isOnly = adds.every((other) => other.element !== element || other.call === call);
-  return isOnly ? Math.max(call.invoked, seen.get(element)!.at) : call.returned;
+  return isOnly ? Math.max(call.invoked, evidence.get(element)!.at) : call.returned;
 }
 
-/** An element that a read has and nobody had added, or that was in before and the read lacks. */
-function contradictionOf(
+/**
+ * Finds a read that contains an element that was not yet added, or lacks one that was already in
+ * the set.
+ */
+function findContradiction(
   adds: readonly Add[],
   reads: readonly Read[],
-  seen: ReadonlyMap<number, Shown>,
+  evidence: ReadonlyMap<number, MembershipEvidence>,
   names: readonly string[],
 ): Contradiction | undefined {
-  const begun = new Map<number, number>();
+  const firstAddStart = new Map<number, number>();
   for (const { element, call } of adds) {
-    begun.set(element, Math.min(call.invoked, begun.get(element) ?? Infinity));
+    firstAddStart.set(element, Math.min(call.invoked, firstAddStart.get(element) ?? Infinity));
   }
   for (const { call, elements } of reads) {
-    const unexpected = elements.find((element) => !(begun.get(element)! <= call.returned));
+    const unexpected = elements.find((element) => !(firstAddStart.get(element)! <= call.returned));
     if (unexpected !== undefined) {
-      const because = `a read has ${names[unexpected]}, which nobody had added`;
-      return { because, operations: [callInWords(call)] };
+      const because = `a read contains ${names[unexpected]}, which had not been added`;
+      return { because, operations: [describeStoredCall(call)] };
     }
-    const has = new Set(elements);
-    for (const [element, { by, at }] of seen) {
-      if (at >= call.invoked || has.has(element)) continue;
-      const because = `a read lacks ${names[element]}, which was in the set before`;
-      return { because, operations: [callInWords(by), callInWords(call)] };
+    const members = new Set(elements);
+    for (const [element, { by, at }] of evidence) {
+      if (at >= call.invoked || members.has(element)) continue;
+      const because = `a read is missing ${names[element]}, which was already in the set`;
+      return { because, operations: [describeStoredCall(by), describeStoredCall(call)] };
     }
   }
   return undefined;

@@ -1,20 +1,23 @@
 import { type TextCall, text } from "../../linearizability/models/text.ts";
-import { type Datum, datumText } from "../datum.ts";
-import { type ObjectHistory, objectHistory } from "../object-history.ts";
+import { type Datum, formatEdn } from "../datum.ts";
+import { buildHistoryByObject, type ObjectHistory } from "../object-history.ts";
 import type { StoredCall } from "../stored-call.ts";
-import { unknownTo } from "./registers.ts";
+import { createUnsupportedOperationError } from "./registers.ts";
 
-/** Texts by key that are put, appended to and got. @throws FormatError for anything else */
-export const textsOf = (stored: readonly StoredCall[]): ObjectHistory<TextCall> =>
-  objectHistory(text, stored, (call) => {
+/**
+ * Builds the history of a key-value store of strings that supports get, put and append.
+ * @throws FormatError for any other operation
+ */
+export const buildTextHistory = (stored: readonly StoredCall[]): ObjectHistory<TextCall> =>
+  buildHistoryByObject(text, stored, (call) => {
     const { f, asked, answer, outcome } = call;
     if (f !== "get" && f !== "put" && f !== "append") {
-      throw unknownTo("key-value store", call, "get, put or append");
+      throw createUnsupportedOperationError("key-value store", call, "get, put or append");
     }
-    if (f === "get") return outcome === "ok" ? { kind: f, value: textIn(answer) } : undefined;
-    return outcome === "fail" ? undefined : { kind: f, value: textIn(asked) };
+    if (f === "get") return outcome === "ok" ? { kind: f, value: toText(answer) } : undefined;
+    return outcome === "fail" ? undefined : { kind: f, value: toText(asked) };
   });
 
-/** What nobody has written is empty. */
-const textIn = (datum: Datum): string =>
-  datum === null ? "" : typeof datum === "string" ? datum : datumText(datum);
+/** An unwritten key holds the empty string. */
+const toText = (datum: Datum): string =>
+  datum === null ? "" : typeof datum === "string" ? datum : formatEdn(datum);

@@ -1,12 +1,15 @@
 import type { Components } from "./components.ts";
 import type { Digraph } from "./dependency-graph.ts";
 
-/** Which nodes of a graph without cycles can be reached from which: a row of bits for each node. */
+/** The transitive closure of an acyclic graph, stored as one row of bits per node. */
 export class Closure {
   private readonly width: number;
   private readonly rows: Int32Array;
 
-  /** `components`: of the graph, one for each node. */
+  /**
+   * The second argument is the graph's strongly connected components, each of which must be a
+   * single node.
+   */
   constructor({ size, start, target }: Digraph, { of }: Components) {
     const width = (size + 31) >>> 5;
     const rows = new Int32Array(size * width);
@@ -27,7 +30,7 @@ export class Closure {
     this.rows = rows;
   }
 
-  /** Words of memory that the rows take. */
+  /** Returns the number of 32-bit words that the closure of a graph of this size needs. */
   static wordsOf(size: number): number {
     return size * ((size + 31) >>> 5);
   }

@@ -2,13 +2,16 @@ import { type Digraph, through } from "./dependency-graph.ts";
 
 /** The strongly connected components of a graph. */
 export interface Components {
-  /** By node. No edge leads to a component of a higher number. */
+  /** The component number of each node. No edge leads to a component with a higher number. */
   readonly of: Int32Array;
   readonly count: number;
 }
 
-/** Tarjan's algorithm (1972) without recursion, on the edges that `mask` lets through and relays. */
-export function componentsOf(graph: Digraph, mask: number): Components {
+/**
+ * Runs Tarjan's algorithm (1972) iteratively, following relay edges and the edges selected by
+ * `mask`.
+ */
+export function findStrongComponents(graph: Digraph, mask: number): Components {
   const { size, start, target, kind } = graph;
   const allowed = mask | through;
   const of = new Int32Array(size).fill(-1);
@@ -16,17 +19,17 @@ export function componentsOf(graph: Digraph, mask: number): Components {
   const edges = start.slice(0, size);
   const path = new Int32Array(size);
   const open = new Int32Array(size);
-  let [depth, opened, met, count] = [0, 0, 0, 0];
+  let [depth, opened, discovered, count] = [0, 0, 0, 0];
   for (let root = 0; root < size; root += 1) {
     if (low[root] !== 0) continue;
     path[depth++] = root;
     while (depth > 0) {
       const node = path[depth - 1]!;
       if (edges[node] === start[node] && low[node] === 0) {
-        low[node] = ++met;
+        low[node] = ++discovered;
         open[opened++] = node;
-        // The number at which a node was met is kept in `of` until its component is known.
-        of[node] = -1 - met;
+        // Until a node's component is known, `of` stores its discovery number.
+        of[node] = -1 - discovered;
       }
       let isDeeper = false;
       while (edges[node]! < start[node + 1]!) {
@@ -36,7 +39,7 @@ export function componentsOf(graph: Digraph, mask: number): Components {
         if (low[next] === 0) {
           path[depth++] = next;
           isDeeper = true;
-          // Come back to this edge, so as to take over the other's lowest.
+          // Revisit this edge afterwards to take over the child's low-link value.
           edges[node]! -= 1;
           break;
         }
@@ -55,8 +58,11 @@ export function componentsOf(graph: Digraph, mask: number): Components {
   return { of, count };
 }
 
-/** Components of more than one node, each with its nodes rising, by their first node. */
-export function cyclicComponents({ of, count }: Components): Int32Array[] {
+/**
+ * Returns the components with more than one node, ordered by their first node. Each lists its nodes
+ * in ascending order.
+ */
+export function listCyclicComponents({ of, count }: Components): Int32Array[] {
   if (count === of.length) return [];
   const sizes = new Int32Array(count);
   for (const component of of) sizes[component]! += 1;

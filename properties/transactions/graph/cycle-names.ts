@@ -1,9 +1,12 @@
 import type { Anomaly, CycleStep, TransactionModel } from "../transaction-history.ts";
 
-type Base = "G0" | "G1c" | "G-single" | "G-nonadjacent" | "G2-item";
+type BaseCycleName = "G0" | "G1c" | "G-single" | "G-nonadjacent" | "G2-item";
 
-/** Adya (1999), section 4; Cerone and Gotsman (2018) for what snapshot isolation forbids. */
-const forbiddenBy: Readonly<Record<Base, TransactionModel>> = {
+/**
+ * The weakest model that forbids each cycle. See Adya (1999), section 4, and Cerone and Gotsman
+ * (2018) for snapshot isolation.
+ */
+const forbiddenBy: Readonly<Record<BaseCycleName, TransactionModel>> = {
   G0: "read-uncommitted",
   G1c: "read-committed",
   "G-single": "snapshot-isolation",
@@ -11,13 +14,13 @@ const forbiddenBy: Readonly<Record<Base, TransactionModel>> = {
   "G2-item": "serializable",
 };
 
-/** The name of a cycle after the kinds of its steps, and the weakest model without it. */
-export function nameOf(
+/** Names a cycle after the kinds of its steps and finds the weakest model that forbids it. */
+export function classifyCycle(
   cycle: readonly CycleStep[],
   sessions: boolean,
 ): Pick<Anomaly, "name" | "called" | "rulesOut"> {
   const kinds = new Set(cycle.map(({ kind }) => kind));
-  const base = baseOf(cycle);
+  const base = findBaseName(cycle);
   if (kinds.has("realtime")) {
     return { name: `${base}-realtime`, called: undefined, rulesOut: "strict-serializable" };
   }
@@ -25,19 +28,19 @@ export function nameOf(
     const rulesOut = sessions ? forbiddenBy[base] : "strong-session-serializable";
     return { name: `${base}-process`, called: undefined, rulesOut };
   }
-  return { name: base, called: patternOf(cycle), rulesOut: forbiddenBy[base] };
+  return { name: base, called: findCommonName(cycle), rulesOut: forbiddenBy[base] };
 }
 
-function baseOf(cycle: readonly CycleStep[]): Base {
+function findBaseName(cycle: readonly CycleStep[]): BaseCycleName {
   const kinds = cycle.map(({ kind }) => kind);
   const antiDependencies = kinds.filter((kind) => kind === "rw").length;
   if (antiDependencies === 0) return kinds.includes("wr") ? "G1c" : "G0";
   if (antiDependencies === 1) return "G-single";
-  const areNeighbours = kinds.some((kind, step) => kind === "rw" && kinds.at(step - 1) === "rw");
-  return areNeighbours ? "G2-item" : "G-nonadjacent";
+  const areAdjacent = kinds.some((kind, step) => kind === "rw" && kinds.at(step - 1) === "rw");
+  return areAdjacent ? "G2-item" : "G-nonadjacent";
 }
 
-/** Names that short cycles go by (Berenson et al. 1995; Sovran et al. 2011). */
+/** The common names of short cycles (Berenson et al. 1995; Sovran et al. 2011). */
 const patterns: Readonly<Record<string, string>> = {
   "rw wr": "read skew",
   "rw ww": "lost update",
@@ -45,7 +48,7 @@ const patterns: Readonly<Record<string, string>> = {
   "rw wr rw wr": "long fork",
 };
 
-function patternOf(cycle: readonly CycleStep[]): string | undefined {
+function findCommonName(cycle: readonly CycleStep[]): string | undefined {
   const from = Math.max(
     0,
     cycle.findIndex(({ kind }) => kind === "rw"),

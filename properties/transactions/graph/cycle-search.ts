@@ -1,33 +1,33 @@
-import type { Allowance } from "../../linearizability/budget.ts";
-import { componentsOf } from "./components.ts";
+import type { RemainingBudget } from "../../linearizability/budget.ts";
+import { findStrongComponents } from "./components.ts";
 import { type Digraph, through } from "./dependency-graph.ts";
 
-/** A closed walk of edges of a graph, in order. */
+/** The edges of a closed walk in a graph, in order. */
 export type Walk = readonly number[];
 
 /**
- * A closed walk that is shortest among those of one edge of the kind `seed` and, all the way back,
- * edges that `back` lets through, counted without relays. When the allowance ends it is the
- * shortest found by then. Where `back` lets `seed` through and there is one, one is found with any
- * allowance: every such edge within a component has a way back.
+ * Finds a shortest closed walk that consists of one edge of kind `seed` followed by edges selected
+ * by the mask `back`. Relay edges do not count toward the length. If the search budget runs out,
+ * returns the shortest walk found so far. If `back` includes `seed`, an existing cycle is found
+ * regardless of the budget, because every such edge within a component has a return path.
  */
-export function shortestCycle(
+export function findShortestCycle(
   graph: Digraph,
   seed: number,
   back: number,
-  allowance: Allowance,
+  budget: RemainingBudget,
 ): Walk | undefined {
   const search = new PathSearch(graph, back);
-  const { of } = componentsOf(graph, back | seed);
+  const { of } = findStrongComponents(graph, back | seed);
   const isCertain = (back & seed) !== 0;
   let best: Walk | undefined;
   let limit = Number.POSITIVE_INFINITY;
   for (let edge = 0; edge < graph.kind.length && limit > 1; edge += 1) {
     const [from, to] = [graph.source[edge]!, graph.target[edge]!];
     if ((graph.kind[edge]! & seed) === 0 || of[from] !== of[to]) continue;
-    const mustEnd = best === undefined && isCertain;
-    if (allowance.steps <= 0 && !mustEnd) break;
-    const path = search.path(to, from, limit - 1, mustEnd ? unlimited() : allowance);
+    const mustFinish = best === undefined && isCertain;
+    if (budget.steps <= 0 && !mustFinish) break;
+    const path = search.path(to, from, limit - 1, mustFinish ? createUnlimitedBudget() : budget);
     if (path === undefined) continue;
     best = [edge, ...path.edges];
     limit = path.length;
@@ -35,25 +35,27 @@ export function shortestCycle(
   return best;
 }
 
-const unlimited = (): Allowance => ({
+const createUnlimitedBudget = (): RemainingBudget => ({
   steps: Number.POSITIVE_INFINITY,
   words: Number.POSITIVE_INFINITY,
 });
 
 interface Path {
   readonly edges: readonly number[];
-  /** Edges that are not through relays. */
+  /** The number of edges, excluding relay edges. */
   readonly length: number;
 }
 
-/** Breadth-first search in which relays cost nothing. */
+/** A breadth-first search in which relay edges have zero cost. */
 class PathSearch {
   private readonly graph: Digraph;
   private readonly mask: number;
-  private allowance: Allowance = { steps: 0, words: 0 };
-  /** By node: the component it is in; no path leads to one of a higher number. */
+  private allowance: RemainingBudget = { steps: 0, words: 0 };
+  /** The component of each node. No path leads to a component with a higher number. */
   private readonly component: Int32Array;
-  /** By node: the last search that met it, at what cost, and by which edge. */
+  /**
+   * For each node: the last search that visited it, the cost of reaching it, and the incoming edge.
+   */
   private readonly met: Int32Array;
   private readonly cost: Int32Array;
   private readonly came: Int32Array;
@@ -62,16 +64,16 @@ class PathSearch {
   constructor(graph: Digraph, mask: number) {
     this.graph = graph;
     this.mask = mask | through;
-    this.component = componentsOf(graph, mask).of;
+    this.component = findStrongComponents(graph, mask).of;
     this.met = new Int32Array(graph.size);
     this.cost = new Int32Array(graph.size);
     this.came = new Int32Array(graph.size);
   }
 
-  /** A shortest path of at most `limit` steps that are not through relays. */
-  path(from: number, to: number, limit: number, allowance: Allowance): Path | undefined {
+  /** Finds a shortest path of at most `limit` steps, not counting relay edges. */
+  path(from: number, to: number, limit: number, budget: RemainingBudget): Path | undefined {
     if (this.component[from]! < this.component[to]!) return undefined;
-    this.allowance = allowance;
+    this.allowance = budget;
     this.round += 1;
     this.met[from] = this.round;
     this.cost[from] = 0;
@@ -88,13 +90,13 @@ class PathSearch {
     return undefined;
   }
 
-  /** Notes the neighbours that are cheaper to reach by this node than before. */
-  private visit(node: number, least: number, level: number[], next: number[]): void {
+  /** Relaxes the node's outgoing edges and enqueues the neighbors whose cost improved. */
+  private visit(node: number, minComponent: number, level: number[], next: number[]): void {
     const { start, target, kind } = this.graph;
     this.allowance.steps -= start[node + 1]! - start[node]! + 1;
     for (let edge = start[node]!; edge < start[node + 1]!; edge += 1) {
       const other = target[edge]!;
-      if ((kind[edge]! & this.mask) === 0 || this.component[other]! < least) continue;
+      if ((kind[edge]! & this.mask) === 0 || this.component[other]! < minComponent) continue;
       const isFree = kind[edge] === through;
       const cost = this.cost[node]! + (isFree ? 0 : 1);
       if (this.met[other] === this.round && this.cost[other]! <= cost) continue;

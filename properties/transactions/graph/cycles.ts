@@ -1,41 +1,47 @@
-import type { Allowance } from "../../linearizability/budget.ts";
+import type { RemainingBudget } from "../../linearizability/budget.ts";
 import type { Anomalies } from "../anomalies.ts";
+import { type ExplanationContext, toCycleSteps } from "../explanations.ts";
 import type { Anomaly, AnomalyName } from "../transaction-history.ts";
-import { type Subjects, stepsOf } from "../words.ts";
-import { componentsOf, cyclicComponents } from "./components.ts";
-import { nameOf } from "./cycle-names.ts";
-import { shortestCycle } from "./cycle-search.ts";
+import { findStrongComponents, listCyclicComponents } from "./components.ts";
+import { classifyCycle } from "./cycle-names.ts";
+import { findShortestCycle } from "./cycle-search.ts";
 import {
-  cutOut,
   type Digraph,
   data,
+  excludeAdjacentRw,
+  extractSubgraph,
   process,
   realtime,
   rw,
-  withoutNeighbouringRw,
   wr,
   ww,
 } from "./dependency-graph.ts";
 
-/** What cycles are looked for, and how. */
-export interface CycleSearch extends Subjects {
-  /** Whether all models bind a process to its own order, not only the last two. */
+/** The options and context of a search for dependency cycles. */
+export interface CycleSearch extends ExplanationContext {
+  /** If true, every model requires session order. Otherwise only the two strongest models do. */
   readonly sessions: boolean;
-  readonly allowance: Allowance;
+  readonly allowance: RemainingBudget;
 }
 
-/** A family of cycles: one edge of the kind `seed`, the others let through by `back`. */
-interface Family {
+/**
+ * A family of cycles that have one edge of kind `seed`, with the remaining edges selected by the
+ * mask `back`.
+ */
+interface CycleFamily {
   readonly seed: number;
   readonly back: number;
-  /** Whether rw steps must not be neighbours. */
+  /** True if rw steps must not be adjacent. */
   readonly isSpaced: boolean;
 }
 
 const order = process | realtime;
 
-/** From what breaks the weakest model to what breaks but the strongest. */
-const families: readonly Family[] = [
+/**
+ * Ordered from the cycles that violate even the weakest model to those that violate only the
+ * strongest.
+ */
+const families: readonly CycleFamily[] = [
   { seed: ww, back: ww | order, isSpaced: false },
   { seed: wr, back: ww | wr | order, isSpaced: false },
   { seed: rw, back: ww | wr | order, isSpaced: false },
@@ -44,63 +50,63 @@ const families: readonly Family[] = [
 ];
 
 /**
- * Adds the cycles of a graph by their names: of each name a shortest one in each component. Those
- * with steps of process or of real time are looked for where there is none without them.
- * Returns the cyclic parts of the graph without steps of real time.
+ * Reports a shortest cycle of each anomaly type in each component. Cycles with process or real-time
+ * edges are searched only where no cycle exists without them. Returns the cyclic components of the
+ * graph without real-time edges.
  */
 export function addCycles(graph: Digraph, search: CycleSearch, anomalies: Anomalies): Digraph[] {
-  const cutOuts = (whole: Digraph, mask: number): Digraph[] => {
-    const places = new Int32Array(whole.size);
-    const found = cyclicComponents(componentsOf(whole, mask));
-    return found.map((nodes) => cutOut(whole, nodes, mask, places));
+  const extractCyclicSubgraphs = (whole: Digraph, mask: number): Digraph[] => {
+    const nodeIndexes = new Int32Array(whole.size);
+    const found = listCyclicComponents(findStrongComponents(whole, mask));
+    return found.map((nodes) => extractSubgraph(whole, nodes, mask, nodeIndexes));
   };
   const sessions: Digraph[] = [];
-  for (const whole of cutOuts(graph, data | order)) {
-    const parts = cutOuts(whole, data | process);
+  for (const whole of extractCyclicSubgraphs(graph, data | order)) {
+    const parts = extractCyclicSubgraphs(whole, data | process);
     sessions.push(...parts);
-    if (parts.length === 0) addCyclesOf(whole, families, search, anomalies);
+    if (parts.length === 0) addCyclesInComponent(whole, families, search, anomalies);
   }
   for (const part of sessions) {
-    const parts = cutOuts(part, data);
-    const strongest = parts.map((each) => addCyclesOf(each, families, search, anomalies));
+    const parts = extractCyclicSubgraphs(part, data);
+    const strongest = parts.map((each) => addCyclesInComponent(each, families, search, anomalies));
     if (parts.length > 0 && !search.sessions) continue;
     const stronger = families.slice(0, Math.min(families.length, ...strongest));
-    addCyclesOf(part, stronger, search, anomalies);
+    addCyclesInComponent(part, stronger, search, anomalies);
   }
   return sessions;
 }
 
-/** Returns the place of the first family found. */
-function addCyclesOf(
+/** Returns the index of the first family for which a cycle was found. */
+function addCyclesInComponent(
   graph: Digraph,
-  sought: readonly Family[],
+  searchedFamilies: readonly CycleFamily[],
   search: CycleSearch,
   anomalies: Anomalies,
 ): number {
   const found = new Set<AnomalyName>();
   let first = families.length;
-  sought.forEach((family, place) => {
-    const cycle = cycleOf(graph, family, search);
+  searchedFamilies.forEach((family, index) => {
+    const cycle = findCycle(graph, family, search);
     if (cycle === undefined || found.has(cycle.name)) return;
     found.add(cycle.name);
-    first = Math.min(first, place);
+    first = Math.min(first, index);
     anomalies.add(cycle);
   });
   return first;
 }
 
-function cycleOf(graph: Digraph, family: Family, search: CycleSearch): Anomaly | undefined {
+function findCycle(graph: Digraph, family: CycleFamily, search: CycleSearch): Anomaly | undefined {
   const { seed, back, isSpaced } = family;
-  const walked = isSpaced ? withoutNeighbouringRw(graph) : graph;
-  const walk = shortestCycle(walked, seed, back, search.allowance);
+  const walked = isSpaced ? excludeAdjacentRw(graph) : graph;
+  const walk = findShortestCycle(walked, seed, back, search.allowance);
   if (walk === undefined) return undefined;
-  const cycle = stepsOf(walked, walk, search);
+  const cycle = toCycleSteps(walked, walk, search);
   const names = cycle.map(({ because }) => because);
   const start = search.nameOf(cycle[0]!.from);
   return {
-    ...nameOf(cycle, search.sessions),
+    ...classifyCycle(cycle, search.sessions),
     transactions: cycle.map(({ from }) => from),
     cycle,
-    proof: `${names.join("; ")}: so ${start} comes before itself.`,
+    proof: `${names.join("; ")}: so ${start} precedes itself, which is a cycle.`,
   };
 }

@@ -1,12 +1,13 @@
 /**
- * Which transaction comes before which, and why: a directed graph in typed arrays.
+ * The dependency graph of a transaction history, stored in typed arrays.
  *
- * Besides transactions it has relay nodes. "All of these before all of those" is a step from each
- * of these to a relay and `through` it to each of those: a sum of steps, where pairs would be their
- * product. A path to a relay and through it is one step of the kind that leads to the relay.
+ * Besides transactions, the graph has relay nodes. "Each of these N transactions precedes each of
+ * those M" is stored as N edges to a relay and M `through` edges from it, which takes N + M edges
+ * instead of N × M. A path across a relay counts as one step, whose kind is that of the edge into
+ * the relay.
  */
 
-/** Bits, so that a mask can say which kinds to follow. */
+/** Edge kinds are bit flags, so that a mask can select which kinds to follow. */
 export const ww = 1;
 export const wr = 2;
 export const rw = 4;
@@ -15,22 +16,25 @@ export const realtime = 16;
 export const through = 32;
 export const data = ww | wr | rw;
 
-/** Edges sorted by where they begin; those of `node` are `start[node]` to before `start[node + 1]`. */
+/**
+ * Edges are sorted by source. The edges of `node` range from `start[node]` up to, but excluding,
+ * `start[node + 1]`.
+ */
 export interface Digraph {
   readonly size: number;
   readonly start: Int32Array;
   readonly source: Int32Array;
   readonly target: Int32Array;
   readonly kind: Uint8Array;
-  /** Number of the key that an edge is about; -1 for none. */
+  /** The index of the key that caused each edge, or -1 if there is none. */
   readonly key: Int32Array;
-  /** Place of the write that an edge is about among the versions of its key; -1 for none. */
+  /** The position of each edge's write among the versions of its key, or -1 if there is none. */
   readonly at: Int32Array;
-  /** Number of each node in the graph that this one was cut out of. */
+  /** The number of each node in the graph from which this subgraph was extracted. */
   readonly origin: Int32Array;
 }
 
-/** Collects edges; nodes 0 to `transactions` - 1 are transactions. */
+/** Collects the edges of a graph. Nodes 0 to `transactions` - 1 are transactions. */
 export class Dependencies {
   private nodes: number;
   private length = 0;
@@ -38,11 +42,11 @@ export class Dependencies {
 
   constructor(transactions: number) {
     this.nodes = transactions;
-    // Some eight edges a transaction are common; more make it grow.
+    // About eight edges per transaction are typical. The array grows if there are more.
     this.columns = new Int32Array(5 * (8 * transactions + 64));
   }
 
-  /** A new relay node. */
+  /** Adds a relay node and returns its number. */
   relay(): number {
     this.nodes += 1;
     return this.nodes - 1;
@@ -51,12 +55,12 @@ export class Dependencies {
   add(from: number, to: number, kind: number, key: number, at: number): void {
     if (5 * this.length === this.columns.length) this.grow();
     const { columns } = this;
-    const place = 5 * this.length;
-    columns[place] = from;
-    columns[place + 1] = to;
-    columns[place + 2] = kind;
-    columns[place + 3] = key;
-    columns[place + 4] = at;
+    const index = 5 * this.length;
+    columns[index] = from;
+    columns[index + 1] = to;
+    columns[index + 2] = kind;
+    columns[index + 3] = key;
+    columns[index + 4] = at;
     this.length += 1;
   }
 
@@ -66,33 +70,35 @@ export class Dependencies {
     this.columns = wider;
   }
 
-  /** The edges so far, those of a node in the order of adding. */
+  /**
+   * Builds a graph from the edges added so far. The edges of each node keep their insertion order.
+   */
   digraph(): Digraph {
     const { nodes, length, columns } = this;
-    const graph = emptyDigraph(numbersTo(nodes), length);
+    const graph = createEmptyDigraph(createRange(nodes), length);
     const { start } = graph;
     for (let edge = 0; edge < length; edge += 1) start[columns[5 * edge]! + 1]! += 1;
     for (let node = 0; node < nodes; node += 1) start[node + 1]! += start[node]!;
     const next = start.slice(0, nodes);
-    for (let place = 0; place < 5 * length; place += 5) {
-      const edge = next[columns[place]!]!++;
-      graph.source[edge] = columns[place]!;
-      graph.target[edge] = columns[place + 1]!;
-      graph.kind[edge] = columns[place + 2]!;
-      graph.key[edge] = columns[place + 3]!;
-      graph.at[edge] = columns[place + 4]!;
+    for (let index = 0; index < 5 * length; index += 5) {
+      const edge = next[columns[index]!]!++;
+      graph.source[edge] = columns[index]!;
+      graph.target[edge] = columns[index + 1]!;
+      graph.kind[edge] = columns[index + 2]!;
+      graph.key[edge] = columns[index + 3]!;
+      graph.at[edge] = columns[index + 4]!;
     }
     return graph;
   }
 }
 
-function numbersTo(count: number): Int32Array {
+function createRange(count: number): Int32Array {
   const numbers = new Int32Array(count);
   for (let number = 0; number < count; number += 1) numbers[number] = number;
   return numbers;
 }
 
-function emptyDigraph(origin: Int32Array, edges: number): Digraph {
+function createEmptyDigraph(origin: Int32Array, edges: number): Digraph {
   return {
     size: origin.length,
     start: new Int32Array(origin.length + 1),
@@ -105,35 +111,37 @@ function emptyDigraph(origin: Int32Array, edges: number): Digraph {
   };
 }
 
-/** The nodes given and the edges among them that `mask` lets through, relays always. */
-export function cutOut(
+/**
+ * Returns the subgraph induced by `nodes`, keeping relay edges and the edges selected by `mask`.
+ */
+export function extractSubgraph(
   graph: Digraph,
   nodes: Int32Array,
   mask: number,
-  places: Int32Array,
+  nodeIndexes: Int32Array,
 ): Digraph {
   const dependencies = new Dependencies(nodes.length);
-  nodes.forEach((node, place) => {
-    places[node] = place + 1;
+  nodes.forEach((node, index) => {
+    nodeIndexes[node] = index + 1;
   });
   for (const node of nodes) {
     for (let edge = graph.start[node]!; edge < graph.start[node + 1]!; edge += 1) {
-      const to = places[graph.target[edge]!]! - 1;
+      const to = nodeIndexes[graph.target[edge]!]! - 1;
       const kind = graph.kind[edge]!;
       if (to < 0 || (kind & (mask | through)) === 0) continue;
-      dependencies.add(places[node]! - 1, to, kind, graph.key[edge]!, graph.at[edge]!);
+      dependencies.add(nodeIndexes[node]! - 1, to, kind, graph.key[edge]!, graph.at[edge]!);
     }
   }
-  for (const node of nodes) places[node] = 0;
+  for (const node of nodes) nodeIndexes[node] = 0;
   return { ...dependencies.digraph(), origin: nodes.map((node) => graph.origin[node]!) };
 }
 
 /**
- * The graph of walks on which no two rw steps follow one another: node 2 n is n reached by another
- * step, 2 n + 1 is n reached by rw. Its cycles are the closed walks that snapshot isolation forbids
- * (Cerone and Gotsman, J. ACM 2018, theorem 10).
+ * Builds a graph whose walks never have two consecutive rw steps. Node 2n + 1 is node n reached by
+ * an rw step, and node 2n is node n reached by any other step. Its cycles are the closed walks that
+ * snapshot isolation forbids (Cerone and Gotsman, J. ACM 2018, theorem 10).
  */
-export function withoutNeighbouringRw(graph: Digraph): Digraph {
+export function excludeAdjacentRw(graph: Digraph): Digraph {
   const walks = new Dependencies(2 * graph.size);
   graph.source.forEach((from, edge) => {
     const kind = graph.kind[edge]!;
@@ -145,6 +153,6 @@ export function withoutNeighbouringRw(graph: Digraph): Digraph {
       walks.add(2 * from + 1, kind === through ? to + 1 : to, kind, key, at);
     }
   });
-  const origin = numbersTo(2 * graph.size).map((node) => graph.origin[node >> 1]!);
+  const origin = createRange(2 * graph.size).map((node) => graph.origin[node >> 1]!);
   return { ...walks.digraph(), origin };
 }

@@ -3,26 +3,28 @@ import type {
   ListHistory,
   ListOperation,
   Transaction,
-  Written,
+  WrittenValue,
 } from "../transaction-history.ts";
 
-/** All that a history of lists says about one key, before an order is made of it. */
+/**
+ * The facts that a list-append history gives about one key, before its version order is inferred.
+ */
 export interface ListKey {
   readonly key: Key;
-  /** By value: the transaction that appended it. */
-  readonly appenders: Map<Written, number>;
+  /** Maps each value to the transaction that appended it. */
+  readonly appenders: Map<WrittenValue, number>;
   /** Values that were appended more than once. */
-  readonly ambiguous: Set<Written>;
-  /** The longest list that was read, the first of that length. */
-  longest: readonly Written[];
+  readonly ambiguous: Set<WrittenValue>;
+  /** The longest list that was read. The first one wins a tie. */
+  longest: readonly WrittenValue[];
   longestReader: number;
 }
 
-/** Reads of committed transactions, rows in step. */
+/** The reads of committed transactions, as parallel arrays. */
 export interface ListReads {
   readonly transaction: number[];
   readonly key: number[];
-  /** Which operation of the transaction it is. */
+  /** The index of the operation within its transaction. */
   readonly place: number[];
 }
 
@@ -33,26 +35,26 @@ export interface ListIndex {
   readonly reads: ListReads;
 }
 
-/** One pass over a history, keys numbered as they are met. */
-export function indexOf({ transactions }: ListHistory): ListIndex {
+/** Indexes a history in one pass. Keys are numbered in order of first appearance. */
+export function buildListIndex({ transactions }: ListHistory): ListIndex {
   const numbers = new Map<Key, number>();
   const keys: ListKey[] = [];
   const reads: ListReads = { transaction: [], key: [], place: [] };
   transactions.forEach(({ operations, status }, transaction) => {
-    for (let place = 0; place < operations.length; place += 1) {
-      const operation = operations[place]!;
+    for (let operationIndex = 0; operationIndex < operations.length; operationIndex += 1) {
+      const operation = operations[operationIndex]!;
       let number = numbers.get(operation.key);
       if (number === undefined) {
         number = keys.length;
         numbers.set(operation.key, number);
-        keys.push(emptyKey(operation.key));
+        keys.push(createListKey(operation.key));
       }
       const entry = keys[number]!;
-      if (operation.kind === "append") noteAppend(entry, transaction, operation.value);
+      if (operation.kind === "append") recordAppend(entry, transaction, operation.value);
       else if (status === "ok" && operation.value !== undefined) {
         reads.transaction.push(transaction);
         reads.key.push(number);
-        reads.place.push(place);
+        reads.place.push(operationIndex);
         if (operation.value.length <= entry.longest.length) continue;
         entry.longest = operation.value;
         entry.longestReader = transaction;
@@ -62,7 +64,7 @@ export function indexOf({ transactions }: ListHistory): ListIndex {
   return { transactions, keys, numbers, reads };
 }
 
-const emptyKey = (key: Key): ListKey => ({
+const createListKey = (key: Key): ListKey => ({
   key,
   appenders: new Map(),
   ambiguous: new Set(),
@@ -70,7 +72,7 @@ const emptyKey = (key: Key): ListKey => ({
   longestReader: -1,
 });
 
-function noteAppend(entry: ListKey, transaction: number, value: Written): void {
+function recordAppend(entry: ListKey, transaction: number, value: WrittenValue): void {
   const { size } = entry.appenders;
   entry.appenders.set(value, transaction);
   if (entry.appenders.size === size) entry.ambiguous.add(value);

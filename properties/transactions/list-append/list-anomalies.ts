@@ -1,20 +1,31 @@
 import type { Anomalies } from "../anomalies.ts";
-import { judgeLostUpdate } from "../lost-update.ts";
-import type { Observed, VersionRead } from "../observed.ts";
-import type { ListOperation, Written } from "../transaction-history.ts";
-import { listed, nameIn } from "../words.ts";
+import { createTransactionNamer, formatValueList } from "../explanations.ts";
+import { checkLostUpdate } from "../lost-update.ts";
+import type { ObservedVersions, VersionRead } from "../observed-versions.ts";
+import type { ListOperation, WrittenValue } from "../transaction-history.ts";
 import type { ListIndex, ListKey } from "./append-index.ts";
-import { judgeIntermediate, judgeInternal, judgeOwnFuture } from "./list-reads.ts";
+import {
+  checkFutureRead,
+  checkIntermediateRead,
+  checkListInternalConsistency,
+} from "./list-reads.ts";
 
-/** Adds what single reads and appends give away, without a look at the order of transactions. */
-export function addListAnomalies(index: ListIndex, observed: Observed, anomalies: Anomalies): void {
-  const spoilt = observed.keys.map(({ writers }) => {
-    const place = writers.findIndex((writer) => writer < 0);
-    return place < 0 ? Number.POSITIVE_INFINITY : place;
+/**
+ * Reports the anomalies that individual reads and appends reveal, regardless of transaction order.
+ */
+export function addListAnomalies(
+  index: ListIndex,
+  observed: ObservedVersions,
+  anomalies: Anomalies,
+): void {
+  const firstInvalidIndex = observed.keys.map(({ writers }) => {
+    const position = writers.findIndex((writer) => writer < 0);
+    return position < 0 ? Number.POSITIVE_INFINITY : position;
   });
   index.keys.forEach((entry, key) => {
-    judgeKey(index, entry, anomalies);
-    if (spoilt[key] !== Number.POSITIVE_INFINITY) judgeDirtyUpdate(index, entry, anomalies);
+    checkDuplicates(index, entry, anomalies);
+    if (firstInvalidIndex[key] !== Number.POSITIVE_INFINITY)
+      checkDirtyUpdate(index, entry, anomalies);
   });
   const { reads, transactions } = index;
   const lastReaders = new Map<number, number>();
@@ -29,89 +40,95 @@ export function addListAnomalies(index: ListIndex, observed: Observed, anomalies
       position: observed.reads.position[number]!,
     };
     const { operations } = transactions[read.reader]!;
-    const shown = operations[read.place]!.value as readonly Written[];
-    if (read.position < 0) judgeForeign(index, key, read.reader, shown, anomalies);
-    if (shown.length > spoilt[key]!) judgeSpoilt(index, key, read.reader, shown, anomalies);
-    if (read.position > 0) judgeIntermediate(read, anomalies);
+    const readList = operations[read.place]!.value as readonly WrittenValue[];
+    if (read.position < 0) reportIncompatibleOrder(index, key, read.reader, readList, anomalies);
+    if (readList.length > firstInvalidIndex[key]!)
+      reportInvalidElement(index, key, read.reader, readList, anomalies);
+    if (read.position > 0) checkIntermediateRead(read, anomalies);
     if (operations.length === 1) continue;
-    judgeInternal(read, shown, anomalies);
-    judgeOwnFuture(read, shown, anomalies);
-    if (read.position >= 0) judgeLostUpdate(read, lastReaders, anomalies);
+    checkListInternalConsistency(read, readList, anomalies);
+    checkFutureRead(read, readList, anomalies);
+    if (read.position >= 0) checkLostUpdate(read, lastReaders, anomalies);
   }
 }
 
-function judgeKey({ transactions }: ListIndex, entry: ListKey, anomalies: Anomalies): void {
+function checkDuplicates({ transactions }: ListIndex, entry: ListKey, anomalies: Anomalies): void {
   const { ambiguous, key, longest, longestReader } = entry;
   for (const value of ambiguous) {
-    const proof = `${value} was appended to ${key} more than once, and so says nothing about order.`;
+    const proof = `${value} was appended to ${key} more than once, so it cannot be used to infer an order.`;
     anomalies.addDirect("duplicate-writes", undefined, [], proof);
   }
-  const repeated = repeatIn(longest);
+  const repeated = findDuplicate(longest);
   if (repeated === undefined || ambiguous.has(repeated)) return;
-  const reader = nameIn(transactions)(longestReader);
-  const proof = `${reader} read ${key} = ${listed(longest)}, with ${repeated} twice in it.`;
+  const reader = createTransactionNamer(transactions)(longestReader);
+  const proof = `${reader} read ${key} = ${formatValueList(longest)}, which contains ${repeated} twice.`;
   anomalies.addDirect("duplicate-elements", "read-uncommitted", [longestReader], proof);
 }
 
-function repeatIn(values: readonly Written[]): Written | undefined {
+function findDuplicate(values: readonly WrittenValue[]): WrittenValue | undefined {
   if (new Set(values).size === values.length) return undefined;
-  return values.find((value, place) => values.indexOf(value) < place);
+  return values.find((value, position) => values.indexOf(value) < position);
 }
 
-/** Somebody committed on top of what somebody else had undone. */
-function judgeDirtyUpdate(
+/**
+ * Reports a dirty update: a transaction committed on top of an append by an aborted transaction.
+ */
+function checkDirtyUpdate(
   { transactions }: ListIndex,
   { key, longest, appenders, ambiguous }: ListKey,
   anomalies: Anomalies,
 ): void {
-  const nameOf = nameIn(transactions);
-  let undone: number | undefined;
+  const nameOf = createTransactionNamer(transactions);
+  let aborted: number | undefined;
   for (const value of longest) {
     const writer = ambiguous.has(value) ? undefined : appenders.get(value);
     if (writer === undefined) continue;
-    if (transactions[writer]!.status === "fail") undone = writer;
-    else if (undone !== undefined) {
-      const proof = `${nameOf(writer)} appended ${value} to ${key} after what ${nameOf(undone)} had appended, which failed.`;
-      return anomalies.addDirect("dirty-update", "read-committed", [undone, writer], proof);
+    if (transactions[writer]!.status === "fail") aborted = writer;
+    else if (aborted !== undefined) {
+      const proof = `${nameOf(writer)} appended ${value} to ${key} after an element from the failed transaction ${nameOf(aborted)}.`;
+      return anomalies.addDirect("dirty-update", "read-committed", [aborted, writer], proof);
     }
   }
 }
 
-/** Two lists of one key of which neither goes on where the other ends. */
-function judgeForeign(
+/** Reports two reads of one key where neither list is a prefix of the other. */
+function reportIncompatibleOrder(
   { transactions, keys }: ListIndex,
   number: number,
   reader: number,
-  shown: readonly Written[],
+  readList: readonly WrittenValue[],
   anomalies: Anomalies,
 ): void {
   if (anomalies.isFull("incompatible-order")) return;
   const { key, longest, longestReader } = keys[number]!;
-  const nameOf = nameIn(transactions);
-  const proof = `${nameOf(reader)} read ${key} = ${listed(shown)} and ${nameOf(longestReader)} read ${key} = ${listed(longest)}: neither goes on from the other.`;
+  const nameOf = createTransactionNamer(transactions);
+  const proof = `${nameOf(reader)} read ${key} = ${formatValueList(readList)} and ${nameOf(longestReader)} read ${key} = ${formatValueList(longest)}: neither list is a prefix of the other.`;
   anomalies.addDirect("incompatible-order", "read-committed", [reader, longestReader], proof);
 }
 
-/** A read that shows what a failed transaction appended, or nobody. */
-function judgeSpoilt(
+/**
+ * Reports a read that contains an element that a failed transaction appended, or that was never
+ * appended.
+ */
+function reportInvalidElement(
   { transactions, keys }: ListIndex,
   number: number,
   reader: number,
-  shown: readonly Written[],
+  readList: readonly WrittenValue[],
   anomalies: Anomalies,
 ): void {
   if (anomalies.isFull("G1a") && anomalies.isFull("unwritten-read")) return;
   const { key, appenders } = keys[number]!;
-  const nameOf = nameIn(transactions);
-  const read = `${nameOf(reader)} read ${key} = ${listed(shown)}`;
-  for (const value of shown) {
+  const nameOf = createTransactionNamer(transactions);
+  const read = `${nameOf(reader)} read ${key} = ${formatValueList(readList)}`;
+  for (const value of readList) {
     const writer = appenders.get(value);
     if (writer === undefined) {
-      const proof = `${read}, and nobody appended the ${value}.`;
+      const proof = `${read}, but no transaction appended ${value}.`;
       return anomalies.addDirect("unwritten-read", "read-committed", [reader], proof);
     }
     if (transactions[writer]!.status !== "fail") continue;
-    const proof = `${read}, and ${nameOf(writer)}, which appended the ${value}, failed.`;
+    const proof = `${read}, but ${nameOf(writer)}, which appended ${value}, failed.`;
     return anomalies.addDirect("G1a", "read-committed", [reader, writer], proof);
   }
 }

@@ -1,52 +1,61 @@
 /**
- * Isolation of transactions that append to lists and read them: each read shows the order of the
- * versions before it, so that nearly all dependencies can be told from outside (Kingsbury and
- * Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB 2020).
+ * Checks the isolation of transactions that append to lists and read them. Each read reveals the
+ * order of all earlier versions, so nearly all dependencies can be inferred from the client history
+ * (Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB
+ * 2020).
  */
 
 import { Anomalies } from "../anomalies.ts";
-import { judge, type TransactionOptions } from "../judge.ts";
-import { type KeyVersions, notAmong, type Observed, unknownWriter } from "../observed.ts";
+import {
+  incompatiblePosition,
+  type KeyVersions,
+  type ObservedVersions,
+  unknownWriter,
+} from "../observed-versions.ts";
 import type { ListHistory, TransactionReport } from "../transaction-history.ts";
-import { indexOf, type ListIndex, type ListKey } from "./append-index.ts";
+import { checkVersionOrder, type TransactionOptions } from "../version-order-checker.ts";
+import { buildListIndex, type ListIndex, type ListKey } from "./append-index.ts";
 import { addListAnomalies } from "./list-anomalies.ts";
 
-/** Every value must be appended to a key at most once; one that is not orders nothing. */
+/**
+ * Each value must be appended to a key at most once. Duplicate values are ignored when inferring
+ * order.
+ */
 export function checkListAppend(
   history: ListHistory,
   options: TransactionOptions = {},
 ): TransactionReport {
-  const index = indexOf(history);
+  const index = buildListIndex(history);
   const observed = observe(index);
   const anomalies = new Anomalies();
   addListAnomalies(index, observed, anomalies);
-  return judge(observed, anomalies, options);
+  return checkVersionOrder(observed, anomalies, options);
 }
 
-function observe(index: ListIndex): Observed {
+function observe(index: ListIndex): ObservedVersions {
   const { transactions, reads } = index;
-  const late = unobserved(index);
-  const keys = index.keys.map((entry, key) => versionsOf(index, entry, late[key]!));
+  const late = findUnobservedWriters(index);
+  const keys = index.keys.map((entry, key) => inferVersions(index, entry, late[key]!));
   const position: number[] = [];
   for (let read = 0; read < reads.key.length; read += 1) {
     const { operations } = transactions[reads.transaction[read]!]!;
-    const shown = operations[reads.place[read]!]!.value as readonly unknown[];
+    const readList = operations[reads.place[read]!]!.value as readonly unknown[];
     const { longest } = index.keys[reads.key[read]!]!;
-    position.push(isBeginning(shown, longest) ? shown.length : notAmong);
+    position.push(isPrefix(readList, longest) ? readList.length : incompatiblePosition);
   }
   return { transactions, keys, reads: { ...reads, position } };
 }
 
-/** Whether a list goes on where the other ends, or is the same. */
-function isBeginning(one: readonly unknown[], two: readonly unknown[]): boolean {
-  if (one === two) return true;
-  for (let place = 0; place < one.length; place += 1) {
-    if (one[place] !== two[place]) return false;
+/** True if `prefix` is a prefix of `list` or equal to it. */
+function isPrefix(prefix: readonly unknown[], list: readonly unknown[]): boolean {
+  if (prefix === list) return true;
+  for (let position = 0; position < prefix.length; position += 1) {
+    if (prefix[position] !== list[position]) return false;
   }
   return true;
 }
 
-function versionsOf(
+function inferVersions(
   { transactions }: ListIndex,
   { key, appenders, ambiguous, longest }: ListKey,
   late: readonly number[],
@@ -60,15 +69,15 @@ function versionsOf(
 }
 
 /**
- * By key: transactions that happened, with an append that no read shows. Lists only grow, so theirs
- * come after the longest list that was read.
+ * Returns, for each key, the committed transactions with an append that no read observed. Lists
+ * only grow, so these appends come after the longest list that was read.
  */
-function unobserved({ transactions, keys }: ListIndex): number[][] {
-  const happened = Uint8Array.from(transactions, ({ status }) => (status === "ok" ? 1 : 0));
+function findUnobservedWriters({ transactions, keys }: ListIndex): number[][] {
+  const committed = Uint8Array.from(transactions, ({ status }) => (status === "ok" ? 1 : 0));
   for (const { appenders, longest } of keys) {
     for (const value of longest) {
       const writer = appenders.get(value);
-      if (writer !== undefined && transactions[writer]!.status === "info") happened[writer] = 1;
+      if (writer !== undefined && transactions[writer]!.status === "info") committed[writer] = 1;
     }
   }
   return keys.map(({ appenders, longest, ambiguous }) => {
@@ -76,7 +85,7 @@ function unobserved({ transactions, keys }: ListIndex): number[][] {
     const seen = new Set(longest);
     const late = new Set<number>();
     for (const [value, writer] of appenders) {
-      if (!seen.has(value) && !ambiguous.has(value) && happened[writer] === 1) late.add(writer);
+      if (!seen.has(value) && !ambiguous.has(value) && committed[writer] === 1) late.add(writer);
     }
     return [...late];
   });

@@ -1,63 +1,75 @@
+/** Checks of individual reads in a list-append history. */
+
 import type { Anomalies } from "../anomalies.ts";
-import type { VersionRead } from "../observed.ts";
-import type { ListOperation, Written } from "../transaction-history.ts";
-import { listed, nameIn, told } from "../words.ts";
+import {
+  createTransactionNamer,
+  describeTransactionOperation,
+  formatValueList,
+} from "../explanations.ts";
+import type { VersionRead } from "../observed-versions.ts";
+import type { ListOperation, WrittenValue } from "../transaction-history.ts";
 
 type ListRead = VersionRead<ListOperation>;
 
-/** G1b: it ends with what another transaction appended before it was done with the list. */
-export function judgeIntermediate(read: ListRead, anomalies: Anomalies): void {
+/**
+ * Reports G1b (intermediate read): the list ends with an element from another transaction that
+ * later appended to the same list again.
+ */
+export function checkIntermediateRead(read: ListRead, anomalies: Anomalies): void {
   const { transactions, reader, versions, position } = read;
   const writer = versions.writers[position - 1] ?? -1;
   if (writer < 0 || writer === reader) return;
   const { operations } = transactions[writer]!;
   if (operations.length === 1) return;
   const { key, values } = versions;
-  const seen = values[position - 1]!;
+  const lastElement = values[position - 1]!;
   const last = operations.findLast((each) => each.kind === "append" && each.key === key)!;
-  if (last.value === seen || anomalies.isFull("G1b")) return;
-  const nameOf = nameIn(transactions);
-  const proof = `${nameOf(reader)} read ${key} with ${seen} at its end, and ${nameOf(writer)}, which appended that, went on to append ${last.value}.`;
+  if (last.value === lastElement || anomalies.isFull("G1b")) return;
+  const nameOf = createTransactionNamer(transactions);
+  const proof = `${nameOf(reader)} read ${key} ending in ${lastElement}, an intermediate state: ${nameOf(writer)}, which appended that element, later appended ${last.value}.`;
   anomalies.addDirect("G1b", "read-committed", [reader, writer], proof);
 }
 
-/** Nobody reads what he appends only afterwards. */
-export function judgeOwnFuture(
+/** Checks that a read does not contain an element that the same transaction appends later. */
+export function checkFutureRead(
   { transactions, reader, place }: ListRead,
-  shown: readonly Written[],
+  readList: readonly WrittenValue[],
   anomalies: Anomalies,
 ): void {
   const { operations } = transactions[reader]!;
   const { key } = operations[place]!;
   for (let after = place + 1; after < operations.length; after += 1) {
     const later = operations[after]!;
-    if (later.kind !== "append" || later.key !== key || !shown.includes(later.value)) continue;
-    const proof = `${nameIn(transactions)(reader)} read ${key} = ${listed(shown)}, before it appended the ${later.value} itself.`;
+    if (later.kind !== "append" || later.key !== key || !readList.includes(later.value)) continue;
+    const proof = `${createTransactionNamer(transactions)(reader)} read ${key} = ${formatValueList(readList)} before its own append of ${later.value}.`;
     return anomalies.addDirect("internal", "read-committed", [reader], proof);
   }
 }
 
-/** A transaction sees what it read and appended before, and nothing else new. */
-export function judgeInternal(
+/**
+ * Checks internal consistency: a read must return the transaction's previous read plus its own
+ * appends, and nothing else.
+ */
+export function checkListInternalConsistency(
   { transactions, reader, place }: ListRead,
-  shown: readonly Written[],
+  readList: readonly WrittenValue[],
   anomalies: Anomalies,
 ): void {
   const { operations } = transactions[reader]!;
   const { key } = operations[place]!;
-  let rest = shown.length;
+  let rest = readList.length;
   for (let before = place - 1; before >= 0; before -= 1) {
     const operation = operations[before]!;
     if (operation.key !== key) continue;
     if (operation.kind === "append") {
       rest -= 1;
-      if (shown[rest] === operation.value) continue;
+      if (readList[rest] === operation.value) continue;
     } else {
       const { value } = operation;
       if (value === undefined) return;
-      if (value.length === rest && value.every((each, index) => each === shown[index])) return;
+      if (value.length === rest && value.every((each, index) => each === readList[index])) return;
     }
-    const proof = `${nameIn(transactions)(reader)} ${told(operation)}, and then read ${key} = ${listed(shown)}.`;
+    const proof = `${createTransactionNamer(transactions)(reader)} ${describeTransactionOperation(operation)}, and then read ${key} = ${formatValueList(readList)}.`;
     return anomalies.addDirect("internal", "read-atomic", [reader], proof);
   }
 }

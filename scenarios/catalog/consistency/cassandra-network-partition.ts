@@ -13,23 +13,26 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt, judgedAsLinearizable } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Of the clients a third is in zone a, for six of ten seconds: a fifth of all writes. */
-const refusing = within(
+/**
+ * A third of the clients are in zone a, which is isolated for six of ten seconds. That affects a
+ * fifth of all writes.
+ */
+const minorityRejectsWrites = within(
   "writesServed",
   { atMost: 0.9 },
-  "Whoever is cut off from two of a key's three copies cannot write it.",
-  "quorums that overlap: one side of a cut has none",
+  "A client that cannot reach two of a key's three replicas cannot write that key.",
+  "quorums overlap, so one side of a network partition has no quorum",
 );
 
-/** Zone a is cut off with one of a key's three copies. */
+/** Zone a is isolated with one of each key's three replicas. */
 export default scenario({
   name: "cassandra-network-partition",
   topic: "consistency",
   question:
-    "The network is cut: does Cassandra serve both sides at ONE and at QUORUM, and do they agree?",
+    "Does Cassandra serve both sides of a network partition at ONE and at QUORUM, and are reads consistent?",
   answer: ({ figure }) => [
-    `At ONE it serves both sides, and ${figure("staleReads", "ONE")} of reads are stale; at QUORUM it serves ${figure("requestsServed", "QUORUM")} of requests, in place of ${figure("requestsServed", "ONE")}.`,
-    "One replica can answer by itself, and a quorum is on one side only.",
+    `At ONE, Cassandra served both sides (${figure("requestsServed", "ONE")} of requests), but ${figure("staleReads", "ONE")} of reads were stale. At QUORUM, it served ${figure("requestsServed", "QUORUM")} of requests.`,
+    "A single replica can respond on either side, but only one side has a quorum.",
   ],
   source:
     "Cassandra's manual, Dynamo page; Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3",
@@ -49,7 +52,7 @@ export default scenario({
   }),
   faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(8) })],
   duration: seconds(10),
-  // Writes kept for others are handed over every 10 s.
+  // Hints are delivered every 10 s.
   settle: seconds(25),
   seeds: { first: 1, count: 200 },
 
@@ -62,11 +65,11 @@ export default scenario({
           within(
             "writesServed",
             { atLeast: 0.95 },
-            "Both sides write on, but for what is on its way when the network is cut.",
-            "each side has a copy of every key",
+            "Both sides keep accepting writes, except those in flight when the network partition starts.",
+            "each side has a replica of every key",
           ),
         ),
-        breaks(noStaleReads, "neither side hears of what the other one writes"),
+        breaks(noStaleReads, "neither side receives the other side's writes"),
         holds(cassandraReplicasConverge),
         reached("hint-delivered", 100),
       ],
@@ -75,15 +78,15 @@ export default scenario({
       name: "QUORUM",
       system: judgedAsLinearizable(cassandraAt("QUORUM")),
       expect: [
-        holds(refusing),
-        breaks(linearizable, "a write stamped by a clock that is behind is lost to an earlier one"),
+        holds(minorityRejectsWrites),
+        breaks(linearizable, "a write timestamped by a lagging clock loses to an earlier write"),
         holds(cassandraReplicasConverge),
       ],
     },
     {
       system: dynamodb({ firstLeader: "b" }),
       expect: [
-        holds(refusing),
+        holds(minorityRejectsWrites),
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
         holds(noStaleReads),

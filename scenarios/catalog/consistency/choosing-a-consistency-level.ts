@@ -11,18 +11,26 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Clocks are exact here, so that stale reads are due to the level alone. */
+/** Clocks are exact here, so that only the consistency level can cause stale reads. */
 const clockError = seconds(0);
 
-const slower = (measure: string, atLeast: number, than: string, why: string) =>
-  holds(timesThatOf(than, measure, { atLeast }, "More answers take longer.", why));
+const expectSlower = (metric: string, atLeast: number, baselineCase: string, why: string) =>
+  holds(
+    timesThatOf(
+      baselineCase,
+      metric,
+      { atLeast },
+      "Waiting for more replicas increases latency.",
+      why,
+    ),
+  );
 
 const neverStale = holds(
   within(
     "staleReads",
     { atMost: 0 },
     "No read misses a write that was acknowledged before it began.",
-    "two of three overlap any other two",
+    "any two majorities of three replicas overlap",
   ),
 );
 
@@ -44,10 +52,10 @@ export default scenario({
   name: "choosing-a-consistency-level",
   topic: "consistency",
   question:
-    "In Cassandra each request says how many replicas must answer: what does each level cost, and what does it spare?",
+    "How do Cassandra's consistency levels (ONE, QUORUM, ALL) affect latency and stale reads?",
   answer: ({ figure }) => [
-    `A read takes ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM; on a hot key, ${figure("staleReads", "ONE, hot key")} of reads are stale at ONE and none at QUORUM.`,
-    "Two quorums share a replica, and a single one may have missed the newest write.",
+    `A read took ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM. On a hot key, ${figure("staleReads", "ONE, hot key")} of reads were stale at ONE and none at QUORUM.`,
+    "Any two quorums share a replica, but a single replica may not have the newest write yet.",
   ],
   source: "Cassandra's manual, consistency levels; developer guide, read consistency (in contrast)",
   claims: ["W7"],
@@ -84,8 +92,13 @@ export default scenario({
         holds(allServed),
         holds(cassandraReplicasConverge),
         neverStale,
-        slower("writeLatencyP50", 1.2, "ONE", "the second of three answers"),
-        slower("eventualReadLatencyP50", 1.5, "ONE", "the answer of another zone"),
+        expectSlower("writeLatencyP50", 1.2, "ONE", "the write waits for two of three replicas"),
+        expectSlower(
+          "eventualReadLatencyP50",
+          1.5,
+          "ONE",
+          "the read waits for a response from another zone",
+        ),
       ],
     },
     {
@@ -93,7 +106,7 @@ export default scenario({
       system: cassandraAt("ALL", { clockError }),
       expect: [
         holds(allServed),
-        slower("writeLatencyP50", 1.05, "QUORUM", "the third of three answers"),
+        expectSlower("writeLatencyP50", 1.05, "QUORUM", "the write waits for all three replicas"),
       ],
     },
     {
@@ -106,7 +119,7 @@ export default scenario({
       ...hotKey,
       expect: [
         holds(allServed),
-        breaks(noStaleReads, "the one replica that answers need not have the write yet"),
+        breaks(noStaleReads, "the single replica that responds may not have the write yet"),
       ],
     },
     {

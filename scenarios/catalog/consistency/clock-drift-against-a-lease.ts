@@ -10,9 +10,9 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-const apart = cut({ groups: [["a"], ["b", "c"]], from: seconds(5), until: seconds(10) });
+const isolateZoneA = cut({ groups: [["a"], ["b", "c"]], from: seconds(5), until: seconds(10) });
 
-/** The leader's clock loses time, by so many µs a second. */
+/** Slows the leader's clock by the given number of µs per second. */
 const slowClock = (partsPerMillion: number) =>
   clockDrift({
     machine: "storage-a",
@@ -22,16 +22,16 @@ const slowClock = (partsPerMillion: number) =>
   });
 
 /**
- * The leader believes in its lease by its own clock. Cut off with some clients, it goes on
- * answering their strong reads until that clock says that the lease is over.
+ * The leader measures its lease with its own clock. When it is isolated with some clients, it keeps
+ * serving their strong reads until that clock says the lease has expired.
  */
 export default scenario({
   name: "clock-drift-against-a-lease",
   topic: "consistency",
-  question: "The leader's clock runs slow: how slow may it be before strong reads are wrong?",
+  question: "How much clock drift can a leader lease tolerate before strong reads become stale?",
   answer: ({ figure }) => [
-    `A clock that is 1 % slow does no harm; if it is 15 % slow, two replicas serve at once for ${figure("servingOverlap", "15 % slow, beyond it")}, and strong reads return old values.`,
-    "The old leader measures its lease by its own clock, and goes on when the others know it to be over.",
+    `A clock that ran 1 % slow did no harm. At 15 % slow, two replicas acted as leader for ${figure("servingOverlap", "15 % slow, beyond it")}, and strong reads returned stale values.`,
+    "The old leader measures its lease with its own clock, so it keeps serving after the other replicas consider the lease expired.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §6.2 (leader lease); Ongaro 2014, §6.4.1 (leases need bounded clock drift)",
@@ -60,21 +60,22 @@ export default scenario({
     {
       name: "1 % slow, within the bound",
       system: dynamodb({ firstLeader: "a" }),
-      // 1 % of a lease of 2 s is 20 ms; the leader stops 50 ms early.
-      faults: [slowClock(10_000), apart],
+      // 1% of a 2 s lease is 20 ms, and the leader stops serving 50 ms early.
+      faults: [slowClock(10_000), isolateZoneA],
       expect: [holds(linearizable), holds(acknowledgedWritesSurvive), reached("election-won", 2)],
     },
     {
       name: "15 % slow, beyond it",
       system: dynamodb({ firstLeader: "a" }),
-      // 1.95 s of that clock last 2.29 s: for 0.29 s two replicas believe that they may serve.
-      faults: [slowClock(150_000), apart],
+      // 1.95 s on this clock take 2.29 s, so for 0.29 s two replicas believe that they hold the
+      // lease.
+      faults: [slowClock(150_000), isolateZoneA],
       expect: [
-        breaks(linearizable, "the old leader answers from before the new leader's writes"),
+        breaks(linearizable, "the old leader returns values from before the new leader's writes"),
         holds(acknowledgedWritesSurvive),
       ],
       breaksInvariants: {
-        "lease-exclusion": "a lease cannot bound what a clock outside its bound measures",
+        "lease-exclusion": "a lease is not exclusive when clock drift exceeds the assumed bound",
       },
     },
   ],

@@ -9,36 +9,40 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Clients by their places: one in zone a, one in zone b. */
+/** Client indexes. The writer is in zone a and the remover is in zone b. */
 const writer = 0;
 const remover = 1;
 
-/** Of each key both have read the first value. One writes another, the other deletes the key later. */
+/**
+ * Both clients have seen each key's first value. One then overwrites it, and the other deletes the
+ * key afterwards.
+ */
 const requests = Array.from({ length: 20 }, (_, index): readonly WrittenRequest[] => {
   const key = `session-${index + 1}`;
   const write = { key, condition: undefined, bytes: 100 } as const;
-  const look: Call = { kind: "get", key, consistency: "strong", bytes: 10 };
+  const read: Call = { kind: "get", key, consistency: "strong", bytes: 10 };
   const at = (second: number) => seconds(second) + ms(20) * index;
   return [
     { at: at(1), client: writer, call: { kind: "put", ...write } },
-    { at: at(2), client: remover, call: look },
+    { at: at(2), client: remover, call: read },
     { at: at(5), client: writer, call: { kind: "put", ...write } },
     { at: at(6), client: remover, call: { kind: "delete", ...write } },
-    { at: at(12), client: remover, call: look },
+    { at: at(12), client: remover, call: read },
   ];
 }).flat();
 
 /**
- * A delete is a version like any other. It replaces what its client has seen; a value written on the other
- * side of the cut it has not seen, and that stays.
+ * A delete is an ordinary version that supersedes only the versions its client has seen. A value
+ * written on the other side of the network partition survives it.
  */
 export default scenario({
   name: "dynamo-resurrected-key",
   topic: "consistency",
-  question: "A key is deleted on one side of a network cut, and written on the other: is it gone?",
+  question:
+    "Does a deleted key come back if it was written on the other side of a network partition?",
   answer: ({ counted }) => [
-    `Not in Dynamo, if versions stand side by side: ${counted("lost", "delete", "versions side by side")} come to nothing; DynamoDB takes one of the two alone.`,
-    "A delete replaces what its client has seen, and not what was written on the other side.",
+    `It does in Dynamo when conflicting versions are kept: Dynamo lost ${counted("lost", "delete", "versions side by side")}. DynamoDB accepted only one of the two operations.`,
+    "A delete supersedes only the versions that its client has seen, so the write from the other side survives.",
   ],
   source: "DeCandia et al., SOSP 2007, §4.4; basho/riak_kv #311 and #1813",
   claims: ["D2"],
@@ -62,7 +66,7 @@ export default scenario({
       name: "versions side by side",
       system: dynamo(),
       expect: [
-        breaks(acknowledgedWritesSurvive, "nobody is shown a delete beside a value"),
+        breaks(acknowledgedWritesSurvive, "a read hides a delete that is concurrent with a value"),
         reached("hint-kept", 20),
       ],
     },

@@ -1,7 +1,7 @@
 import { addedThingsStayIn } from "../../../properties/dynamo/histories/added-things-stay-in.ts";
 import { removedThingsStayOut } from "../../../properties/dynamo/histories/removed-things-stay-out.ts";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
-import type { Call, Requirement } from "../../../sim/client/call.ts";
+import type { Call, WriteRequirement } from "../../../sim/client/call.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
@@ -9,31 +9,31 @@ import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Clients by their places: one in zone a, one in zone b. */
+/** Client indexes. The phone is in zone a and the laptop is in zone b. */
 const phone = 0;
 const laptop = 1;
 
 const carts = 20;
 
 /**
- * Each cart begins with a book and a pen. The laptop adds a mug; a second later the phone, which has not
- * heard of it, takes out the pen. The last five carts have no mug: there only the phone writes.
+ * Each cart starts with a book and a pen. The laptop adds a mug. A second later the phone, which
+ * has not seen the mug, removes the pen. In the last five carts, only the phone writes.
  */
-const shopping = (condition: Requirement | undefined) =>
+const createShoppingWorkload = (condition: WriteRequirement | undefined) =>
   writtenWorkload(
     Array.from({ length: carts }, (_, index) => {
       const key = `cart-${index + 1}`;
-      const look: Call = { kind: "get", key, consistency: "strong", bytes: 10 };
+      const read: Call = { kind: "get", key, consistency: "strong", bytes: 10 };
       const put = (value: string): Call => ({ kind: "put", key, value, condition, bytes: 100 });
       const at = (second: number) => seconds(second) + ms(20) * index;
       const isShared = index < carts - 5;
       return [
         { at: at(1), client: phone, call: put("book pen") },
-        { at: at(2), client: phone, call: look },
-        { at: at(2.5), client: laptop, call: look },
+        { at: at(2), client: phone, call: read },
+        { at: at(2.5), client: laptop, call: read },
         ...(isShared ? [{ at: at(5), client: laptop, call: put("book pen mug") }] : []),
         { at: at(isShared ? 6 : 3), client: phone, call: put("book") },
-        { at: at(12), client: laptop, call: look },
+        { at: at(12), client: laptop, call: read },
       ];
     }).flat(),
   );
@@ -41,10 +41,10 @@ const shopping = (condition: Requirement | undefined) =>
 export default scenario({
   name: "dynamo-shopping-cart",
   topic: "consistency",
-  question: "Two devices change a shopping cart during a network cut: what is in it afterwards?",
+  question: "What happens when two devices update a shopping cart during a network partition?",
   answer: ({ figure }) => [
-    `In Dynamo a removed thing comes back when carts are merged, and an added one is gone when the last writer wins; DynamoDB keeps one cart, and takes ${figure("acknowledged", "conditional writes")} changes in place of ${figure("acknowledged")}.`,
-    "Dynamo lets both sides write, and afterwards something has to give.",
+    `In Dynamo, merging carts brought back a removed item, and last-writer-wins lost an added item. DynamoDB kept one consistent cart, but accepted ${figure("acknowledged", "conditional writes")} updates instead of ${figure("acknowledged")}.`,
+    "Dynamo accepts writes on both sides, so it has to resolve the conflict afterwards.",
   ],
   source: "DeCandia et al., SOSP 2007, §4.4 and §6; DynamoDB's paper (ATC '22), §3",
   claims: ["D2"],
@@ -58,7 +58,7 @@ export default scenario({
     ],
     ...region,
   },
-  workload: shopping(undefined),
+  workload: createShoppingWorkload(undefined),
   faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(4), until: seconds(9) })],
   duration: seconds(13),
   seeds: { first: 1, count: 200 },
@@ -69,7 +69,10 @@ export default scenario({
       system: dynamo(),
       expect: [
         holds(addedThingsStayIn),
-        breaks(removedThingsStayOut, "the cart with the mug still has the pen, and all is merged"),
+        breaks(
+          removedThingsStayOut,
+          "the version with the mug still contains the pen, and merging takes the union",
+        ),
       ],
     },
     {
@@ -77,13 +80,13 @@ export default scenario({
       system: dynamo({ reconciliation: "last-writer-wins" }),
       expect: [
         holds(removedThingsStayOut),
-        breaks(addedThingsStayIn, "the phone's cart is the later one, and has no mug"),
+        breaks(addedThingsStayIn, "the phone's version is newer and does not contain the mug"),
       ],
     },
     {
       name: "conditional writes",
       system: dynamodb({ firstLeader: "b" }),
-      workload: shopping("unchanged"),
+      workload: createShoppingWorkload("unchanged"),
       expect: [holds(addedThingsStayIn), holds(removedThingsStayOut)],
     },
   ],

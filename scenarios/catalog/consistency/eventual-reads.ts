@@ -11,8 +11,11 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Few keys, written as often as they are read: where staleness shows at all, it shows here. */
-const load = (reads: "eventual" | "strong") =>
+/**
+ * A few keys that are written as often as they are read, which makes stale reads as likely as
+ * possible.
+ */
+const createWorkload = (reads: "eventual" | "strong") =>
   openLoop({
     arrivals: poisson({ perSecond: 500 }),
     writes: 0.5,
@@ -23,10 +26,10 @@ const load = (reads: "eventual" | "strong") =>
 export default scenario({
   name: "eventual-reads",
   topic: "consistency",
-  question: "A default read goes to any replica: how often is it stale, how stale, and how cheap?",
+  question: "How often is an eventually consistent read stale, by how much, and what does it cost?",
   answer: ({ figure }) => [
-    `Of these reads ${figure("staleShare")} are stale, by ${figure("stalenessP50")} in the median, and each costs ${figure("eventualReadUnitsEach")} units in place of one.`,
-    "Two of three go to a follower, which applies a write a moment after the leader.",
+    `In this workload, ${figure("staleShare")} of eventually consistent reads were stale, by a median of ${figure("stalenessP50")}. Each cost ${figure("eventualReadUnitsEach")} RCU, half the cost of a strong read.`,
+    "Two out of three reads go to a follower, which applies a write shortly after the leader.",
   ],
   source: "DynamoDB's paper (ATC '22), §3 (any storage replica); developer guide, read consistency",
   claims: ["R1"],
@@ -49,17 +52,20 @@ export default scenario({
     {
       name: "eventual",
       system: dynamodb({ firstLeader: "a" }),
-      workload: load("eventual"),
+      workload: createWorkload("eventual"),
       expect: [
         holds(allServed),
         holds(unitsAgree),
-        breaks(noStaleReads, "two of three reads go to a follower, which applies after the leader"),
+        breaks(
+          noStaleReads,
+          "two out of three reads go to a follower, which applies writes after the leader",
+        ),
         holds(
           within(
             "stalenessP99",
             { atMost: 10 },
-            "What a stale read misses was acknowledged a few ms before it.",
-            "a follower applies 1 ms (the notice) and one way (0.8 ms at p99) after the commit",
+            "A stale read misses only writes acknowledged in the last few milliseconds.",
+            "a follower applies a write after the 1 ms commit notification delay plus one network hop (0.8 ms at p99)",
           ),
         ),
         reached("write-acknowledged", 1_500),
@@ -68,7 +74,7 @@ export default scenario({
     {
       name: "strong",
       system: dynamodb({ firstLeader: "a" }),
-      workload: load("strong"),
+      workload: createWorkload("strong"),
       expect: [
         holds(allServed),
         holds(unitsAgree),
@@ -79,7 +85,7 @@ export default scenario({
             "eventual",
             "readUnits",
             { atLeast: 2, atMost: 2 },
-            "The same reads, asked strongly, cost exactly twice the units.",
+            "The same reads cost exactly twice the RCU when they are strongly consistent.",
             "developer guide: half a unit for an eventual read of 4 KB",
           ),
         ),

@@ -10,19 +10,22 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 
-/** One set for everybody. The three machines that should keep it are all in zone b. */
+/** All clients share one set. Its three replicas are all in zone b. */
 const key = "set";
 const clients = 5;
 
-/** A twentieth of what the article's runs had: the shares stay the same. */
+/** A twentieth of the additions in the article's runs. The proportions stay the same. */
 const additions = 100;
 
-/** Time for each addition, also for one whose first attempt is lost in the cut. */
+/**
+ * The time allowed for each addition, which is enough even if the first attempt is lost in the
+ * network partition.
+ */
 const turn = seconds(1.5);
 const duration = (turn * additions) as Duration;
 
-/** As if they shared a lock: one client after the other, and the last one is in zone a. */
-const takingTurns = writtenWorkload(
+/** Clients take turns as if they shared a lock. The last writer is in zone a. */
+const sequentialAdditions = writtenWorkload(
   Array.from({ length: additions }, (_, index): WrittenRequest => {
     const change = { kind: "add" } as const;
     const call = { kind: "put", key, condition: undefined, change, bytes: 1000 } as const;
@@ -30,34 +33,42 @@ const takingTurns = writtenWorkload(
   }),
 );
 
-/** The article does not say when the network is split, or for how long: here in the last quarter. */
-const split = cut({ groups: [["a"], ["b"]], from: (0.75 * duration) as Duration, until: duration });
+/**
+ * The article does not say when the network partition starts or how long it lasts. Here it covers
+ * the last quarter of the run.
+ */
+const networkPartition = cut({
+  groups: [["a"], ["b"]],
+  from: (0.75 * duration) as Duration,
+  until: duration,
+});
 
-const lost = (atLeast: number, atMost: number, published: string) =>
+const expectLostShare = (atLeast: number, atMost: number, published: string) =>
   holds(
     within(
       "lostAdditions",
       { atLeast, atMost },
-      "Of all additions that clients were told are in the set, about as many are lost as in Riak.",
+      "About the same share of acknowledged additions is lost as in the published Riak test.",
       published,
     ),
   );
 
 /**
- * Without a fault: each client reads, and puts what it read with one number more. Of five that do so at
- * the same time the last one wins, with a set that lacks the numbers of the others.
+ * Without a fault, each client reads the set and writes it back with one more number. When five
+ * clients do so concurrently, the last write wins and drops the other clients' numbers.
  *
- * During the split zone a has two machines, enough for R = W = 2, and neither has ever had the set. So its
- * clients begin an empty one, and as theirs is the last write, everything else goes when all has healed:
- * what was added before, three quarters, and three fifths of what is added during the split. That is 90 %.
+ * During the network partition, zone a has two machines, which is enough for R = W = 2, and neither
+ * has ever stored the set. Its clients therefore start an empty set. Theirs is the last write, so
+ * after recovery everything else is lost: the three quarters added earlier, and three fifths of the
+ * additions during the partition. That totals 90%.
  */
 export default scenario({
   name: "last-write-wins-in-riak",
   topic: "consistency",
-  question: "Five clients add to one set, and the later write wins: how many additions are lost?",
+  question: "How many writes does last-write-wins lose when five clients add to the same set?",
   answer: ({ figure }) => [
-    `Of ${figure("additions")} additions ${figure("lostAdditions")} on a healthy network, and ${figure("lostAdditions", "last writer wins, network split")} if it splits; if sets are merged, ${figure("lostAdditions", "sets are merged, network split")}.`,
-    "Of two sets made from the same old one, the later one replaces the other.",
+    `Of ${figure("additions")} additions, last-write-wins lost ${figure("lostAdditions")} on a healthy network. With a network partition it lost ${figure("lostAdditions", "last writer wins, network split")}, while merging the sets lost ${figure("lostAdditions", "sets are merged, network split")}.`,
+    "When two clients update the same version of the set, the later write overwrites the earlier one.",
   ],
   source: "K. Kingsbury, Call me maybe: Riak, 2013; DeCandia et al., SOSP 2007, §6",
   claims: ["D2"],
@@ -70,8 +81,8 @@ export default scenario({
     ],
     ...region,
   },
-  workload: takingTurns,
-  faults: [split],
+  workload: sequentialAdditions,
+  faults: [networkPartition],
   duration,
   seeds: { first: 1, count: 200 },
 
@@ -86,16 +97,16 @@ export default scenario({
       faults: [],
       duration: seconds(0.25),
       expect: [
-        breaks(addedThingsStayIn, "of two changes made from the same old set one is thrown away"),
-        lost(0.57, 0.87, "2,000 acknowledged, 566 kept: 72 % lost"),
+        breaks(addedThingsStayIn, "one of two concurrent updates to the same set is discarded"),
+        expectLostShare(0.57, 0.87, "2,000 acknowledged, 566 kept: 72 % lost"),
       ],
     },
     {
       name: "last writer wins, network split",
       system: dynamo({ reconciliation: "last-writer-wins" }),
       expect: [
-        breaks(addedThingsStayIn, "the side that writes last had begun with an empty set"),
-        lost(0.6, 0.98, "1,985 acknowledged, 176 kept: 91 % lost"),
+        breaks(addedThingsStayIn, "the side that writes last started from an empty set"),
+        expectLostShare(0.6, 0.98, "1,985 acknowledged, 176 kept: 91 % lost"),
         reached("hint-kept", 12),
       ],
     },

@@ -12,8 +12,8 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Few keys, each written fifty times a second: what is old shows. */
-const load = (reads: Reads) =>
+/** A few keys, each written 50 times per second, so that stale reads occur. */
+const createWorkload = (reads: Reads) =>
   openLoop({
     arrivals: poisson({ perSecond: 1_000 }),
     writes: 0.5,
@@ -21,22 +21,32 @@ const load = (reads: Reads) =>
     keys: uniformKeys({ keys: 10 }),
   });
 
-const length = seconds(3);
-const busy = [slowDisk({ machine: "storage-a", from: seconds(0), until: length })];
+const runDuration = seconds(3);
+const slowLeaderDisk = [slowDisk({ machine: "storage-a", from: seconds(0), until: runDuration })];
 
-const slower = (measure: string, atLeast: number, than: string, why: string) =>
+const expectSlower = (metric: string, atLeast: number, baselineCase: string, why: string) =>
   holds(
-    timesThatOf(than, measure, { atLeast }, "Whoever waits for more answers waits longer.", why),
+    timesThatOf(
+      baselineCase,
+      metric,
+      { atLeast },
+      "Waiting for more or slower replicas increases latency.",
+      why,
+    ),
   );
 
-/** `quorate compare latency-or-consistency --pacelc` asks all databases the same, in a cut as well. */
+/**
+ * `quorate compare latency-or-consistency --pacelc` runs this on every database, with and without a
+ * network partition.
+ */
 export default scenario({
   name: "latency-or-consistency",
   topic: "consistency",
-  question: "No network is cut: what does waiting for fewer answers save, and what does it risk?",
+  question:
+    "On a healthy network, how much latency does a smaller quorum save, and what does it risk?",
   answer: ({ figure }) => [
-    `In Dynamo a write takes ${figure("writeLatencyP50", "R = W = 1")} in place of ${figure("writeLatencyP50", "R = W = 2")}, and what is then read may be stale.`,
-    "The one machine that answers need not have the newest write.",
+    `In Dynamo, a write to one replica took ${figure("writeLatencyP50", "R = W = 1")}, compared with ${figure("writeLatencyP50", "R = W = 2")} for a quorum. In exchange, reads could be stale.`,
+    "The single replica that responds to a read may not have the newest write.",
   ],
   source:
     "Abadi, IEEE Computer, February 2012 (PACELC); DynamoDB's paper (ATC '22), §3; DeCandia et al. 2007, §6",
@@ -49,9 +59,9 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),
     ...region,
   },
-  workload: load("strong"),
+  workload: createWorkload("strong"),
   faults: [],
-  duration: length,
+  duration: runDuration,
   seeds: { first: 1, count: 200 },
 
   cases: [
@@ -65,33 +75,43 @@ export default scenario({
       system: dynamodb({ firstLeader: "a", writeQuorum: 3 }),
       expect: [
         holds(linearizable),
-        slower("writeLatencyP50", 1.05, "strong reads", "the third of three logs, not the second"),
+        expectSlower(
+          "writeLatencyP50",
+          1.05,
+          "strong reads",
+          "the write waits for all three replicas instead of two",
+        ),
       ],
     },
     {
       name: "strong reads, leader with a slow disk",
       system: dynamodb({ firstLeader: "a" }),
-      faults: busy,
+      faults: slowLeaderDisk,
       expect: [
         holds(linearizable),
-        slower("strongReadLatencyP50", 1.5, "strong reads", "the leader alone may answer"),
+        expectSlower(
+          "strongReadLatencyP50",
+          1.5,
+          "strong reads",
+          "only the leader can serve a strong read",
+        ),
       ],
     },
     {
       name: "eventual reads, leader with a slow disk",
       system: dynamodb({ firstLeader: "a" }),
-      workload: load("eventual"),
-      faults: busy,
+      workload: createWorkload("eventual"),
+      faults: slowLeaderDisk,
       expect: [
         holds(
           within(
             "eventualReadLatencyP50",
             { atMost: 2 },
-            "Two of three eventual reads do not notice the leader's disk.",
-            "ATC '22, §3: any replica answers",
+            "Two out of three eventual reads are unaffected by the leader's slow disk.",
+            "ATC '22, §3: any replica can serve the read",
           ),
         ),
-        breaks(noStaleReads, "a follower applies a write after the leader has answered it"),
+        breaks(noStaleReads, "a follower applies a write after the leader has acknowledged it"),
       ],
     },
     {
@@ -99,7 +119,7 @@ export default scenario({
       system: dynamo({ reads: 1, writes: 1 }),
       expect: [
         holds(allServed),
-        breaks(noStaleReads, "the one machine that answers need not have the write yet"),
+        breaks(noStaleReads, "the single replica that responds may not have the write yet"),
       ],
     },
     {
@@ -111,11 +131,21 @@ export default scenario({
             "staleReads",
             { atMost: 0 },
             "No read misses a write that was acknowledged before it began.",
-            "two of three overlap any other two",
+            "any two majorities of three replicas overlap",
           ),
         ),
-        slower("writeLatencyP50", 1.3, "R = W = 1", "the answer of another zone"),
-        slower("eventualReadLatencyP50", 1.2, "R = W = 1", "the answer of another zone"),
+        expectSlower(
+          "writeLatencyP50",
+          1.3,
+          "R = W = 1",
+          "the write waits for a response from another zone",
+        ),
+        expectSlower(
+          "eventualReadLatencyP50",
+          1.2,
+          "R = W = 1",
+          "the read waits for a response from another zone",
+        ),
       ],
     },
   ],

@@ -9,20 +9,21 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-const apart = (length: number) =>
+const isolatePrimary = (length: number) =>
   cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(2 + length) });
 
 /**
- * The primary is cut off with all clients. It writes what they ask, no majority gets it, and they hear nothing
- * within their second. What becomes of those writes is decided later, by how long the cut lasts.
+ * The primary is isolated together with all clients. It applies their writes but cannot replicate
+ * them to a majority, so the clients time out after one second. Whether those writes survive
+ * depends on how long the network partition lasts.
  */
 export default scenario({
   name: "mongodb-write-timeout",
   topic: "consistency",
-  question: "MongoDB does not answer in time that a majority has a write: is the write undone?",
+  question: "Does MongoDB roll back a write when its majority write concern times out?",
   answer: ({ figure }) => [
-    `No: after a short cut all ${figure("writeUnknown")} unanswered writes are there, and after a long one ${figure("rolledBack", "cut off for 26 s")} are undone.`,
-    "The primary has logged them, and the others fetch them unless they have elected one of theirs.",
+    `Not necessarily. After a short network partition, all ${figure("writeUnknown")} timed-out writes survived. After a long one, ${figure("rolledBack", "cut off for 26 s")} were rolled back.`,
+    "The primary has already logged the writes, and the secondaries replicate them unless they have elected a new primary.",
   ],
   source: "MongoDB's manual, write concern, wtimeout",
   claims: [],
@@ -37,7 +38,8 @@ export default scenario({
     ...region,
   },
   workload: openLoop({
-    // Nobody writes as the cut begins: what was on its way then may have reached the others.
+    // Pause writes as the partition starts, because a write in flight at that moment could still
+    // reach the secondaries.
     arrivals: poisson({
       perSecond: 20,
       rates: [
@@ -46,7 +48,7 @@ export default scenario({
       ],
     }),
     writes: 1,
-    // So many that few are written twice.
+    // Enough keys that few are written twice.
     keys: uniformKeys({ keys: 400 }),
     retries: false,
   }),
@@ -58,20 +60,24 @@ export default scenario({
     {
       name: "cut off for 4 s",
       system: mongodb(),
-      faults: [apart(4)],
+      faults: [isolatePrimary(4)],
       duration: seconds(8),
       expect: [
         holds(acknowledgedWritesSurvive),
-        breaks(unansweredWritesVanish, "the others fetch them as soon as they can"),
+        breaks(
+          unansweredWritesVanish,
+          "the secondaries replicate the writes as soon as the network recovers",
+        ),
       ],
     },
     {
       name: "cut off for 26 s",
       system: mongodb(),
-      faults: [apart(26)],
+      faults: [isolatePrimary(26)],
       expect: [
         holds(acknowledgedWritesSurvive),
-        // The others have elected one of theirs, if need be in a second round, 10 to 11.5 s after the first.
+        // By then the secondaries have elected a new primary, even if that takes a second round 10
+        // to 11.5 s after the first.
         holds(unansweredWritesVanish),
         reached("rolled-back"),
       ],

@@ -14,23 +14,23 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 const inOrder = within(
   "writesOutOfOrder",
   { atMost: 0 },
-  "Of each key, committed writes stand in the log once, in the order in which they reached a leader.",
+  "Each committed write to a key appears in the log once, in the order in which it reached a leader.",
   "claim U1; ATC '22, §3 (the leader of the key's replication group)",
 );
 
-const whole = { from: seconds(1), until: seconds(12) };
+const faultPeriod = { from: seconds(1), until: seconds(12) };
 
 /**
- * Writes of few keys meet at the leader, mixed up by slow links that let them overtake one another,
- * and copied by the network: copies travel on their own, and come when others have written since.
+ * Writes to a few keys converge on the leader. Slow links reorder them, and the network duplicates
+ * some. A duplicate travels independently and can arrive after later writes.
  */
 export default scenario({
   name: "one-leader-orders-all-writes",
   topic: "consistency",
-  question: "Writes of one key come from everywhere: does the log keep the order of their arrival?",
+  question: "Are concurrent writes to one key logged in the order in which they reach the leader?",
   answer: ({ figure, counted }) => [
-    `Yes: of ${counted("writesOrdered", "write")} ${figure("writesOutOfOrder")} are out of order; if copies were carried out, ${figure("writesOutOfOrder", "copies carried out")}.`,
-    "One leader gives each write its place, and knows a copy that the network made.",
+    `Yes. Of ${counted("writesOrdered", "write")}, ${figure("writesOutOfOrder")} were out of order. Without duplicate filtering, ${figure("writesOutOfOrder", "copies carried out")} were.`,
+    "A single leader assigns each write its log position and ignores messages that the network duplicated.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3 (all writes of a key pass the leader, which logs and replicates them)",
@@ -52,8 +52,8 @@ export default scenario({
     keys: zipf({ keys: 6, exponent: 0.8 }),
   }),
   faults: [
-    duplication({ share: 0.2, ...whole }),
-    slowLink({ delay: ms(20), jitter: ms(18), ...whole }),
+    duplication({ share: 0.2, ...faultPeriod }),
+    slowLink({ delay: ms(20), jitter: ms(18), ...faultPeriod }),
     crash({ machine: "storage-a", from: seconds(5), until: seconds(8) }),
   ],
   duration: seconds(12),
@@ -74,8 +74,8 @@ export default scenario({
       name: "copies carried out",
       system: dynamodb({ firstLeader: "a", bugs: ["no-duplicate-filter"] }),
       expect: [
-        breaks(inOrder, "a copy is logged once more, behind what has come since"),
-        breaks(linearizable, "an old value is back after a newer one"),
+        breaks(inOrder, "a duplicate is logged again, after later writes"),
+        breaks(linearizable, "an old value reappears after a newer one"),
       ],
     },
   ],

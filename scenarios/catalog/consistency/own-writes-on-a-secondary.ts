@@ -7,23 +7,26 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-/** Of a secondary with much to do; on an idle one it takes less than the next request. */
+/**
+ * The apply delay of a busy secondary. An idle one applies a write before the next request arrives.
+ */
 const applyWithin = ms(20);
 const secondaries = { applyWithin, readPreference: "secondary" } as const;
 
 const inOrder = neverBackInTime("eventual");
 
 /**
- * Nothing fails. Clients write with concern majority, and read a moment later from whichever secondary: since
- * release 8.0 a majority has logged the write by then, and need not have applied it.
+ * There are no faults. Clients write with majority write concern and then read from any secondary.
+ * Since MongoDB 8.0, an acknowledgment means that a majority has logged the write, but not
+ * necessarily applied it.
  */
 export default scenario({
   name: "own-writes-on-a-secondary",
   topic: "consistency",
-  question: "A majority has a client's write: does its next read from a MongoDB secondary show it?",
+  question: "Can a client read its own majority write from a MongoDB secondary?",
   answer: ({ figure }) => [
-    `Not always; in a session it does, and takes ${figure("eventualReadLatencyP50", "reads from secondaries, in sessions")} in place of ${figure("eventualReadLatencyP50", "reads from secondaries")}.`,
-    "A majority has logged the write by then, and a secondary shows it a little later.",
+    `Not always. In a causally consistent session it can, but the read took ${figure("eventualReadLatencyP50", "reads from secondaries, in sessions")} instead of ${figure("eventualReadLatencyP50", "reads from secondaries")}.`,
+    "The write is acknowledged once a majority has logged it, and a secondary applies it slightly later.",
   ],
   source: "MongoDB's manual, write concern, and causal consistency and read and write concerns",
   claims: [],
@@ -47,7 +50,12 @@ export default scenario({
     {
       name: "reads from secondaries",
       system: mongodb(secondaries),
-      expect: [breaks(inOrder, "a majority has logged the write, and this member shows it later")],
+      expect: [
+        breaks(
+          inOrder,
+          "a majority has logged the write, but this secondary has not applied it yet",
+        ),
+      ],
     },
     {
       name: "reads from secondaries, in sessions",

@@ -1,4 +1,4 @@
-/** What a request can say at all. A field that is added or renamed does not compile here. */
+/** Classifies every request field. Adding or renaming a field causes a compile error here. */
 
 import test from "ava";
 import type { Request } from "../../../sim/client/operation.ts";
@@ -6,7 +6,9 @@ import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 
 type FieldOf<Kind> = Kind extends unknown ? keyof Kind : never;
 
-/** Of every field of every request: does it say what is asked, or which copies answer? */
+/**
+ * For each request field, whether it describes the operation or selects the replicas that respond.
+ */
 const says: Readonly<Record<FieldOf<Request>, "what" | "which copies">> = {
   kind: "what",
   request: "what",
@@ -39,13 +41,13 @@ const says: Readonly<Record<FieldOf<Request>, "what" | "which copies">> = {
   consistency: "which copies",
 };
 
-test("of all that a request says, only a read's consistency is about copies", (t) => {
+test("read consistency is the only request field that selects replicas", (t) => {
   const knobs = Object.entries(says).filter(([, about]) => about === "which copies");
   t.deepEqual(
     knobs.map(([field]) => field),
     ["consistency"],
   );
-  // Writes of other stores name one too; DynamoDB's cannot.
+  // Other stores also accept a consistency level for writes. DynamoDB does not.
   t.is(dynamodbDriver.writes, undefined);
   t.deepEqual(Object.keys(dynamodbDriver.reads), ["strong", "eventual"]);
 });

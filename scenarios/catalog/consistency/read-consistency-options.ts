@@ -13,8 +13,8 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** All calls there are. */
-const load = (reads: Reads, perSecond: number, keys: KeyChoice) =>
+/** A workload that mixes gets, puts, updates, deletes, queries and scans. */
+const createWorkload = (reads: Reads, perSecond: number, keys: KeyChoice) =>
   openLoop({
     arrivals: poisson({ perSecond }),
     mix: { get: 0.5, put: 0.3, update: 0.1, delete: 0.04, query: 0.04, scan: 0.02 },
@@ -22,14 +22,14 @@ const load = (reads: Reads, perSecond: number, keys: KeyChoice) =>
     keys,
   });
 
-/** Half of the requests go to one key, where staleness shows. */
+/** Half of the requests go to one key, which makes stale reads likely. */
 const oneHotKey = hotSpot({ share: 0.5, of: ["hot"], others: uniformKeys({ keys: 50 }) });
 
-/** So many keys that what is lost of one is seldom written over before the end. */
-const strongReads = load("strong", 200, uniformKeys({ keys: 400 }));
+/** Enough keys that a lost write is rarely overwritten before the run ends. */
+const strongReads = createWorkload("strong", 200, uniformKeys({ keys: 400 }));
 
-/** The links between storage nodes go 0.3 s before the power of the leader's zone. */
-const lostZone = [
+/** The leader's links to the other storage nodes fail 0.3 s before its zone loses power. */
+const leaderZoneOutage = [
   oneWayCut({
     senders: ["storage-a"],
     receivers: ["storage-b", "storage-c"],
@@ -39,28 +39,28 @@ const lostZone = [
   zoneOutage({ zone: "a", from: seconds(3), until: seconds(9) }),
 ];
 
-const failOver = outageAtMost(seconds(3));
-const costs = (measure: string, units: number) =>
+const fastFailover = outageAtMost(seconds(3));
+const costsExactly = (metric: string, units: number) =>
   within(
-    measure,
+    metric,
     { atLeast: units, atMost: units },
-    "A strong read of up to 4 KB costs one unit, an eventual one half of it.",
+    "A strong read of up to 4 KB costs 1 RCU, and an eventual read costs 0.5 RCU.",
     "developer guide, read consistency",
   );
 
 /**
- * A caller says get, put, update, delete, query or scan, and of a read whether it is strong: there is
- * no field in which it could ask for N, R or W. What those would do is seen here as an ablation of
- * the whole system; to a caller that may choose them it would look like that, write by write.
+ * A caller chooses an operation and, for a read, whether it is strongly consistent. No request
+ * field sets N, R or W. This scenario changes W for the whole system to show what a caller would
+ * risk on each write if it could choose.
  */
 export default scenario({
   name: "read-consistency-options",
   topic: "consistency",
   question:
-    "Callers cannot say how many replicas answer: what can they choose, and what is spared?",
+    "Which consistency options does DynamoDB offer, and why can't callers choose a quorum size?",
   answer: ({ figure, counted }) => [
-    `Whether a read is strong, for ${figure("strongReadUnitsEach")} unit, or eventual, for ${figure("eventualReadUnitsEach")}; they are spared ${counted("lost", "lost write", "the leader's zone lost, if W were 1")} and ${figure("longestOutage", "the leader's zone lost, if W were 3")} without writes.`,
-    "Every write waits for two of three replicas, whoever asks for it.",
+    `A read is either strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU). In a zone outage, a write quorum of one lost ${counted("lost", "write", "the leader's zone lost, if W were 1")}, and a quorum of three blocked writes for ${figure("longestOutage", "the leader's zone lost, if W were 3")}.`,
+    "DynamoDB avoids both problems because every write waits for two of three replicas.",
   ],
   source: "developer guide, read consistency; DeCandia et al. 2007, §4.5 (N, R, W, in contrast)",
   claims: ["W7"],
@@ -90,13 +90,14 @@ export default scenario({
     {
       name: "strong and eventual reads",
       system: dynamodb({ firstLeader: "a" }),
-      // A follower trails by a millisecond or two: enough must be asked for some read to fall into it.
-      workload: load({ strong: 0.5 }, 1_500, oneHotKey),
+      // A follower lags by only 1 to 2 ms, so the rate must be high for any read to fall into that
+      // window.
+      workload: createWorkload({ strong: 0.5 }, 1_500, oneHotKey),
       expect: [
         holds(linearizable),
-        holds(costs("strongReadUnitsEach", 1)),
-        holds(costs("eventualReadUnitsEach", 0.5)),
-        breaks(noStaleReads, "the eventual ones among them, at replicas that trail the leader"),
+        holds(costsExactly("strongReadUnitsEach", 1)),
+        holds(costsExactly("eventualReadUnitsEach", 0.5)),
+        breaks(noStaleReads, "eventual reads can go to replicas that lag behind the leader"),
         reached("write-acknowledged", 500),
       ],
     },
@@ -104,31 +105,36 @@ export default scenario({
       name: "the leader's zone lost",
       system: dynamodb({ firstLeader: "a" }),
       workload: strongReads,
-      faults: lostZone,
-      expect: [holds(acknowledgedWritesSurvive), holds(failOver)],
+      faults: leaderZoneOutage,
+      expect: [holds(acknowledgedWritesSurvive), holds(fastFailover)],
     },
     {
       name: "the leader's zone lost, if W were 1",
       system: dynamodb({ firstLeader: "a", writeQuorum: 1 }),
       workload: strongReads,
-      faults: lostZone,
+      faults: leaderZoneOutage,
       expect: [
-        breaks(acknowledgedWritesSurvive, "the leader alone had what it answered in that 0.3 s"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "only the leader had the writes that it acknowledged in the last 0.3 s",
+        ),
       ],
       breaksInvariants: {
-        "acknowledged-is-durable": "one disk is no majority",
-        "logs-agree": "its successor has other records where it had committed its own",
-        "leader-has-all-committed": "its successor never heard of what it had committed alone",
+        "acknowledged-is-durable": "a write on one disk is not on a majority",
+        "logs-agree":
+          "the new leader has different records at positions that the old leader committed",
+        "leader-has-all-committed":
+          "the new leader never received the writes that the old leader committed alone",
       },
     },
     {
       name: "the leader's zone lost, if W were 3",
       system: dynamodb({ firstLeader: "a", writeQuorum: 3 }),
       workload: strongReads,
-      faults: lostZone,
+      faults: leaderZoneOutage,
       expect: [
         holds(acknowledgedWritesSurvive),
-        breaks(failOver, "no write is done until the third replica is back, 6 s later"),
+        breaks(fastFailover, "no write completes until the third replica returns 6 s later"),
       ],
     },
   ],

@@ -10,24 +10,25 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 /**
- * A leader tells of a commit with its next append, or after 1 ms; the news travels 0.4 ms in the
- * median and 0.8 at p99 to each of two followers, and the slower one counts: 0.45 and 0.85 ms. At 50
- * writes/s few appends come sooner than the notice. So 1.45 ms are expected in the median.
+ * A leader announces a commit with its next append, or after 1 ms. The message takes 0.4 ms at the
+ * median and 0.8 ms at p99 to reach each follower, and 0.45 and 0.85 ms to reach the slower of the
+ * two. At 50 writes per second, few appends come before the notification, so the expected median
+ * lag is 1.45 ms.
  */
-const ordinary = within(
+const normalLag = within(
   "replicaLagP50",
   { atLeast: 1, atMost: 3 },
-  "Half of all writes reach the last replica within 1 to 3 ms of their commit.",
+  "The median write reaches the slowest replica 1 to 3 ms after its commit.",
   "claim R2: about 2 ms; 'a few ms' in AWS's own words",
 );
 
 export default scenario({
   name: "replica-lag",
   topic: "consistency",
-  question: "How far is the last replica behind the leader, on an ordinary day and on a bad one?",
+  question: "How large is replica lag under normal conditions and with a slow network link?",
   answer: ({ figure }) => [
-    `By ${figure("replicaLagP50", "an ordinary day")} in the median on an ordinary day, and by ${figure("replicaLagP50", "a slow link to one zone")} behind a slow link.`,
-    "The leader commits with the faster follower, and the other one hears of it when its link allows.",
+    `Median replica lag was ${figure("replicaLagP50", "an ordinary day")} under normal conditions and ${figure("replicaLagP50", "a slow link to one zone")} with a slow link to one zone.`,
+    "The leader commits as soon as the faster follower responds, and the other follower catches up as fast as its link allows.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3; developer guide: consistent everywhere within a second or less",
@@ -57,13 +58,13 @@ export default scenario({
       name: "an ordinary day",
       system: dynamodb({ firstLeader: "a" }),
       expect: [
-        holds(ordinary),
+        holds(normalLag),
         holds(
           within(
             "replicaLagMax",
             { atMost: 20 },
-            "No write takes longer than 20 ms to the last replica.",
-            "links have no tail beyond 2 ms on an ordinary day",
+            "No write takes longer than 20 ms to reach the slowest replica.",
+            "link latency stays below 2 ms under normal conditions",
           ),
         ),
         holds(replicasConverge),
@@ -73,7 +74,7 @@ export default scenario({
     {
       name: "a slow link to one zone",
       system: dynamodb({ firstLeader: "a" }),
-      // News and records for zone c travel 30 to 60 ms longer.
+      // Log records and commit notifications for zone c take 30 to 60 ms longer.
       faults: [
         slowLink({
           delay: ms(30),
@@ -84,13 +85,13 @@ export default scenario({
         }),
       ],
       expect: [
-        breaks(ordinary, "the last replica is behind the slow link"),
+        breaks(normalLag, "one replica is connected through the slow link"),
         holds(
           within(
             "commitLatencyP50",
             { atMost: 1.2 },
-            "Writes do not wait for it: the other two are a quorum.",
-            "0.95 ms: the larger of the leader's disk and the near follower's answer",
+            "Writes do not wait for the slow replica, because the other two form a quorum.",
+            "0.95 ms: the slower of the leader's disk write and the faster follower's response",
           ),
         ),
         holds(replicasConverge),

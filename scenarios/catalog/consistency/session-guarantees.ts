@@ -26,8 +26,8 @@ const system = fleet({
 });
 
 /**
- * On an ordinary day a follower learns of a commit about when the writer does, so that hardly a read
- * is early enough to see less. Records for zone c are late here.
+ * Normally a follower learns of a commit at about the same time as the writer, so almost no read is
+ * stale. This fault delays the records for zone c.
  */
 const slowToOneZone = slowLink({
   delay: ms(20),
@@ -40,10 +40,10 @@ const slowToOneZone = slowLink({
 export default scenario({
   name: "session-guarantees",
   topic: "consistency",
-  question: "Can what a client reads be older than what it wrote or read before?",
+  question: "Does DynamoDB guarantee read-your-writes and monotonic reads?",
   answer: ({ figure }) => [
-    `Strong reads never; where a replica is behind, ${figure("eventualBackInTime", "a slow link to one zone")} of eventual reads are, and by an index ${figure("indexUnlikeOwnWrites")} lack the reader's own write.`,
-    "Each eventual read may go to another replica, and an index follows later still.",
+    `Only for strong reads. With a lagging replica, ${figure("eventualBackInTime", "a slow link to one zone")} of eventual reads went back in time. Even without faults, ${figure("indexUnlikeOwnWrites")} of GSI reads missed the client's own write.`,
+    "Each eventual read may go to a different replica, and a GSI lags even further behind.",
   ],
   source,
   claims: ["U4"],
@@ -62,7 +62,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
     ...region,
   },
-  // Everybody asks as fast as they are answered, and all about the same few items.
+  // Clients send a new request shortly after each response, all for the same few items.
   workload: closedLoop({
     perClient: 6,
     think: constant(ms(8)),
@@ -92,7 +92,7 @@ export default scenario({
         holds(neverBackInTime("strong")),
         holds(causalReads("strong")),
         holds(writesInOrder),
-        breaks(neverBackInTime("index"), "an index is 10 ms behind and more"),
+        breaks(neverBackInTime("index"), "the GSI lags by 10 ms or more"),
       ],
     },
     {
@@ -103,9 +103,12 @@ export default scenario({
         holds(neverBackInTime("strong")),
         holds(causalReads("strong")),
         holds(writesInOrder),
-        breaks(neverBackInTime("eventual"), "one replica in three is 20 ms behind"),
-        breaks(causalReads("eventual"), "nor has that replica what others' writes stand on"),
-        breaks(neverBackInTime("index"), "an index is behind as before"),
+        breaks(neverBackInTime("eventual"), "one of three replicas lags by 20 ms"),
+        breaks(
+          causalReads("eventual"),
+          "the lagging replica also lacks writes that other clients' writes depend on",
+        ),
+        breaks(neverBackInTime("index"), "the GSI still lags behind the table"),
       ],
     },
   ],

@@ -10,28 +10,28 @@ import { dynamo } from "../../systems/dynamo.ts";
 
 const clients = 12;
 
-const load = (
+const createWorkload = (
   mix: { readonly addToSet: number } | { readonly get: number; readonly put: number },
 ) => closedLoop({ mix, keys: uniformKeys({ keys: 10 }), think: constant(ms(5)) });
 
 const fewSiblings = within(
   "mostSiblings",
   { atMost: 7 },
-  "A read finds a handful of versions at most.",
-  "who reads and merges before it writes leaves one version",
+  "A read returns only a few sibling versions.",
+  "a client that reads and merges before writing leaves a single version",
 );
 
 /**
- * Nothing fails; it is enough that clients are busy. Each machine has one count in a vector clock. So of two
- * writes by one coordinator that have not seen each other the later seems to descend from the earlier.
+ * There are no faults, only busy clients. A vector clock has one counter per machine, so when one
+ * coordinator handles two concurrent writes, the later one appears to descend from the earlier one.
  */
 export default scenario({
   name: "siblings-without-a-failure",
   topic: "consistency",
-  question: "Many clients change the same carts in Dynamo and nothing fails: is anything lost?",
+  question: "Can Dynamo lose concurrent updates to a shopping cart even when nothing fails?",
   answer: ({ figure }) => [
-    `Yes, ${figure("lostAdditions")} of what was added; if writes are told apart, ${figure("lostAdditions", "writes told apart")}.`,
-    "Of two writes by way of one machine the later one looks as if it had seen the other.",
+    `Yes. With one vector clock counter per node, it lost ${figure("lostAdditions")} of the additions. With a unique version for each write, it lost ${figure("lostAdditions", "writes told apart")}.`,
+    "When two concurrent writes go through the same node, the later one appears to supersede the earlier one.",
   ],
   source: "DeCandia et al., SOSP 2007, §4.4 and §6.3; basho/riak_kv #746; Preguiça et al., 2010",
   claims: ["D2"],
@@ -41,7 +41,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: clients / 3 })),
     ...region,
   },
-  workload: load({ addToSet: 1 }),
+  workload: createWorkload({ addToSet: 1 }),
   faults: [],
   duration: seconds(0.3),
   settle: seconds(5),
@@ -54,7 +54,7 @@ export default scenario({
       expect: [
         breaks(
           addedThingsStayIn,
-          "two carts by way of one coordinator: the later replaces the other",
+          "when two updates go through the same coordinator, the later one overwrites the earlier one",
         ),
         reached("siblings-read"),
       ],
@@ -67,11 +67,11 @@ export default scenario({
     {
       name: "writes told apart, clients that seldom read",
       system: dynamo({ tellsWritesApart: true, clockLimit: 50 }),
-      workload: load({ get: 0.1, put: 0.9 }),
+      workload: createWorkload({ get: 0.1, put: 0.9 }),
       expect: [
         breaks(
           fewSiblings,
-          "each client replaces what it has seen itself, and that is its own version",
+          "each client supersedes only the version it has seen, which is its own",
         ),
       ],
     },

@@ -13,25 +13,29 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Of the clients a third is in zone a, for six of ten seconds: a fifth of all writes. */
-const refusing = within(
+/**
+ * A third of the clients are in zone a, which is isolated for six of ten seconds. That affects a
+ * fifth of all writes.
+ */
+const minorityRejectsWrites = within(
   "writesServed",
   { atMost: 0.9 },
-  "Whoever is cut off from two of a key's three copies cannot write it.",
-  "quorums that overlap: one side of a cut has none",
+  "A client that cannot reach two of a key's three replicas cannot write that key.",
+  "quorums overlap, so one side of a network partition has no quorum",
 );
 
 /**
- * Zone a is cut off with two of six machines. They are enough for W = 2: whoever is missing, others
- * stand in for them. So both sides go on, and R + W > N says nothing about what a read finds.
+ * Zone a is isolated with two of the six machines. That is enough for W = 2, because fallback nodes
+ * substitute for unreachable replicas. Both sides keep serving, so R + W > N does not guarantee
+ * fresh reads.
  */
 export default scenario({
   name: "sloppy-quorum-is-no-quorum",
   topic: "consistency",
-  question: "Dynamo with R + W > N in a network cut: who may write, and can reads still be stale?",
+  question: "Can a sloppy quorum with R + W > N return stale reads during a network partition?",
   answer: ({ figure }) => [
-    `Both sides may, and ${figure("staleReads", "sloppy quorum")} of reads are stale; with a strict quorum none is, and ${figure("writesServed", "strict quorum")} of writes are served.`,
-    "Other machines stand in for those behind the cut, so that two quorums may have none in common.",
+    `Yes. Both sides accepted writes, and ${figure("staleReads", "sloppy quorum")} of reads were stale. With a strict quorum, no read was stale, but only ${figure("writesServed", "strict quorum")} of writes succeeded.`,
+    "Fallback nodes substitute for unreachable replicas, so two quorums may have no node in common.",
   ],
   source: "DeCandia et al., SOSP 2007, §4.6; DynamoDB's paper (ATC '22), §3",
   claims: ["D1", "F4"],
@@ -66,11 +70,14 @@ export default scenario({
           within(
             "writesServed",
             { atLeast: 0.95 },
-            "Both sides write on, but for what is on its way when the network is cut.",
-            "W = 2 machines are left on each side",
+            "Both sides keep accepting writes, except those in flight when the network partition starts.",
+            "each side still has at least W = 2 machines",
           ),
         ),
-        breaks(noStaleReads, "each side reads from machines that stand in for those on the other"),
+        breaks(
+          noStaleReads,
+          "each side reads from fallback nodes that lack the other side's writes",
+        ),
         reached("hint-kept", 100),
       ],
     },
@@ -85,10 +92,10 @@ export default scenario({
             "staleReads",
             { atMost: 0 },
             "No read misses a write that was acknowledged before it began.",
-            "R + W > N: of the machines that a read hears, one has the write",
+            "R + W > N, so at least one replica in a read quorum has the write",
           ),
         ),
-        holds(refusing),
+        holds(minorityRejectsWrites),
       ],
     },
     {

@@ -10,8 +10,10 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "PostgreSQL manual, hot standby, handling query conflicts";
 
-/** Reports of 2 s; a standby waits 1 s for them, in place of 30 s. */
-const system = (changes: Options) =>
+/**
+ * Each report takes 2 s, and a standby delays replay for at most 1 s instead of the default 30 s.
+ */
+const createSystem = (changes: Options) =>
   relational({
     standbyReads: true,
     scanTakes: seconds(2),
@@ -19,19 +21,21 @@ const system = (changes: Options) =>
     ...changes,
   });
 
-const canceled = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("scansCanceled", bounds, why, source));
+const expectCanceled = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  why: string,
+) => holds(within("scansCanceled", bounds, why, source));
 
-const impatient = "the standby waits for 1 s";
+const shortDelayCase = "the standby waits for 1 s";
 
 export default scenario({
   name: "standby-query-conflicts",
   topic: "consistency",
   question:
-    "A report runs on a standby while the primary changes the same rows: why is it canceled, and what does it cost to let it end?",
+    "Why does a PostgreSQL standby cancel long queries, and what does it cost to let them finish?",
   answer: ({ figure, counted }) => [
-    `To keep up with the primary the standby cancels ${counted("scansCanceled", "report")}; if it lets them end, ${figure("staleShare", "the standby waits for 30 s")} of its reads are stale.`,
-    "It cannot take out old rows while a report reads them.",
+    `The standby canceled ${counted("scansCanceled", "report")} to keep up with the primary. When it let them finish, ${figure("staleShare", "the standby waits for 30 s")} of its reads were stale.`,
+    "The standby cannot replay the removal of old row versions while a query is still reading them.",
   ],
   source,
   claims: [],
@@ -51,7 +55,7 @@ export default scenario({
     reads: "eventual",
     keys: uniformKeys({ keys: 20 }),
   }),
-  // One report after the other, all on the standby of zone b.
+  // Reports run one after another, all on the standby in zone b.
   tenants: [
     {
       name: "reports",
@@ -72,24 +76,27 @@ export default scenario({
 
   cases: [
     {
-      name: impatient,
-      system: system({}),
+      name: shortDelayCase,
+      system: createSystem({}),
       expect: [
-        canceled({ atLeast: 1 }, "A commit removes old rows that the report has yet to read."),
+        expectCanceled(
+          { atLeast: 1 },
+          "A commit removes old row versions that the report still needs.",
+        ),
         reached("long-scan", 3),
       ],
     },
     {
       name: "the standby waits for 30 s",
-      system: system({ maxStandbyDelay: seconds(30) }),
+      system: createSystem({ maxStandbyDelay: seconds(30) }),
       expect: [
-        canceled({ atMost: 0 }, "Every report ends."),
+        expectCanceled({ atMost: 0 }, "Every report finishes."),
         holds(
           timesThatOf(
-            impatient,
+            shortDelayCase,
             "stalenessP50",
             { atLeast: 1.2 },
-            "Meanwhile the standby shows all of its readers what was.",
+            "While replay is paused, all readers of the standby see stale data.",
             source,
           ),
         ),
@@ -97,15 +104,18 @@ export default scenario({
     },
     {
       name: "hot_standby_feedback",
-      system: system({ standbyFeedback: true }),
+      system: createSystem({ standbyFeedback: true }),
       expect: [
-        canceled({ atMost: 0 }, "The primary keeps old rows until the report has ended."),
+        expectCanceled(
+          { atMost: 0 },
+          "The primary keeps old row versions until the report finishes.",
+        ),
         holds(
           timesThatOf(
-            impatient,
+            shortDelayCase,
             "staleShare",
             { atMost: 0.2 },
-            "Nothing has to be put off.",
+            "The standby does not have to delay replay.",
             source,
           ),
         ),

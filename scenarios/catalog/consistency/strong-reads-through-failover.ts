@@ -10,14 +10,17 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** One zone after the other is cut off for 4 s, with its clients, and so is whoever leads. */
-const cuts = ["a", "b", "c", "a", "b", "c"].map((zone, index) => {
+/** Each zone in turn is isolated with its clients for 4 s, so the leader is isolated repeatedly. */
+const networkPartitions = ["a", "b", "c", "a", "b", "c"].map((zone, index) => {
   const others = ["a", "b", "c"].filter((other) => other !== zone);
   const from = seconds(2 + 6 * index);
   return cut({ groups: [[zone], others], from, until: seconds(6 + 6 * index) });
 });
 
-/** 1 % of a lease of 2 s is 20 ms; two clocks 2 % apart make 40 ms; leaders stop 50 ms early. */
+/**
+ * 1% of a 2 s lease is 20 ms, so two clocks that are 2% apart differ by 40 ms. Leaders stop serving
+ * 50 ms early.
+ */
 const drifts = [
   { machine: "storage-a", partsPerMillion: -10_000 },
   { machine: "storage-b", partsPerMillion: 10_000 },
@@ -27,10 +30,10 @@ const drifts = [
 export default scenario({
   name: "strong-reads-through-failover",
   topic: "consistency",
-  question: "Leaders change and clocks drift: is every strong read still linearizable?",
+  question: "Are strong reads still linearizable during failovers and clock drift?",
   answer: ({ figure }) => [
-    `Yes, all ${figure("strongReadOk")}; without a lease some would return old values.`,
-    "A leader answers only while its lease lasts, with room for clocks that drift.",
+    `Yes. All ${figure("strongReadOk")} strong reads were linearizable. Without a lease, some returned stale values.`,
+    "A leader serves reads only while it holds its lease, with a safety margin for clock drift.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3 (only the leader serves consistent reads), §6.2; Herlihy and Wing 1990",
@@ -51,7 +54,7 @@ export default scenario({
     reads: "strong",
     keys: zipf({ keys: 10, exponent: 0.8 }),
   }),
-  faults: [...cuts, ...drifts],
+  faults: [...networkPartitions, ...drifts],
   duration: seconds(38),
   seeds: { first: 1, count: 200 },
 
@@ -62,7 +65,7 @@ export default scenario({
       expect: [
         holds(linearizable),
         holds(noStaleReads),
-        // The first cut takes the leader, and one of the next two takes its successor.
+        // The first partition isolates the leader, and one of the next two isolates its successor.
         reached("election-won", 3),
       ],
     },
@@ -70,8 +73,11 @@ export default scenario({
       name: "without a lease",
       system: dynamodb({ firstLeader: "a", bugs: ["read-without-lease"] }),
       expect: [
-        breaks(linearizable, "a leader that was deposed in a cut answers from before it"),
-        breaks(noStaleReads, "it misses what its successor has acknowledged"),
+        breaks(
+          linearizable,
+          "a leader that was deposed during a network partition returns old values",
+        ),
+        breaks(noStaleReads, "the deposed leader lacks writes that its successor acknowledged"),
       ],
     },
   ],

@@ -8,8 +8,8 @@ import type { Condition } from "../../../sim/parts/condition.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 
-/** Of each row one client writes 1 for Zoe, and another one 2 for Ann. */
-const requests = (condition: Condition | undefined) =>
+/** For each row, one client writes (1, Zoe) and another writes (2, Ann). */
+const createRequests = (condition: Condition | undefined) =>
   Array.from({ length: 20 }, (_, index): readonly WrittenRequest[] => {
     const at = seconds(1) + ms(50) * index;
     const write = { kind: "put", key: `row-${index + 1}`, bytes: 100, condition } as const;
@@ -19,26 +19,25 @@ const requests = (condition: Condition | undefined) =>
     ];
   }).flat();
 
-/** The larger value wins in each column by itself: what is left is 2 for Zoe. */
+/** The larger value wins separately in each column, so the result is (2, Zoe). */
 export default scenario({
   name: "two-writes-at-one-instant",
   topic: "consistency",
-  question:
-    "Two clients write the same row of Cassandra in the same microsecond: whose row is it afterwards?",
+  question: "What happens when two clients write the same Cassandra row with the same timestamp?",
   answer: ({ figure }) => [
-    `It may be nobody's, with a column from each of them; of ${figure("acknowledged", "lightweight transactions")} lightweight transactions each row is one client's.`,
-    "At equal stamps Cassandra decides column by column, and the larger value stays.",
+    `The row can end up with one column from each write. With lightweight transactions, each of the ${figure("acknowledged", "lightweight transactions")} rows came from a single client.`,
+    "Cassandra breaks a timestamp tie separately for each column by keeping the larger value.",
   ],
   source: "Cassandra's source, Cells.java: of two equal timestamps the larger value wins",
   claims: [],
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: name === "c" ? 0 : 1 })),
-    // Both are as far from their drivers, which stamp what they write.
+    // Both clients have the same latency to their drivers, which assign the timestamps.
     withinZone: constant(ms(0.2)),
     acrossZones: constant(ms(0.5)),
   },
-  workload: writtenWorkload(requests(undefined)),
+  workload: writtenWorkload(createRequests(undefined)),
   faults: [],
   duration: seconds(4),
   seeds: { first: 1, count: 50 },
@@ -48,14 +47,14 @@ export default scenario({
       name: "plain writes",
       system: cassandra({ clockError: ms(0) }),
       expect: [
-        breaks(cassandraRowsAreAsWritten, "each column is decided by itself"),
+        breaks(cassandraRowsAreAsWritten, "the tie is broken separately for each column"),
         holds(cassandraReplicasConverge),
       ],
     },
     {
       name: "lightweight transactions",
       system: cassandra({ clockError: ms(0) }),
-      workload: writtenWorkload(requests({ kind: "absent" })),
+      workload: writtenWorkload(createRequests({ kind: "absent" })),
       expect: [holds(cassandraRowsAreAsWritten), reached("paxos-agreed", 20)],
     },
   ],

@@ -6,8 +6,10 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 
-/** One client changes twenty carts in turn, and reads each before: nothing is ever written side by side. */
-const alone = writtenWorkload(
+/**
+ * One client updates 20 carts in turn and reads each one first, so there are no concurrent writes.
+ */
+const singleClientWorkload = writtenWorkload(
   Array.from({ length: 300 }, (_, index): WrittenRequest => {
     const call = { kind: "put", condition: undefined, change: { kind: "add" } } as const;
     const key = `cart-${1 + (index % 20)}`;
@@ -18,23 +20,23 @@ const alone = writtenWorkload(
 const oneVersion = within(
   "siblingReads",
   { atMost: 0 },
-  "Who writes alone, and has read before, never finds two versions.",
+  "A single client that reads before each write never sees conflicting versions.",
   "DeCandia et al., SOSP 2007, §4.4",
 );
 
 /**
- * The three machines that keep a cart coordinate its writes in turn, and each has an entry in its clock. A
- * clock that is full forgets its oldest entry, and with it that the new version descends from the one before.
- * Dynamo's limit of ten is reached when many machines stand in for others; here it is set lower.
+ * A cart's three replicas take turns coordinating its writes, and each has an entry in the vector
+ * clock. A full clock drops its oldest entry, which loses the fact that the new version descends
+ * from the previous one. Dynamo reaches its limit of ten entries when many fallback nodes are
+ * involved. This scenario lowers the limit.
  */
 export default scenario({
   name: "vector-clock-truncation",
   topic: "consistency",
-  question:
-    "Dynamo's vector clocks lose old entries: does a careful client see conflicts it never made?",
+  question: "Does vector clock truncation in Dynamo cause false conflicts?",
   answer: ({ figure, counted }) => [
-    `Yes: with clocks cut to two entries ${counted("siblingReads", "read")} find several versions, and with enough entries ${figure("siblingReads", "up to nine entries")}.`,
-    "A clock that forgets its oldest entry no longer shows that the new version follows the old one.",
+    `Yes. With vector clocks truncated to two entries, ${counted("siblingReads", "read")} returned conflicting versions. With enough entries, ${figure("siblingReads", "up to nine entries")} did.`,
+    "A vector clock that drops its oldest entry no longer shows that the new version descends from the old one.",
   ],
   source: "DeCandia et al., SOSP 2007, §4.4 (clock truncation); basho/riak_core #613",
   claims: ["D2"],
@@ -48,7 +50,7 @@ export default scenario({
     ],
     ...region,
   },
-  workload: alone,
+  workload: singleClientWorkload,
   faults: [],
   duration: seconds(13),
   seeds: { first: 1, count: 200 },
@@ -57,7 +59,12 @@ export default scenario({
     {
       name: "two entries",
       system: dynamo({ clockLimit: 3 }),
-      expect: [breaks(oneVersion, "the new version has forgotten the old one")],
+      expect: [
+        breaks(
+          oneVersion,
+          "the truncated vector clock no longer descends from the previous version",
+        ),
+      ],
     },
     {
       name: "up to nine entries",

@@ -10,11 +10,14 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 
 const source = "developer guide, read and write operations; prices of us-east-1, 2026";
 
-/** On both sides of the steps of 1 KB and 4 KB. */
+/** Item sizes on both sides of the 1 KB and 4 KB rounding boundaries. */
 const sizes = [1, 1_023, 1_024, 1_025, 2_048, 4_095, 4_096, 4_097, 8_192, 8_193];
 
-/** In each of the seconds given so many rounds: every size written, then every size read. */
-function rounds(times: number, inSeconds: readonly number[]) {
+/**
+ * Runs `times` rounds in each of the given seconds. A round writes and then reads an item of every
+ * size.
+ */
+function createRounds(times: number, inSeconds: readonly number[]) {
   const lines = ["time_us,op,key,bytes"];
   for (const second of inSeconds) {
     for (const [start, op] of [
@@ -33,42 +36,51 @@ function rounds(times: number, inSeconds: readonly number[]) {
 
 const tenSeconds = Array.from({ length: 10 }, (_, second) => second);
 
-/** 1 + 1 + 1 + 2 + 2 + 4 + 4 + 5 + 8 + 9 write units a round, and 1 x 7 + 2 + 2 + 3 read units. */
+/**
+ * A round costs 1 + 1 + 1 + 2 + 2 + 4 + 4 + 5 + 8 + 9 write units and 1 x 7 + 2 + 2 + 3 read units.
+ */
 const [writeUnits, readUnits] = [37, 14];
-/** Millionths of a dollar for ten rounds: 10 x (37 x 0.625 + 14 x 0.125) = 248.75. */
+/** The cost of ten rounds in millionths of a dollar: 10 x (37 x 0.625 + 14 x 0.125) = 248.75. */
 const tenRounds = 10 * (writeUnits * 0.625 + readUnits * 0.125);
 
-const costs = (times: number) =>
+const costsExactly = (times: number) =>
   within(
     "onDemandCost",
     { atLeast: times * tenRounds, atMost: times * tenRounds },
-    "The bill is what the sizes say, to the nanodollar.",
+    "The bill matches the cost computed from item sizes, to the nanodollar.",
     source,
   );
-const timesAsMuch = (times: number) =>
+const scalesLinearly = (times: number) =>
   timesThatOf(
     "1x",
     "onDemandCost",
     { atLeast: times, atMost: times },
-    "So many times the traffic costs exactly so many times as much.",
+    "The cost is exactly proportional to the traffic.",
     source,
   );
-/** 0.00065 $ an hour for what costs 3,600 x 0.000000625 $: 28.9 % of it, if all is used. */
-const cheaperAhead = within(
+/**
+ * One WCU costs $0.00065 per hour. The same writes cost 3,600 x $0.000000625 on demand, so fully
+ * used capacity costs 28.9% as much.
+ */
+const provisionedIsCheaper = within(
   "provisionedToOnDemand",
   { atLeast: 0.288, atMost: 0.29 },
-  "Capacity that is all used costs 28.9 % of the same units on demand.",
+  "Fully used provisioned capacity costs 28.9% of the on-demand price.",
   source,
 );
 
-/** Recorded requests, so that twice the traffic is exactly twice. One group: a unit is a unit. */
+/**
+ * Uses recorded requests so that traffic scales exactly, and a single replication group so that no
+ * other units are charged.
+ */
 export default scenario({
   name: "billing",
   topic: "cost",
-  question: "Can the bill be told beforehand, and when is capacity bought ahead the cheaper one?",
+  question:
+    "Can I predict my DynamoDB bill, and when is provisioned capacity cheaper than on-demand?",
   answer: ({ figure }) => [
-    `It can, by the sizes of items; capacity bought ahead costs ${figure("provisionedToOnDemand")} times the price on demand if all of it is used, and ${figure("provisionedToOnDemand", "1x, in two bursts")} times if the load comes in bursts.`,
-    "What is bought is paid for in every second, used or not.",
+    `Yes, the bill follows from item sizes. Provisioned capacity cost ${figure("provisionedToOnDemand")} times the on-demand price when fully used, and ${figure("provisionedToOnDemand", "1x, in two bursts")} times that price with bursty traffic.`,
+    "Provisioned capacity is billed whether or not it is used.",
   ],
   source,
   claims: ["H7"],
@@ -80,7 +92,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
     ...region,
   },
-  workload: rounds(1, tenSeconds),
+  workload: createRounds(1, tenSeconds),
   faults: [],
   duration: seconds(11),
   settle: seconds(2),
@@ -90,48 +102,53 @@ export default scenario({
     {
       name: "1x",
       system: dynamodb(),
-      expect: [holds(allServed), holds(unitsAgree), holds(costs(1)), holds(cheaperAhead)],
+      expect: [
+        holds(allServed),
+        holds(unitsAgree),
+        holds(costsExactly(1)),
+        holds(provisionedIsCheaper),
+      ],
     },
     {
       name: "2x",
       system: dynamodb(),
-      workload: rounds(2, tenSeconds),
+      workload: createRounds(2, tenSeconds),
       expect: [
         holds(allServed),
         holds(unitsAgree),
-        holds(costs(2)),
-        holds(timesAsMuch(2)),
-        holds(cheaperAhead),
+        holds(costsExactly(2)),
+        holds(scalesLinearly(2)),
+        holds(provisionedIsCheaper),
       ],
     },
     {
       name: "4x",
       system: dynamodb(),
-      workload: rounds(4, tenSeconds),
+      workload: createRounds(4, tenSeconds),
       expect: [
         holds(allServed),
         holds(unitsAgree),
-        holds(costs(4)),
-        holds(timesAsMuch(4)),
-        holds(cheaperAhead),
+        holds(costsExactly(4)),
+        holds(scalesLinearly(4)),
+        holds(provisionedIsCheaper),
       ],
     },
     {
-      // The ten rounds of "1x" in two of eleven seconds: 18 % of what was bought is used, and
-      // 0.289 / 0.18 = 1.6 times the price on demand is paid for it.
+      // The ten rounds of "1x" run in two of eleven seconds. That uses 18% of the provisioned
+      // capacity, which then costs 0.289 / 0.18 = 1.6 times the on-demand price.
       name: "1x, in two bursts",
       system: dynamodb(),
-      workload: rounds(5, [0, 10]),
+      workload: createRounds(5, [0, 10]),
       expect: [
         holds(allServed),
         holds(unitsAgree),
-        holds(costs(1)),
-        breaks(cheaperAhead, "capacity for the busiest second is paid for in the others, too"),
+        holds(costsExactly(1)),
+        breaks(provisionedIsCheaper, "capacity provisioned for the peak is also billed while idle"),
         holds(
           within(
             "provisionedToOnDemand",
             { atLeast: 1.58, atMost: 1.6 },
-            "Below 28.9 % of use, on demand is the cheaper one.",
+            "On-demand is cheaper below 28.9% utilization.",
             source,
           ),
         ),

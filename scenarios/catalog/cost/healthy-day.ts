@@ -10,14 +10,14 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** The measure of everything else: nothing goes wrong, so nothing may be refused. */
+/** The baseline for all other scenarios. There are no faults, so every request must succeed. */
 export default scenario({
   name: "healthy-day",
   topic: "cost",
-  question: "Nothing goes wrong: how long do reads and writes take, and is everything answered?",
+  question: "What is the latency of reads and writes when nothing fails?",
   answer: ({ figure }) => [
-    `A read takes ${figure("strongReadLatencyP50")} and a write ${figure("writeLatencyP50")} in the median, and everything is answered.`,
-    "A write waits for the leader and one of two followers, a strong read for the leader alone.",
+    `Median latency was ${figure("strongReadLatencyP50")} for a strong read and ${figure("writeLatencyP50")} for a write. Every request succeeded.`,
+    "A write waits for the leader and one of two followers. A strong read waits only for the leader.",
   ],
   source: "DynamoDB's paper (ATC '22), §3 (write path), §6.1 (two of three)",
   claims: [],
@@ -46,7 +46,7 @@ export default scenario({
       expect: [
         holds(allServed),
         holds(linearizable),
-        // 250 writes/s: a gap of 100 ms has a chance of e^-25 at each of them.
+        // At 250 writes per second, the probability of a 100 ms gap after any write is e^-25.
         holds(outageAtMost(ms(100))),
         holds(replicasConverge),
         reached("write-acknowledged", 4_000),

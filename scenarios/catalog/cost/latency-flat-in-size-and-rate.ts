@@ -14,19 +14,19 @@ const source = "ATC '22, §7, figures 5 and 6";
 const requests = 5_000;
 const duration = seconds(100);
 
-/** YCSB A is half updates, B a twentieth. */
+/** YCSB workload A is 50% updates, and workload B is 5% updates. */
 const writes = { A: 0.5, B: 0.05 } as const;
 
-interface Point {
+interface LoadPoint {
   readonly mix: keyof typeof writes;
   readonly partitions: number;
-  /** Of the table; a number, not as items. */
+  /** The nominal table size. No items are actually stored for it. */
   readonly gigabytes: number;
   readonly perSecond: number;
 }
 
-/** As long as so many requests take, then silence. */
-function load({ mix, perSecond }: Point, retries: boolean) {
+/** Sends traffic for as long as the fixed number of requests takes, and then stops. */
+function createWorkload({ mix, perSecond }: LoadPoint, retries: boolean) {
   const until = Math.round((requests * 1_000_000) / perSecond) as Duration;
   const rates = until < duration ? { rates: [{ from: until, perSecond: 0 }] } : {};
   return openLoop({
@@ -39,7 +39,7 @@ function load({ mix, perSecond }: Point, retries: boolean) {
   });
 }
 
-const table = ({ partitions, gigabytes }: Point, settings: Partial<FleetOptions> = {}) =>
+const createSystem = ({ partitions, gigabytes }: LoadPoint, settings: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [
       {
@@ -52,66 +52,74 @@ const table = ({ partitions, gigabytes }: Point, settings: Partial<FleetOptions>
     ...settings,
   });
 
-const flat = (what: "write" | "strongRead", quantile: "P50" | "P99", atMost: number) =>
+const expectFlatLatency = (
+  requestKind: "write" | "strongRead",
+  quantile: "P50" | "P99",
+  atMost: number,
+) =>
   holds(
     alike(
-      `${what}Latency${quantile}`,
+      `${requestKind}Latency${quantile}`,
       atMost,
-      "The slowest case takes hardly longer than the fastest one.",
+      "Latency is nearly the same in the slowest and the fastest case.",
       source,
     ),
   );
 
 /**
- * Of 2,500 reads the p99 is the 25th from the top: off by some 3 %, one standard error, so that two
- * points differ by 1.15 on one seed in a thousand. Reads of two mixes are not the same ones.
+ * The p99 of 2,500 reads is the 25th slowest and has a standard error of about 3%, so two cases
+ * differ by a factor of 1.15 on one seed in a thousand. The two mixes issue different reads, so
+ * their bound is wider.
  */
-const flatAcrossMixes = [flat("strongRead", "P50", 1.05), flat("strongRead", "P99", 1.25)];
+const flatAcrossMixes = [
+  expectFlatLatency("strongRead", "P50", 1.05),
+  expectFlatLatency("strongRead", "P99", 1.25),
+];
 const served = [holds(allServed)];
 const flatPoints = [
-  flat("strongRead", "P50", 1.05),
-  flat("strongRead", "P99", 1.15),
-  flat("write", "P50", 1.05),
-  flat("write", "P99", 1.15),
+  expectFlatLatency("strongRead", "P50", 1.05),
+  expectFlatLatency("strongRead", "P99", 1.15),
+  expectFlatLatency("write", "P50", 1.05),
+  expectFlatLatency("write", "P99", 1.15),
 ];
-const both = [...served, ...flatPoints];
+const servedAndFlat = [...served, ...flatPoints];
 const writesTakeLonger = holds(
   above(
     "writeLatencyP50",
     "strongReadLatencyP50",
-    "A write, which waits for a second zone, takes longer than a read.",
+    "A write takes longer than a read because it waits for a second zone.",
     source,
   ),
 );
 
-const nameOf = ({ mix, gigabytes, perSecond }: Point): string =>
+const formatCaseName = ({ mix, gigabytes, perSecond }: LoadPoint): string =>
   `${mix}, ${gigabytes} GB, ${perSecond}/s`;
 
-const point = (at: Point, figures: Case["expect"]): Case => ({
-  name: nameOf(at),
-  system: table(at),
-  workload: load(at, true),
-  expect: [writesTakeLonger, ...figures],
+const createCase = (loadPoint: LoadPoint, expectations: Case["expect"]): Case => ({
+  name: formatCaseName(loadPoint),
+  system: createSystem(loadPoint),
+  workload: createWorkload(loadPoint, true),
+  expect: [writesTakeLonger, ...expectations],
 });
 
-const tooFew: Point = { mix: "A", partitions: 1, gigabytes: 1, perSecond: 500 };
+const singlePartition: LoadPoint = { mix: "A", partitions: 1, gigabytes: 1, perSecond: 500 };
 
 /**
- * Each point is about 5,000 requests, whatever the rate, and all of one seed and mix ask the same
- * keys in the same order. Nothing is left out at the beginning: routers know their routes and groups
- * have leaders, so the first request is like the last.
+ * Each case sends about 5,000 requests regardless of the rate. Cases with the same seed and mix
+ * request the same keys in the same order. No warm-up is excluded, because routers start with their
+ * routes and groups start with leaders.
  *
- * Processors: 4,000 requests a second take a router's 0.2 ms each, 0.8 of the 24 cores of three
- * routers, and of twelve storage nodes' 20 to 50 µs; so nobody waits for anybody. The disk reads a
- * page in as long a time whatever the table's size.
+ * There is no CPU queueing. At 4,000 requests per second and 0.2 ms each, the three routers use 0.8
+ * of their 24 cores, and the twelve storage nodes spend 20 to 50 µs per request. The time to read a
+ * page from disk does not depend on the table size.
  */
 export default scenario({
   name: "latency-flat-in-size-and-rate",
   topic: "cost",
-  question: "Does latency depend on how large a table is, or on how much is asked of it?",
+  question: "Does DynamoDB latency depend on table size or request rate?",
   answer: ({ figure }) => [
-    `No: a write takes ${figure("writeLatencyP50", "A, 1 GB, 50/s")} in the median at 1 GB and 50 requests a second, and ${figure("writeLatencyP50", "A, 800 GB, 4000/s")} at 800 GB and 4,000.`,
-    "A larger table has more partitions, and a request goes to one of them.",
+    `No. Median write latency was ${figure("writeLatencyP50", "A, 1 GB, 50/s")} at 1 GB and 50 requests per second, and ${figure("writeLatencyP50", "A, 800 GB, 4000/s")} at 800 GB and 4,000 requests per second.`,
+    "A larger table has more partitions, and each request goes to only one of them.",
   ],
   source,
   claims: ["H6"],
@@ -129,24 +137,25 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   cases: [
-    point({ mix: "A", partitions: 1, gigabytes: 1, perSecond: 50 }, served),
-    point({ mix: "A", partitions: 1, gigabytes: 1, perSecond: 500 }, both),
-    point({ mix: "A", partitions: 10, gigabytes: 80, perSecond: 1_000 }, both),
-    point({ mix: "A", partitions: 100, gigabytes: 800, perSecond: 50 }, both),
-    point({ mix: "A", partitions: 100, gigabytes: 800, perSecond: 4_000 }, both),
+    createCase({ mix: "A", partitions: 1, gigabytes: 1, perSecond: 50 }, served),
+    createCase({ mix: "A", partitions: 1, gigabytes: 1, perSecond: 500 }, servedAndFlat),
+    createCase({ mix: "A", partitions: 10, gigabytes: 80, perSecond: 1_000 }, servedAndFlat),
+    createCase({ mix: "A", partitions: 100, gigabytes: 800, perSecond: 50 }, servedAndFlat),
+    createCase({ mix: "A", partitions: 100, gigabytes: 800, perSecond: 4_000 }, servedAndFlat),
     {
-      // One partition, with a tenth of the published limits: of 2,500 writes in 10 s it takes the 100
-      // that its bucket begins with and 100 a second: 1,400 of 5,000 requests are refused.
+      // One partition with a tenth of the published limits. Of 2,500 writes in 10 s, it admits the
+      // 100 in its initial token bucket plus 100 per second, so 1,400 of 5,000 requests are
+      // throttled.
       name: "A, one partition of a tenth of the limits, 500/s",
-      system: table(tooFew, { partitionWriteLimit: 100, partitionReadLimit: 300 }),
-      workload: load(tooFew, false),
+      system: createSystem(singlePartition, { partitionWriteLimit: 100, partitionReadLimit: 300 }),
+      workload: createWorkload(singlePartition, false),
       expect: [
-        breaks(allServed, "the partition refuses what exceeds its limit"),
+        breaks(allServed, "the partition throttles traffic above its limit"),
         holds(
           within(
             "throttledShare",
             { atLeast: 0.25, atMost: 0.31 },
-            "The writes that exceed the limit are refused, and no reads.",
+            "Writes above the limit are throttled, and reads are not.",
             source,
           ),
         ),
@@ -154,9 +163,9 @@ export default scenario({
         ...flatPoints,
       ],
     },
-    // Other requests than A's, and 250 writes, too few for a p99 within 15 %: reads alone. A router
-    // that hardly ever writes has few tokens for it, so a write may be refused.
-    point({ mix: "B", partitions: 1, gigabytes: 1, perSecond: 50 }, flatAcrossMixes),
-    point({ mix: "B", partitions: 100, gigabytes: 800, perSecond: 4_000 }, flatAcrossMixes),
+    // Mix B has only 250 writes, too few to estimate a p99 within 15%, so only reads are compared.
+    // A router that rarely writes holds few write tokens, so a write may be throttled.
+    createCase({ mix: "B", partitions: 1, gigabytes: 1, perSecond: 50 }, flatAcrossMixes),
+    createCase({ mix: "B", partitions: 100, gigabytes: 800, perSecond: 4_000 }, flatAcrossMixes),
   ],
 });

@@ -16,7 +16,7 @@ const source = "ATC '22, §3 (write path), §6.6 (routes)";
 const oneHop = within(
   "secondHopShare",
   { atMost: 0 },
-  "No request is sent to a second replica: the first one is the leader of the key's partition.",
+  "No request needs a second replica, because the first one is the leader of the key's partition.",
   source,
 );
 const everyHit = within(
@@ -26,36 +26,44 @@ const everyHit = within(
   source,
 );
 /**
- * Client, load balancer, router, storage node, and the same way back: three messages there, three
- * back. What is under way when the load ends, a request or two of 1,800, is not counted in full.
+ * A request takes three messages (client, load balancer, router, storage node) and its response
+ * takes three more. One or two of the 1,800 requests are in flight when the workload ends and are
+ * only partly counted.
  */
 const sixMessages = within(
   "pathMessagesEach",
   { atLeast: 5.9, atMost: 6 },
-  "A request takes six messages between machines, one way and back over three hops.",
+  "A request takes six messages between machines: three hops each way.",
   source,
 );
-/** Two appends, two acknowledgements, and up to two notices of the commit if no append carries it. */
+/**
+ * Two appends, two acknowledgments, and up to two commit notifications if no append carries the
+ * commit.
+ */
 const replication = within(
   "replicationMessagesEach",
   { atLeast: 4, atMost: 6 },
-  "A write has its leader and two followers exchange four to six messages.",
+  "For each write, the leader and its two followers exchange four to six messages.",
   source,
 );
 
-const six = {
+const sixPartitions = {
   tables: [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 6 }],
   routersPerZone: 2,
 } as const;
 
-/** 300 requests a second for 6 s: 1,800, over six partitions, led from all three zones. */
+/**
+ * 300 requests per second for 6 s (1,800 in total) go to six partitions, with leaders in all three
+ * zones.
+ */
 export default scenario({
   name: "path-of-a-request",
   topic: "cost",
-  question: "How does a request find its leader, and what if the router's route is gone or old?",
+  question:
+    "How is a request routed to its partition leader, and what if the router's cached route is missing or stale?",
   answer: ({ figure }) => [
-    `Its router knows the way, and it takes ${figure("pathMessagesEach")} messages; if the leaders have changed, ${figure("pathMessagesEach", "leaders change")} on average.`,
-    "A router without a route asks the metadata service; one with an old route tries the replicas.",
+    `With a cached route, a request took ${figure("pathMessagesEach")} messages. With leader changes, it took ${figure("pathMessagesEach", "leaders change")} on average.`,
+    "A router without a route queries the metadata service. A router with a stale route tries the other replicas.",
   ],
   source: "DynamoDB's paper (ATC '22), §3, §6.6",
   claims: ["W1"],
@@ -83,7 +91,7 @@ export default scenario({
   cases: [
     {
       name: "routers know the way",
-      system: fleet(six),
+      system: fleet(sixPartitions),
       expect: [
         holds(allServed),
         holds(linearizable),
@@ -94,44 +102,48 @@ export default scenario({
       ],
     },
     {
-      // Six routers learn six routes each, one a look-up: at least 36 misses; the answer comes
-      // before the request goes on, so that the way itself is no longer.
+      // Six routers each look up six routes, so there are at least 36 misses. A request waits for
+      // the lookup before it is forwarded, so its own path is no longer.
       name: "routers begin cold",
-      system: fleet({ ...six, coldRouters: true }),
+      system: fleet({ ...sixPartitions, coldRouters: true }),
       expect: [
         holds(allServed),
         holds(linearizable),
         holds(oneHop),
         holds(sixMessages),
-        breaks(everyHit, "an empty cache asks the metadata service once for each partition"),
+        breaks(
+          everyHit,
+          "a router with an empty cache queries the metadata service once per partition",
+        ),
         reached("cache-miss", 36),
       ],
     },
     {
-      // All six at once, in the middle of the load: what they carried is lost and asked again. An
-      // answer to a look-up from before the restart spares a miss.
+      // All six routers restart at once during the workload, and their in-flight requests are lost
+      // and retried. A response to a lookup from before the restart can save a miss.
       name: "routers restart",
-      system: fleet(six),
+      system: fleet(sixPartitions),
       faults: ["a", "b", "c"].flatMap((zone) =>
         [1, 2].map((number) => restart({ machine: `router-${zone}-${number}`, from: seconds(3) })),
       ),
       expect: [
         holds(linearizable),
         holds(oneHop),
-        breaks(everyHit, "the cache is memory: a restart empties it"),
+        breaks(everyHit, "the cache is in memory, so a restart empties it"),
         reached("cache-miss", 30),
       ],
     },
     {
-      // Each of six nodes leads one of six partitions: a sixth of the routes are old, until routers hear.
+      // Each of six nodes leads one partition, so a sixth of the routes are stale until the routers
+      // learn of the new leader.
       name: "leaders change",
-      system: fleet(six),
+      system: fleet(sixPartitions),
       faults: [crash({ machine: "storage-a-1", from: seconds(1), until: seconds(8) })],
       expect: [
         holds(linearizable),
         breaks(
           oneHop,
-          "a router that has heard of no new leader asks the old one, then another member",
+          "a router with a stale route tries the old leader first and then another replica",
         ),
         reached("election-won"),
         reached("second-hop"),

@@ -15,31 +15,38 @@ import { cassandraAt } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 /**
- * A leader has its own disk, X (lognormal, 0.10 ms in the median, 0.8 at p99), and each follower two
- * ways and a disk, Y (0.40 and 0.8 each way): in the median 0.95 ms. One of three is then
- * min(X, Y, Y), two the middle one, three the largest: medians by numerical convolution are 0.10,
- * 0.845 and 1.075 ms. Sending and writing 900 bytes adds some 5 µs, and waiting for the disk as much.
+ * Let X be the leader's disk latency (lognormal, median 0.10 ms, p99 0.8 ms) and Y a follower's
+ * round trip plus disk write (median 0.40 ms and p99 0.8 ms each way, median 0.95 ms in total). A
+ * quorum of one waits for min(X, Y, Y), a quorum of two for the middle value, and a quorum of three
+ * for the maximum. Numerical convolution gives medians of 0.10, 0.845 and 1.075 ms. Sending and
+ * writing 900 bytes adds about 5 µs, and disk queueing adds as much again.
  */
-const median = (from: number, to: number) =>
+const medianCommitBetween = (from: number, to: number) =>
   within(
     "commitLatencyP50",
     { atLeast: from, atMost: to },
-    `From log to commit a write takes ${from} to ${to} ms in the median.`,
-    "order statistics of the disk's and the links' distributions",
+    `The median time from log append to commit is ${from} to ${to} ms.`,
+    "order statistics of the disk and network latency distributions",
   );
 
-/** A median against that of an undisturbed case. */
-const slower = (than: string, bounds: { atLeast?: number; atMost?: number }) =>
+/** Compares the median commit latency with that of a case without faults. */
+const commitLatencyRelativeTo = (
+  baselineCase: string,
+  bounds: { atLeast?: number; atMost?: number },
+) =>
   timesThatOf(
-    than,
+    baselineCase,
     "commitLatencyP50",
     bounds,
-    "What one slow disk of a follower does to the median of writes.",
-    "claim W4: the slowest of three is not waited for",
+    "One slow follower disk barely increases median commit latency.",
+    "claim W4: a write does not wait for the slowest of three replicas",
   );
 
-/** Cassandra's writes wait for no disk, so what is slow here is the way to a replica. */
-const farAway = slowLink({
+/**
+ * Cassandra writes do not wait for the disk, so this fault slows the network link to a replica
+ * instead.
+ */
+const distantReplica = slowLink({
   delay: ms(20),
   jitter: ms(1),
   between: [["storage-a-1"], ["storage-b-1", "storage-c-1"]],
@@ -47,38 +54,44 @@ const farAway = slowLink({
   until: seconds(8),
 });
 
-const asFastAs = (than: string) =>
+const asFastAs = (baselineCase: string) =>
   timesThatOf(
-    than,
+    baselineCase,
     "writeLatencyP50",
     { atMost: 1.25 },
-    "What one replica far away does to the median of writes.",
+    "One distant replica barely increases median write latency.",
     "claim W4; Cassandra's manual, consistency levels",
   );
 
-const slow = slowDisk({ machine: "storage-c", factor: 30, from: seconds(0), until: seconds(8) });
+const slowFollowerDisk = slowDisk({
+  machine: "storage-c",
+  factor: 30,
+  from: seconds(0),
+  until: seconds(8),
+});
 
-/** A zone that goes dark loses its links to the other storage nodes 0.3 s before its power. */
-const dark = { from: seconds(3), until: seconds(8) };
-const lostZone = [
+/** The failing zone loses its links to the other storage nodes 0.3 s before it loses power. */
+const outagePeriod = { from: seconds(3), until: seconds(8) };
+const leaderZoneOutage = [
   oneWayCut({
     senders: ["storage-a"],
     receivers: ["storage-b", "storage-c"],
     from: ms(2_700),
-    until: dark.from,
+    until: outagePeriod.from,
   }),
-  zoneOutage({ zone: "a", ...dark }),
+  zoneOutage({ zone: "a", ...outagePeriod }),
 ];
 
-const leading = { firstLeader: "a" };
+const leaderInZoneA = { firstLeader: "a" };
 
 export default scenario({
   name: "write-quorum",
   topic: "cost",
-  question: "Why two of three logs: what would waiting for one, or for all, gain and cost?",
+  question:
+    "Why does DynamoDB use a write quorum of two out of three replicas instead of one or all?",
   answer: ({ figure, counted }) => [
-    `To wait for one takes ${figure("writeLatencyP50", "one of three")} in place of ${figure("writeLatencyP50", "two of three")}, and loses ${counted("lost", "write", "one of three, the leader's zone lost")} with a zone; to wait for all takes ${figure("writeLatencyP50", "three of three")}, and ${figure("writeLatencyP50", "three of three, a slow disk")} if one disk is slow.`,
-    "Two of three outlive any one of them, and need not wait for the slowest.",
+    `A quorum of one cut write latency from ${figure("writeLatencyP50", "two of three")} to ${figure("writeLatencyP50", "one of three")}, but lost ${counted("lost", "write", "one of three, the leader's zone lost")} in a zone outage. A quorum of three took ${figure("writeLatencyP50", "three of three")}, or ${figure("writeLatencyP50", "three of three, a slow disk")} with one slow disk.`,
+    "A quorum of two survives the loss of any one replica and does not wait for the slowest.",
   ],
   source: "DynamoDB's paper (ATC '22), §3, §6.1 (write quorum of two of three)",
   claims: ["W4"],
@@ -104,68 +117,82 @@ export default scenario({
   cases: [
     {
       name: "two of three",
-      system: dynamodb(leading),
-      expect: [holds(median(0.8, 0.92)), reached("write-acknowledged", 900)],
+      system: dynamodb(leaderInZoneA),
+      expect: [holds(medianCommitBetween(0.8, 0.92)), reached("write-acknowledged", 900)],
     },
     {
       name: "one of three",
-      system: dynamodb({ ...leading, writeQuorum: 1 }),
-      expect: [holds(median(0.09, 0.13)), breaks(median(0.8, 0.92), "no follower is waited for")],
-      breaksInvariants: { "acknowledged-is-durable": "one disk is no majority" },
+      system: dynamodb({ ...leaderInZoneA, writeQuorum: 1 }),
+      expect: [
+        holds(medianCommitBetween(0.09, 0.13)),
+        breaks(medianCommitBetween(0.8, 0.92), "the write does not wait for any follower"),
+      ],
+      breaksInvariants: { "acknowledged-is-durable": "a write on one disk is not on a majority" },
     },
     {
       name: "three of three",
-      system: dynamodb({ ...leading, writeQuorum: 3 }),
-      expect: [holds(median(1.02, 1.16)), breaks(median(0.8, 0.92), "the slowest is waited for")],
-    },
-    {
-      // Left are X and one Y, and the larger of the two: 0.95 ms.
-      name: "two of three, a slow disk",
-      system: dynamodb(leading),
-      faults: [slow],
-      expect: [holds(slower("two of three", { atMost: 1.25 }))],
-    },
-    {
-      // The slow disk takes 3 ms in the median, and more as writes queue for it.
-      name: "three of three, a slow disk",
-      system: dynamodb({ ...leading, writeQuorum: 3 }),
-      faults: [slow],
+      system: dynamodb({ ...leaderInZoneA, writeQuorum: 3 }),
       expect: [
-        breaks(slower("three of three", { atMost: 1.25 }), "every write waits for the slow disk"),
+        holds(medianCommitBetween(1.02, 1.16)),
+        breaks(medianCommitBetween(0.8, 0.92), "the write waits for the slowest replica"),
+      ],
+    },
+    {
+      // The write waits for the slower of X and the remaining Y, which has a median of 0.95 ms.
+      name: "two of three, a slow disk",
+      system: dynamodb(leaderInZoneA),
+      faults: [slowFollowerDisk],
+      expect: [holds(commitLatencyRelativeTo("two of three", { atMost: 1.25 }))],
+    },
+    {
+      // The slow disk has a median latency of 3 ms, plus queueing.
+      name: "three of three, a slow disk",
+      system: dynamodb({ ...leaderInZoneA, writeQuorum: 3 }),
+      faults: [slowFollowerDisk],
+      expect: [
+        breaks(
+          commitLatencyRelativeTo("three of three", { atMost: 1.25 }),
+          "every write waits for the slow disk",
+        ),
       ],
     },
     {
       name: "two of three, the leader's zone lost",
-      system: dynamodb(leading),
-      faults: lostZone,
+      system: dynamodb(leaderInZoneA),
+      faults: leaderZoneOutage,
       expect: [holds(acknowledgedWritesSurvive), reached("election-won", 2)],
     },
     {
       name: "one of three, the leader's zone lost",
-      system: dynamodb({ ...leading, writeQuorum: 1 }),
-      faults: lostZone,
+      system: dynamodb({ ...leaderInZoneA, writeQuorum: 1 }),
+      faults: leaderZoneOutage,
       expect: [
-        breaks(acknowledgedWritesSurvive, "what the leader alone had was answered in that 0.3 s"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "only the leader had the writes that it acknowledged in the last 0.3 s",
+        ),
       ],
       breaksInvariants: {
-        "acknowledged-is-durable": "one disk is no majority",
-        "logs-agree": "its successor has other records where it had committed its own",
-        "leader-has-all-committed": "its successor never heard of what it had committed alone",
+        "acknowledged-is-durable": "a write on one disk is not on a majority",
+        "logs-agree":
+          "the new leader has different records at positions that the old leader committed",
+        "leader-has-all-committed":
+          "the new leader never received the writes that the old leader committed alone",
       },
     },
-    // Cassandra's callers choose, request by request, how many replicas they wait for.
+    // In Cassandra, each request specifies how many replicas to wait for.
     { name: "QUORUM", system: cassandraAt("QUORUM"), expect: [holds(allServed)] },
     {
       name: "QUORUM, a replica far away",
       system: cassandraAt("QUORUM"),
-      faults: [farAway],
+      faults: [distantReplica],
       expect: [holds(asFastAs("QUORUM"))],
     },
     {
       name: "ALL, a replica far away",
       system: cassandraAt("ALL"),
-      faults: [farAway],
-      expect: [breaks(asFastAs("QUORUM"), "every write waits for the slowest of three")],
+      faults: [distantReplica],
+      expect: [breaks(asFastAs("QUORUM"), "every write waits for the slowest of three replicas")],
     },
   ],
 });

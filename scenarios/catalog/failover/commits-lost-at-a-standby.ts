@@ -16,14 +16,14 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "PostgreSQL manual, synchronous replication; Patroni, replication modes";
 
-/** A sixth of Patroni's times, so that runs are short. */
-const system = (changes: Options) =>
+/** Uses a sixth of Patroni's default timeouts to keep runs short. */
+const createSystem = (changes: Options) =>
   relational({ lockLasts: seconds(5), renewEvery: seconds(1), ...changes });
 
 const asynchronous = { synchronousStandbys: 0 };
 
-/** The other servers hear nothing from the primary in its last 300 ms. */
-const dies = [
+/** The primary's messages to the other servers are lost for the last 300 ms before it crashes. */
+const primaryCrash = [
   packetLoss({
     share: 1,
     between: [["storage-a-1"], ["storage-b-1", "storage-c-1"]],
@@ -33,19 +33,21 @@ const dies = [
   crash({ machine: "storage-a-1", from: seconds(3), until: seconds(14) }),
 ];
 
-const cutOff = [cut({ groups: [["a"], ["b", "c"]], from: seconds(3), until: seconds(16) })];
+const isolatePrimary = [cut({ groups: [["a"], ["b", "c"]], from: seconds(3), until: seconds(16) })];
 
-const thrownAway = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("acknowledgedThrownAway", bounds, why, source));
+const expectLostCommits = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("acknowledgedThrownAway", bounds, statement, source));
 
 export default scenario({
   name: "commits-lost-at-a-standby",
   topic: "failover",
   question:
-    "A standby takes over from a relational primary: which acknowledged commits has it never seen?",
+    "Which acknowledged commits are lost when a relational database fails over to a standby?",
   answer: ({ figure, counted }) => [
-    `Those of the primary's last moment: ${counted("acknowledgedThrownAway", "acknowledged commit", "asynchronous")} are gone; where commits wait for a standby, ${figure("acknowledgedThrownAway", "one synchronous standby")}.`,
-    "An asynchronous primary acknowledges what no standby has yet.",
+    `With asynchronous replication, the failover lost the last ${counted("acknowledgedThrownAway", "acknowledged commit", "asynchronous")}. With a synchronous standby, it lost ${figure("acknowledgedThrownAway", "one synchronous standby")}.`,
+    "An asynchronous primary acknowledges a commit before any standby has received it.",
   ],
   source,
   claims: [],
@@ -58,42 +60,49 @@ export default scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.8,
-    // So many that few are written twice, which would hide that the first write was lost.
+    // Enough keys that few are written twice, because a second write would hide the loss of the
+    // first.
     keys: uniformKeys({ keys: 1_000 }),
   }),
-  faults: dies,
+  faults: primaryCrash,
   duration: seconds(18),
   seeds: { first: 1, count: 50 },
 
   cases: [
     {
       name: "asynchronous",
-      system: system(asynchronous),
+      system: createSystem(asynchronous),
       expect: [
-        breaks(acknowledgedWritesSurvive, "no standby had them when their primary died"),
-        thrownAway({ atLeast: 5, atMost: 50 }, "80 writes a second make 24 in 300 ms."),
+        breaks(
+          acknowledgedWritesSurvive,
+          "no standby had received the writes when the primary crashed",
+        ),
+        expectLostCommits(
+          { atLeast: 5, atMost: 50 },
+          "About 24 writes are lost, which is 300 ms at 80 writes per second.",
+        ),
         holds(relationalServersConverge),
       ],
     },
     {
       name: "one synchronous standby",
-      system: system({}),
+      system: createSystem({}),
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        thrownAway({ atMost: 0 }, "Whoever is promoted has all that was acknowledged."),
+        expectLostCommits({ atMost: 0 }, "The promoted standby has every acknowledged commit."),
         holds(relationalServersConverge),
       ],
     },
     {
       name: "asynchronous, two primaries",
-      system: system({ ...asynchronous, fencing: false }),
-      faults: cutOff,
+      system: createSystem({ ...asynchronous, fencing: false }),
+      faults: isolatePrimary,
       expect: [
-        breaks(acknowledgedWritesSurvive, "only one of two histories can stay"),
-        thrownAway(
+        breaks(acknowledgedWritesSurvive, "only one of the two diverged histories can be kept"),
+        expectLostCommits(
           { atLeast: 150 },
-          "The old primary takes its zone's writes until the cut is over.",
+          "The old primary accepts writes from its zone until the network partition ends.",
         ),
         holds(relationalServersConverge),
         reached("rewound"),
@@ -101,16 +110,19 @@ export default scenario({
     },
     {
       name: "asynchronous, fenced",
-      system: system(asynchronous),
-      faults: cutOff,
+      system: createSystem(asynchronous),
+      faults: isolatePrimary,
       expect: [
-        breaks(acknowledgedWritesSurvive, "it serves alone until its lock runs out"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "the isolated primary keeps accepting writes until its lock expires",
+        ),
         holds(
           timesThatOf(
             "asynchronous, two primaries",
             "acknowledgedThrownAway",
             { atMost: 0.6 },
-            "Fencing ends it after 5 s of 13.",
+            "Fencing stops the old primary after 5 s of the 13 s network partition.",
             source,
           ),
         ),
@@ -119,19 +131,22 @@ export default scenario({
     },
     {
       name: "synchronous, two primaries",
-      system: system({ fencing: false }),
-      faults: cutOff,
+      system: createSystem({ fencing: false }),
+      faults: isolatePrimary,
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(
           within(
             "staleShare",
             { atLeast: 0.002 },
-            "The old primary goes on answering reads with what was.",
+            "The old primary keeps serving stale reads.",
             source,
           ),
         ),
-        thrownAway({ atMost: 0 }, "Without a standby it acknowledges nothing."),
+        expectLostCommits(
+          { atMost: 0 },
+          "A primary without a reachable standby acknowledges no writes.",
+        ),
       ],
     },
   ],

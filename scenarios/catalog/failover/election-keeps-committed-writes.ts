@@ -14,16 +14,17 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-const names = ["a", "b", "c"];
+const zoneNames = ["a", "b", "c"];
 const before = (instant: Duration, count: number): Duration => (instant - ms(count)) as Duration;
 
 /**
- * Eight machines die, one after the other, whoever leads among them. In its last 0.1 s one of the
- * others hears nothing from it: so that one lacks the newest writes, and may yet be elected.
+ * Eight crashes in turn, some of which hit the leader. For the last 0.1 s before each crash, one
+ * other replica receives nothing from that machine. That replica lacks the newest writes but may
+ * still be elected.
  */
-const deaths = Array.from({ length: 8 }, (_, index) => {
-  const machine = `storage-${names[index % 3]}`;
-  const unreached = `storage-${names[(index + 1 + (index % 2)) % 3]}`;
+const repeatedCrashes = Array.from({ length: 8 }, (_, index) => {
+  const machine = `storage-${zoneNames[index % 3]}`;
+  const unreached = `storage-${zoneNames[(index + 1 + (index % 2)) % 3]}`;
   const from = seconds(3 + 4 * index);
   return [
     oneWayCut({ senders: [machine], receivers: [unreached], from: before(from, 100), until: from }),
@@ -32,12 +33,12 @@ const deaths = Array.from({ length: 8 }, (_, index) => {
 }).flat();
 
 /**
- * The worst death for what comes after. Zone b is 50 ms away, and c has not heard the leader for
- * 80 ms when b stops hearing it too: the writes of that time are at a and b, and answered, but b does not
- * know that they are committed. Then a is lost with its disk, and c suspects it first.
+ * The worst-case leader failure. Zone b is 50 ms away, and c stops receiving from the leader 80 ms
+ * before b does. Writes in that interval are acknowledged and stored at a and b, but b does not
+ * know that they are committed. Then a loses its disk, and c detects the failure first.
  */
 const bUnreached = seconds(5);
-const worst = [
+const worstCaseFailure = [
   slowLink({
     delay: ms(50),
     jitter: ms(0),
@@ -60,24 +61,24 @@ const worst = [
   wipe({ machine: "storage-a", from: seconds(5.12), until: seconds(9) }),
 ];
 
-/** So many keys, and so few writes afterwards, that most of what is lost is not written anew. */
-const short = openLoop({
+/** Many keys and few later writes, so that most lost writes are not overwritten. */
+const shortWorkload = openLoop({
   arrivals: poisson({ perSecond: 100, rates: [{ from: seconds(8), perSecond: 0 }] }),
   writes: 0.7,
   reads: "strong",
   keys: uniformKeys({ keys: 400 }),
 });
 
-/** Whoever suspects the leader first stands first. */
-const soon = { firstLeader: "a", askPeersBeforeStanding: false };
+/** Disables pre-vote, so the first replica to suspect the leader starts the election. */
+const withoutPreVote = { firstLeader: "a", askPeersBeforeStanding: false };
 
 export default scenario({
   name: "election-keeps-committed-writes",
   topic: "failover",
-  question: "Leaders die again and again: does each successor have every committed write?",
+  question: "Does a new leader have every committed write after repeated leader failures?",
   answer: ({ figure, counted }) => [
-    `Yes, through ${counted("elections", "election")}: none of ${figure("acknowledged")} writes is lost; a successor that does not catch up loses ${figure("lost", "the worst death, not catching up")}.`,
-    "A new leader first asks a majority for what it lacks, and one of them has every committed write.",
+    `Yes. Across ${counted("elections", "election")}, none of ${figure("acknowledged")} acknowledged writes was lost. A new leader that skipped the catch-up step lost ${figure("lost", "the worst death, not catching up")}.`,
+    "A new leader first fetches missing records from a majority, and every committed write is on at least one of those replicas.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3 (Multi-Paxos among the replicas); Lamport 2001, §2.2 (what to propose)",
@@ -98,7 +99,7 @@ export default scenario({
     reads: "strong",
     keys: zipf({ keys: 100, exponent: 0.6 }),
   }),
-  faults: deaths,
+  faults: repeatedCrashes,
   duration: seconds(36),
   seeds: { first: 1, count: 200 },
 
@@ -109,7 +110,7 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        // Lease 2 s from its last renewal; then up to 1 s until what timed out is tried again.
+        // The lease lasts 2 s from its last renewal, and timed-out requests are retried within 1 s.
         holds(outageAtMost(seconds(3))),
         holds(replicasConverge),
         reached("election-won", 3),
@@ -117,9 +118,9 @@ export default scenario({
     },
     {
       name: "the worst death",
-      system: dynamodb(soon),
-      faults: worst,
-      workload: short,
+      system: dynamodb(withoutPreVote),
+      faults: worstCaseFailure,
+      workload: shortWorkload,
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
@@ -129,16 +130,20 @@ export default scenario({
     },
     {
       name: "the worst death, not catching up",
-      system: dynamodb({ ...soon, bugs: ["elect-without-catching-up"] }),
-      faults: worst,
-      workload: short,
+      system: dynamodb({ ...withoutPreVote, bugs: ["elect-without-catching-up"] }),
+      faults: worstCaseFailure,
+      workload: shortWorkload,
       expect: [
-        breaks(acknowledgedWritesSurvive, "the successor leads without what it never heard of"),
-        breaks(linearizable, "reads step back to before the writes that are gone"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "the new leader serves without the writes that it never received",
+        ),
+        breaks(linearizable, "reads return values from before the lost writes"),
       ],
       breaksInvariants: {
-        "logs-agree": "the successor puts records of its own where others were committed",
-        "leader-has-all-committed": "it begins to serve behind what was committed before",
+        "logs-agree": "the new leader overwrites committed log positions with its own records",
+        "leader-has-all-committed":
+          "the new leader starts serving before it has all committed records",
       },
     },
   ],

@@ -16,20 +16,22 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 const noNeedlessElection = atMost(
   "election-started",
   1,
-  "Nobody stands for leadership after the first election: the leader never stopped leading.",
+  "No election starts after the first one, because the leader stays healthy.",
 );
 
 /**
- * Two gray failures. First the leader's words reach only one of its followers; then leader and one
- * follower do not hear one another at all, while the third member hears both.
+ * Two gray failures. First, the leader's messages reach only one of its followers. Then the leader
+ * and one follower cannot reach each other in either direction, while the third replica can reach
+ * both.
  */
 export default scenario({
   name: "gray-failure-of-a-leader",
   topic: "failover",
-  question: "One follower stops hearing a healthy leader: does asking the others save an election?",
+  question:
+    "Does a pre-vote prevent needless elections when a gray failure hides the leader from one follower?",
   answer: ({ figure, counted }) => [
-    `Yes: there is ${counted("electionsStarted", "election")} in all, in place of ${figure("electionsStarted", "asking off")}, and writes never wait longer than ${figure("longestOutage")}, in place of ${figure("longestOutage", "asking off")}.`,
-    "The follower asks the others first, and they still hear the leader.",
+    `Yes. With pre-vote, the replicas started ${counted("electionsStarted", "election")} and the longest write outage was ${figure("longestOutage")}. Without it, they started ${figure("electionsStarted", "asking off")} and the longest outage was ${figure("longestOutage", "asking off")}.`,
+    "The follower checks with the other replicas before it starts an election, and they can still reach the leader.",
   ],
   source: "DynamoDB's paper (ATC '22), §6.2 (gray network failures)",
   claims: ["F3"],
@@ -74,10 +76,11 @@ export default scenario({
         holds(noNeedlessElection),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
-        // The third member carries every write: nobody waits for the deaf one.
+        // The leader and the third replica form a quorum, so writes do not wait for the unreachable
+        // follower.
         holds(outageAtMost(ms(300))),
         holds(replicasConverge),
-        // Each gray failure lasts 7 s, and is suspected about every 1.1 s.
+        // Each gray failure lasts 7 s, and the follower suspects the leader about every 1.1 s.
         reached("election-dropped", 8),
       ],
     },
@@ -85,7 +88,10 @@ export default scenario({
       name: "asking off",
       system: dynamodb({ firstLeader: "a", askPeersBeforeStanding: false }),
       expect: [
-        breaks(noNeedlessElection, "a follower that hears nothing stands, though others hear"),
+        breaks(
+          noNeedlessElection,
+          "a follower that cannot reach the leader starts an election although the other follower can",
+        ),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
         holds(replicasConverge),

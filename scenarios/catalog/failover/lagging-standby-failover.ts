@@ -12,8 +12,11 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "Patroni, replication modes and dynamic configuration, maximum_lag_on_failover";
 
-/** Asynchronous, as Patroni is by default, with a sixth of its times; zone c has a witness. */
-const system = (maximumLagOnFailover: number) =>
+/**
+ * Asynchronous replication, as in Patroni by default, with a sixth of its timeouts. Zone c has a
+ * witness.
+ */
+const createSystem = (maximumLagOnFailover: number) =>
   relational({
     lockLasts: seconds(5),
     renewEvery: seconds(1),
@@ -22,18 +25,20 @@ const system = (maximumLagOnFailover: number) =>
     maximumLagOnFailover,
   });
 
-const thrownAway = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("acknowledgedThrownAway", bounds, why, source));
+const expectLostCommits = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("acknowledgedThrownAway", bounds, statement, source));
 
-const usual = "who lacks up to 1 MiB is promoted";
+const defaultLimitCase = "who lacks up to 1 MiB is promoted";
 
 export default scenario({
   name: "lagging-standby-failover",
   topic: "failover",
-  question: "The only standby lacks 2 s of writes when its primary dies: may it take over?",
+  question: "Should a standby that lags by 2 s be promoted when the primary crashes?",
   answer: ({ figure, counted }) => [
-    `If it may, ${counted("acknowledgedThrownAway", "acknowledged commit")} are gone; if not, nobody writes for ${figure("longestOutage", "up to 1 kB")}.`,
-    "It has only what has reached it, and the rest is at the old primary.",
+    `Promoting it lost ${counted("acknowledgedThrownAway", "acknowledged commit")}. Waiting for the primary lost none, but blocked writes for ${figure("longestOutage", "up to 1 kB")}.`,
+    "The standby has only the commits that it received. The rest exist only on the old primary.",
   ],
   source,
   claims: [],
@@ -46,7 +51,8 @@ export default scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.8,
-    // So many that few are written twice, which would hide that the first write was lost.
+    // Enough keys that few are written twice, because a second write would hide the loss of the
+    // first.
     keys: uniformKeys({ keys: 1_000 }),
   }),
   faults: [
@@ -58,26 +64,29 @@ export default scenario({
 
   cases: [
     {
-      name: usual,
-      system: system(1_048_576),
+      name: defaultLimitCase,
+      system: createSystem(1_048_576),
       expect: [
         breaks(acknowledgedWritesSurvive, "1 MiB of log holds many commits"),
-        thrownAway({ atLeast: 100 }, "Two seconds of 80 writes each."),
+        expectLostCommits({ atLeast: 100 }, "Two seconds of writes at 80 per second are lost."),
         holds(relationalServersConverge),
       ],
     },
     {
       name: "up to 1 kB",
-      system: system(1_000),
+      system: createSystem(1_000),
       expect: [
         holds(acknowledgedWritesSurvive),
-        thrownAway({ atMost: 0 }, "Everybody waits for the old primary."),
+        expectLostCommits(
+          { atMost: 0 },
+          "No commit is lost, because clients wait for the old primary.",
+        ),
         holds(
           timesThatOf(
-            usual,
+            defaultLimitCase,
             "longestOutage",
             { atLeast: 1.5 },
-            "It is back after 11 s; the standby would have taken 5.",
+            "The primary returns after 11 s, while promoting the standby would take 5 s.",
             source,
           ),
         ),

@@ -11,16 +11,17 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-const lost = { machine: "storage-a", from: seconds(5), until: seconds(10) };
+const leaderCrash = { machine: "storage-a", from: seconds(5), until: seconds(10) };
 
-/** One machine dies; clients are everywhere, and their routers live. */
+/** The leader's machine crashes. Clients are in every zone, and their routers stay up. */
 export default scenario({
   name: "leader-crash",
   topic: "failover",
-  question: "The leader's machine dies: who takes over, when, and with every committed write?",
+  question:
+    "How long does failover take when the leader crashes, and are any committed writes lost?",
   answer: ({ figure }) => [
-    `A follower takes over after ${figure("longestOutage")} without a write, and has all ${figure("acknowledged")} that were acknowledged.`,
-    "It may not serve before the dead leader's lease has run out.",
+    `A follower took over after a write outage of ${figure("longestOutage")}. It had all ${figure("acknowledged")} acknowledged writes.`,
+    "The new leader cannot serve requests until the old leader's lease has expired.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3 (any replica may start an election), §6.2 (wait for the old lease)",
@@ -41,7 +42,7 @@ export default scenario({
     reads: "strong",
     keys: zipf({ keys: 100, exponent: 0.99 }),
   }),
-  faults: [crash(lost)],
+  faults: [crash(leaderCrash)],
   duration: seconds(15),
   seeds: { first: 1, count: 200 },
 
@@ -51,9 +52,10 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        // The lease granted last ends at most 2 s after the crash; an election in between takes
-        // detection (1 to 1.25 s), asking (0.1 s) and a few ms; 1 s more for clients' time-outs.
-        holds(writesResume({ after: lost.from, within: seconds(4) })),
+        // The last lease expires at most 2 s after the crash. The election overlaps with that wait:
+        // detection takes 1 to 1.25 s, the pre-vote 0.1 s and the vote a few ms. Client timeouts
+        // add up to 1 s.
+        holds(writesResume({ after: leaderCrash.from, within: seconds(4) })),
         holds(replicasConverge),
         reached("election-won", 2),
       ],

@@ -9,12 +9,12 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-const gone = { from: seconds(3), until: seconds(23) };
-const hardly = outageAtMost(seconds(1));
-/** An election time-out of 10 to 11.5 s, and a second for the rest. */
-const anElection = outageAtMost(seconds(12.5));
+const downtime = { from: seconds(3), until: seconds(23) };
+const briefOutage = outageAtMost(seconds(1));
+/** The election timeout of 10 to 11.5 s, plus one second for the rest of the failover. */
+const outageOfOneElection = outageAtMost(seconds(12.5));
 
-const writing = (writeConsistency: string) =>
+const createWorkload = (writeConsistency: string) =>
   openLoop({
     arrivals: poisson({ perSecond: 40 }),
     writes: 1,
@@ -23,16 +23,16 @@ const writing = (writeConsistency: string) =>
   });
 
 /**
- * Two members with data and one that only votes cost a third less than three with data. One of the three is
- * gone for twenty seconds, so two are there, a majority each time.
+ * Two data-bearing members and an arbiter cost a third less than three data-bearing members. In
+ * each case one member is down for 20 s, which leaves a voting majority.
  */
 export default scenario({
   name: "mongodb-arbiter",
   topic: "failover",
-  question: "One of MongoDB's three members only votes: who may be lost without stopping writes?",
+  question: "Can a MongoDB replica set with an arbiter keep accepting writes when a member fails?",
   answer: ({ figure }) => [
-    `Not one of the two copies, if writes wait for a majority: ${figure("writesServed", "an arbiter, and writes wait for a majority")} of writes are served, and with three copies ${figure("writesServed", "three copies")}.`,
-    "An arbiter votes, but has no data to acknowledge a write with.",
+    `Not with majority write concern if a data-bearing member fails. Only ${figure("writesServed", "an arbiter, and writes wait for a majority")} of writes succeeded, compared with ${figure("writesServed", "three copies")} with three data-bearing members.`,
+    "An arbiter votes in elections but stores no data, so it cannot acknowledge a write.",
   ],
   source: "MongoDB's manual, replica set arbiter and primary-secondary-arbiter sets",
   claims: [],
@@ -42,8 +42,8 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
     ...region,
   },
-  workload: writing("majority"),
-  faults: [crash({ machine: "storage-b-1", ...gone })],
+  workload: createWorkload("majority"),
+  faults: [crash({ machine: "storage-b-1", ...downtime })],
   duration: seconds(28),
   seeds: { first: 1, count: 200 },
 
@@ -51,36 +51,42 @@ export default scenario({
     {
       name: "three copies",
       system: mongodb(),
-      expect: [holds(hardly), holds(mongodbMembersConverge)],
+      expect: [holds(briefOutage), holds(mongodbMembersConverge)],
     },
     {
       name: "an arbiter, and writes wait for a majority",
       system: mongodb({ arbiters: ["c"] }),
       expect: [
-        breaks(anElection, "a majority is two members, and only one is left that has data"),
+        breaks(
+          outageOfOneElection,
+          "a majority needs two members, and only one data-bearing member is left",
+        ),
         holds(mongodbMembersConverge),
       ],
     },
     {
       name: "an arbiter, and writes wait for the primary",
       system: mongodb({ arbiters: ["c"] }),
-      workload: writing("w:1"),
-      expect: [holds(hardly), holds(mongodbMembersConverge)],
+      workload: createWorkload("w:1"),
+      expect: [holds(briefOutage), holds(mongodbMembersConverge)],
     },
     {
       name: "the primary is lost, and the other copy may follow",
       system: mongodb({ arbiters: ["c"] }),
-      workload: writing("w:1"),
-      faults: [crash({ machine: "storage-a-1", ...gone })],
-      expect: [holds(anElection), reached("election-won", 2)],
+      workload: createWorkload("w:1"),
+      faults: [crash({ machine: "storage-a-1", ...downtime })],
+      expect: [holds(outageOfOneElection), reached("election-won", 2)],
     },
     {
       name: "the primary is lost, and the other copy has priority 0",
       system: mongodb({ arbiters: ["c"], priorities: { b: 0 } }),
-      workload: writing("w:1"),
-      faults: [crash({ machine: "storage-a-1", ...gone })],
+      workload: createWorkload("w:1"),
+      faults: [crash({ machine: "storage-a-1", ...downtime })],
       expect: [
-        breaks(anElection, "two of three are there, and neither may become the primary"),
+        breaks(
+          outageOfOneElection,
+          "two of three members are up, but neither is eligible to become primary",
+        ),
         holds(mongodbMembersConverge),
       ],
     },

@@ -9,29 +9,31 @@ import { region } from "../../../sim/parts/region.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-const leaves = seconds(3);
+const failoverAt = seconds(3);
 
-const withoutWrites = (atLeast: number, atMost: number) =>
+const expectOutageBetween = (atLeast: number, atMost: number) =>
   holds(
     within(
       "longestOutage",
       { atLeast: 1_000 * atLeast, atMost: 1_000 * atMost },
-      "There are no writes until the others miss the primary and have elected one.",
-      "MongoDB's manual, replica set elections: 12 s in the median at most, by default",
+      "Writes stop only until the secondaries have elected a new primary.",
+      "MongoDB's manual, replica set elections: a median of at most 12 s with default settings",
     ),
   );
 
 /**
- * A secondary waits for the election time-out, and up to 15 % longer, before it starts an election. If both start
- * one within a millisecond, neither gets a majority, and they wait for another time-out: the upper bounds allow that.
+ * A secondary waits for the election timeout, plus up to 15%, before it starts an election. If both
+ * secondaries start one within a millisecond, neither gets a majority and they wait for another
+ * timeout. The upper bounds allow for that.
  */
 export default scenario({
   name: "mongodb-failover",
   topic: "failover",
-  question: "MongoDB's primary leaves, unannounced or planned: how long are there no writes?",
+  question:
+    "How long does a MongoDB failover block writes after a crash and after a planned stepdown?",
   answer: ({ figure }) => [
-    `For ${figure("longestOutage", "it crashes")} if it crashes, and for ${figure("longestOutage", "it is told to step down")} if it is told to step down.`,
-    "The others wait for a crashed primary before they elect one; who steps down hands over at once.",
+    `Writes stopped for ${figure("longestOutage", "it crashes")} after a crash and for ${figure("longestOutage", "it is told to step down")} after a planned stepdown.`,
+    "After a crash, the secondaries wait for the election timeout. A primary that steps down hands over immediately.",
   ],
   source: "MongoDB's manual, replica set elections and replSetStepDown",
   claims: [],
@@ -46,7 +48,7 @@ export default scenario({
     writes: 0.8,
     keys: uniformKeys({ keys: 100 }),
   }),
-  faults: [crash({ machine: "storage-a-1", from: leaves, until: seconds(17) })],
+  faults: [crash({ machine: "storage-a-1", from: failoverAt, until: seconds(17) })],
   duration: seconds(18),
   seeds: { first: 1, count: 200 },
 
@@ -54,20 +56,28 @@ export default scenario({
     {
       name: "it crashes",
       system: mongodb(),
-      expect: [holds(acknowledgedWritesSurvive), withoutWrites(8, 16), reached("election-won", 2)],
+      expect: [
+        holds(acknowledgedWritesSurvive),
+        expectOutageBetween(8, 16),
+        reached("election-won", 2),
+      ],
     },
     {
       name: "it crashes, and is missed after 2 s",
       system: mongodb({ electionTimeout: seconds(2), heartbeatTimeout: seconds(2) }),
-      expect: [holds(acknowledgedWritesSurvive), withoutWrites(1, 7), reached("election-won", 2)],
+      expect: [
+        holds(acknowledgedWritesSurvive),
+        expectOutageBetween(1, 7),
+        reached("election-won", 2),
+      ],
     },
     {
       name: "it is told to step down",
-      system: mongodb({ stepDownAt: leaves }),
+      system: mongodb({ stepDownAt: failoverAt }),
       faults: [],
       expect: [
         holds(acknowledgedWritesSurvive),
-        withoutWrites(0, 1),
+        expectOutageBetween(0, 1),
         reached("handed-over"),
         reached("election-won", 2),
       ],

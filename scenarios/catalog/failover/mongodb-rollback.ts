@@ -15,21 +15,22 @@ const rolledBack = (bounds: { readonly atLeast?: number; readonly atMost?: numbe
   within(
     "acknowledgedRolledBack",
     bounds,
-    "Only what a majority has is there to stay.",
+    "Acknowledged writes are rolled back only if they did not reach a majority.",
     "MongoDB's manual, rollbacks during replica set failover",
   );
 
 /**
- * The primary is cut off with the clients of its zone. It goes on taking their writes until it steps down,
- * ten seconds later; then the others elect one of theirs, whose history is the one that counts.
+ * The primary is isolated with the clients in its zone and keeps accepting their writes until it
+ * steps down ten seconds later. The other members elect a new primary, whose history prevails.
  */
 export default scenario({
   name: "mongodb-rollback",
   topic: "failover",
-  question: "MongoDB's primary is cut off: what becomes of the writes that it still acknowledges?",
+  question:
+    "Are acknowledged writes rolled back when a network partition isolates the MongoDB primary?",
   answer: ({ figure, counted }) => [
-    `With write concern w:1 it undoes ${counted("acknowledgedRolledBack", "acknowledged write")}; with majority ${figure("acknowledgedRolledBack", "majority")}, and nobody writes for ${figure("longestOutage", "majority")}.`,
-    "The others never had them, and theirs is the history that counts.",
+    `With write concern w:1, MongoDB rolled back ${counted("acknowledgedRolledBack", "acknowledged write")}. With majority write concern, it rolled back ${figure("acknowledgedRolledBack", "majority")}, but writes stopped for ${figure("longestOutage", "majority")}.`,
+    "The other members never received those writes, and the new primary's history prevails.",
   ],
   source: "MongoDB's manual, rollbacks during replica set failover, and write concern",
   claims: [],
@@ -43,7 +44,8 @@ export default scenario({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.8,
     reads: "strong",
-    // So many that few are written twice, which would hide that the first write was lost.
+    // Enough keys that few are written twice, because a second write would hide the loss of the
+    // first.
     keys: uniformKeys({ keys: 1_000 }),
   }),
   faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(3), until: seconds(20) })],
@@ -55,7 +57,10 @@ export default scenario({
       name: "w:1",
       system: mongodb({ writes: "w:1" }),
       expect: [
-        breaks(acknowledgedWritesSurvive, "the others never had them, and the primary undoes them"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "the other members never received the writes, so the old primary rolls them back",
+        ),
         holds(rolledBack({ atLeast: 50 })),
         holds(mongodbMembersConverge),
         reached("stepped-down"),

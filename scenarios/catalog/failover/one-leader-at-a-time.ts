@@ -12,14 +12,17 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-const never = within(
+const noOverlap = within(
   "servingOverlap",
   { atMost: 0 },
-  "By the simulation's clock, which no replica can see, no two of them ever serve at once.",
+  "No two replicas ever serve at the same time, measured by the simulator's global clock.",
   "claim W3; ATC '22, §3, §6.2",
 );
 
-/** Every zone is cut off, then every machine paused, then crashed: some of them lead at the time. */
+/**
+ * Isolates each zone, then pauses each machine, then crashes each machine. Some of these faults hit
+ * the current leader.
+ */
 const schedule = ["a", "b", "c"].flatMap((zone, index) => {
   const others = ["a", "b", "c"].filter((other) => other !== zone);
   const from = (start: number) => seconds(start + 5 * index);
@@ -34,10 +37,10 @@ const schedule = ["a", "b", "c"].flatMap((zone, index) => {
 export default scenario({
   name: "one-leader-at-a-time",
   topic: "failover",
-  question: "Leaders are cut off, paused and killed: do two replicas ever serve at the same time?",
+  question: "Can split brain occur when leaders are partitioned, paused or killed?",
   answer: ({ figure, counted }) => [
-    `Never, through ${counted("leaderships", "change")} of leaders; without the wait for old leases, for ${figure("servingOverlap", "not waiting")}.`,
-    "A new leader waits until the old lease has run out.",
+    `No. Across ${counted("leaderships", "leadership term")}, two replicas never served at the same time. Without waiting for the old lease, two leaders overlapped for ${figure("servingOverlap", "not waiting")}.`,
+    "A new leader waits until the old leader's lease has expired.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3 (leader lease), §6.2 (a new leader waits for the old lease)",
@@ -67,10 +70,10 @@ export default scenario({
       name: "waiting for the old lease",
       system: dynamodb({ firstLeader: "a" }),
       expect: [
-        holds(never),
+        holds(noOverlap),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
-        // The first cut takes the leader, and so do others whoever follows it.
+        // The first partition isolates the leader, and later faults hit its successors.
         reached("leader-serves", 3),
       ],
     },
@@ -78,11 +81,12 @@ export default scenario({
       name: "not waiting",
       system: dynamodb({ firstLeader: "a", bugs: ["no-lease-wait"] }),
       expect: [
-        // Detection is over 0.85 s after the cut at the earliest, the lease 1.95 s at the latest.
-        breaks(never, "the leader that is cut off serves until its lease runs out, as it may"),
+        // Failure detection can finish as early as 0.85 s after the partition starts, while the
+        // lease can last until 1.95 s.
+        breaks(noOverlap, "the isolated leader keeps serving until its lease expires"),
         holds(acknowledgedWritesSurvive),
       ],
-      breaksInvariants: { "lease-exclusion": "two leases are in force" },
+      breaksInvariants: { "lease-exclusion": "two leases are valid at the same time" },
     },
   ],
 });

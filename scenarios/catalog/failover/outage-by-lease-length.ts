@@ -10,41 +10,42 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, type Case, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-const dies = seconds(3.2);
+const crashAt = seconds(3.2);
 
 /**
- * A lease is renewed every 0.5 s, so when the leader dies it has between L - 0.5 s and L to run. In
- * the meantime the others suspect it (1 to 1.25 s after its last heartbeat, which was up to 0.25 s
- * ago), ask each other (up to 0.1 s) and elect (up to 0.1 s): 0.75 to 1.45 s, and 0.3 s longer if both
- * stood. The outage is the longer of the two; and for routers to find out, 0.3 s more if both of them
- * have just asked the dead one again, and 0.1 s for whatever comes next.
+ * A lease of length L is renewed every 0.5 s, so between L - 0.5 s and L remain when the leader
+ * crashes. Meanwhile the followers detect the failure (1 to 1.25 s after the last heartbeat, which
+ * was up to 0.25 s earlier), run a pre-vote (up to 0.1 s) and elect a leader (up to 0.1 s). That
+ * takes 0.75 to 1.45 s, or 0.3 s more after a split vote. The outage is the longer of the two
+ * waits, plus 0.3 s if both routers have just retried the failed leader, plus 0.1 s for the next
+ * request.
  */
-const bounds = (lease: number) => ({
+const computeOutageBounds = (lease: number) => ({
   atLeast: Math.max(lease - 0.5, 0.75) * 1_000,
   atMost: Math.max(lease, 1.75) * 1_000 + 400,
 });
 
-const arithmetic = (lease: number) =>
+const outageMatchesLease = (lease: number) =>
   within(
     "longestOutage",
-    bounds(lease),
-    `With a lease of ${lease} s the outage is the longer of the old lease and of detection.`,
+    computeOutageBounds(lease),
+    `With a ${lease} s lease, the outage lasts until both the old lease has expired and a new leader is elected.`,
     "claim F2; ATC '22, §6.2",
   );
 
-const unplanned = (lease: number, shorter: number | undefined): Case => ({
+const createCrashCase = (lease: number, shorterLease: number | undefined): Case => ({
   name: `lease of ${lease} s`,
   system: dynamodb({ firstLeader: "a", leaderLease: seconds(lease) }),
   expect: [
-    holds(arithmetic(lease)),
+    holds(outageMatchesLease(lease)),
     holds(acknowledgedWritesSurvive),
     reached("election-won", 2),
-    ...(shorter === undefined
+    ...(shorterLease === undefined
       ? []
       : [
           breaks(
-            outageAtMost(ms(bounds(shorter).atMost)),
-            `nobody may serve until the lease of ${lease} s has run out`,
+            outageAtMost(ms(computeOutageBounds(shorterLease).atMost)),
+            `no replica can serve until the ${lease} s lease has expired`,
           ),
         ]),
   ],
@@ -53,11 +54,10 @@ const unplanned = (lease: number, shorter: number | undefined): Case => ({
 export default scenario({
   name: "outage-by-lease-length",
   topic: "failover",
-  question:
-    "A leader dies: how long is a partition without writes, and what does the lease decide?",
+  question: "How does the length of the leader lease affect failover time?",
   answer: ({ figure }) => [
-    `For ${figure("longestOutage", "lease of 2 s")} with a lease of 2 s, and for ${figure("longestOutage", "lease of 10 s")} with one of 10 s; a leader that hands over leaves ${figure("longestOutage", "planned, handed over")}.`,
-    "Nobody may serve until the dead leader's lease has run out.",
+    `After a leader crash, writes stopped for ${figure("longestOutage", "lease of 2 s")} with a 2 s lease and for ${figure("longestOutage", "lease of 10 s")} with a 10 s lease. A planned handover took ${figure("longestOutage", "planned, handed over")}.`,
+    "No replica can serve requests until the failed leader's lease has expired.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §6.2 (wait for the old lease), §6.4 (leadership relinquished before updates)",
@@ -77,20 +77,21 @@ export default scenario({
     writes: 1,
     keys: zipf({ keys: 100, exponent: 0.99 }),
   }),
-  faults: [crash({ machine: "storage-a", from: dies, until: seconds(14.5) })],
+  faults: [crash({ machine: "storage-a", from: crashAt, until: seconds(14.5) })],
   duration: seconds(15),
   seeds: { first: 1, count: 200 },
 
   cases: [
-    unplanned(2, undefined),
-    unplanned(1, undefined),
-    unplanned(4, 2),
-    unplanned(10, 4),
+    createCrashCase(2, undefined),
+    createCrashCase(1, undefined),
+    createCrashCase(4, 2),
+    createCrashCase(10, 4),
     {
       name: "planned, handed over",
       system: dynamodb({ firstLeader: "a", drains: [{ zone: "a", at: seconds(2.7) }] }),
       expect: [
-        // Two round trips and two flushes, some 3 ms; a router asks again after 20 ms.
+        // A handover takes two round trips and two flushes, about 3 ms. A router retries after 20
+        // ms.
         holds(outageAtMost(ms(200))),
         holds(acknowledgedWritesSurvive),
         reached("handed-over"),

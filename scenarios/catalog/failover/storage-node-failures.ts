@@ -10,22 +10,25 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** One storage machine after the other, each back before the next one goes. */
-const oneByOne = (machines: readonly string[]) =>
+/** Crashes the storage machines in turn. Each one recovers before the next one crashes. */
+const crashInTurn = (machines: readonly string[]) =>
   machines.map((machine, index) =>
     crash({ machine, from: seconds(2 + 5 * index), until: seconds(5 + 5 * index) }),
   );
 
-const hardly = outageAtMost(ms(500));
+const briefOutage = outageAtMost(ms(500));
 
-/** Dynamo's machines are all alike, so it matters to nobody which one dies. In DynamoDB one leads. */
+/**
+ * All Dynamo nodes are equivalent, so it does not matter which one fails. In DynamoDB, one replica
+ * is the leader.
+ */
 export default scenario({
   name: "storage-node-failures",
   topic: "failover",
-  question: "Storage machines die one after the other: do clients notice which one it is?",
+  question: "How does a storage node failure affect clients in leaderless Dynamo and in DynamoDB?",
   answer: ({ figure }) => [
-    `In Dynamo they wait ${figure("longestOutage", "dynamo")} at most, whichever it is; in DynamoDB ${figure("longestOutage", "dynamodb")}, if it is the leader's.`,
-    "Dynamo's machines are all alike; a leader's successor waits until the old lease is over.",
+    `In Dynamo, writes paused for at most ${figure("longestOutage", "dynamo")}, whichever node failed. In DynamoDB, they paused for ${figure("longestOutage", "dynamodb")} when the leader failed.`,
+    "All Dynamo nodes are equivalent, while a new DynamoDB leader must wait for the old lease to expire.",
   ],
   source: "DeCandia et al., SOSP 2007, §2.3 (symmetry); DynamoDB's paper (ATC '22), §3 (leaders)",
   claims: ["D3", "F2"],
@@ -48,15 +51,18 @@ export default scenario({
   cases: [
     {
       system: dynamo(),
-      faults: oneByOne(["storage-a-1", "storage-b-1", "storage-c-1"]),
-      expect: [holds(acknowledgedWritesSurvive), holds(hardly), reached("peer-failed", 3)],
+      faults: crashInTurn(["storage-a-1", "storage-b-1", "storage-c-1"]),
+      expect: [holds(acknowledgedWritesSurvive), holds(briefOutage), reached("peer-failed", 3)],
     },
     {
       system: dynamodb({ firstLeader: "a" }),
-      faults: oneByOne(["storage-a", "storage-b", "storage-c"]),
+      faults: crashInTurn(["storage-a", "storage-b", "storage-c"]),
       expect: [
         holds(acknowledgedWritesSurvive),
-        breaks(hardly, "one of the three leads, and its lease must run out"),
+        breaks(
+          briefOutage,
+          "one of the three nodes is the leader, and its lease must expire first",
+        ),
         reached("election-won", 2),
       ],
     },

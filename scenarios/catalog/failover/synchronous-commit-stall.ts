@@ -14,22 +14,24 @@ import { relational } from "../../systems/relational.ts";
 const source =
   "PostgreSQL source, syncrep.c; MySQL manual, semisynchronous replication: 10 s, here 1 s";
 
-/** A sixth of Patroni's times, so that runs are short. */
-const system = (changes: Options) =>
+/** Uses a sixth of Patroni's default timeouts to keep runs short. */
+const createSystem = (changes: Options) =>
   relational({ lockLasts: seconds(5), renewEvery: seconds(1), ...changes });
 
-const thrownAway = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("acknowledgedThrownAway", bounds, why, source));
+const expectLostCommits = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("acknowledgedThrownAway", bounds, statement, source));
 
-/** The primary is cut off, and another server takes over once its lock has run out. */
+/** The primary is isolated, and another server takes over after the primary's lock expires. */
 export default scenario({
   name: "synchronous-commit-stall",
   topic: "failover",
   question:
-    "Commits wait for a standby that cannot be reached: what becomes of them when somebody ends the wait?",
+    "What happens to a synchronous commit that is canceled while it waits for an unreachable standby?",
   answer: ({ counted }) => [
-    `They are committed all the same, and the fail-over loses ${counted("lost", "write", "PostgreSQL, clients cancel after 500 ms")}; who goes on waiting loses nothing.`,
-    "To end the wait leaves the write on the primary alone.",
+    `It still commits on the primary, and the failover then lost ${counted("lost", "write", "PostgreSQL, clients cancel after 500 ms")}. Clients that kept waiting lost no acknowledged writes.`,
+    "Canceling the wait leaves the write committed only on the primary.",
   ],
   source,
   claims: [],
@@ -42,7 +44,8 @@ export default scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.8,
-    // So many that few are written twice, which would hide that the first write was lost.
+    // Enough keys that few are written twice, because a second write would hide the loss of the
+    // first.
     keys: uniformKeys({ keys: 1_000 }),
   }),
   faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(3), until: seconds(12) })],
@@ -52,29 +55,41 @@ export default scenario({
   cases: [
     {
       name: "PostgreSQL",
-      system: system({}),
+      system: createSystem({}),
       expect: [
         holds(acknowledgedWritesSurvive),
-        thrownAway({ atMost: 0 }, "It waits without limit, and acknowledges nothing."),
+        expectLostCommits(
+          { atMost: 0 },
+          "The primary waits indefinitely and acknowledges no writes.",
+        ),
         holds(relationalServersConverge),
       ],
     },
     {
       name: "PostgreSQL, clients cancel after 500 ms",
-      system: system({ queryTimeout: ms(500) }),
+      system: createSystem({ queryTimeout: ms(500) }),
       expect: [
-        breaks(acknowledgedWritesSurvive, "to cancel a commit that waits for a standby commits it"),
-        thrownAway({ atLeast: 50 }, "Its clients, and who read it, took each of them for done."),
+        breaks(
+          acknowledgedWritesSurvive,
+          "canceling a commit that is waiting for a standby commits it locally",
+        ),
+        expectLostCommits(
+          { atLeast: 50 },
+          "The failover loses writes that their clients and readers saw as committed.",
+        ),
         reached("commit-wait-canceled", 50),
         holds(relationalServersConverge),
       ],
     },
     {
       name: "MySQL, semi-synchronous for 1 s",
-      system: system({ engine: "mysql", semiSyncTimeout: seconds(1) }),
+      system: createSystem({ engine: "mysql", semiSyncTimeout: seconds(1) }),
       expect: [
-        breaks(acknowledgedWritesSurvive, "MySQL waits for a standby only for so long"),
-        thrownAway({ atLeast: 50 }, "From then on it is asynchronous, and says so in its log."),
+        breaks(acknowledgedWritesSurvive, "MySQL stops waiting for a standby after a timeout"),
+        expectLostCommits(
+          { atLeast: 50 },
+          "After the timeout, MySQL logs a warning and replicates asynchronously, so writes are lost.",
+        ),
         reached("semi-sync-off"),
         holds(relationalServersConverge),
       ],

@@ -15,10 +15,11 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 /**
- * Small enough to be copied, and close enough to its limit to be split, within seconds. A node that
- * leads two of the four partitions, as one does when another is lost, has too much to do.
+ * Partitions are small enough to copy, and close enough to the size limit to split, within seconds.
+ * A node that leads two of the four partitions, which happens when another node fails, is
+ * overloaded.
  */
-const hurried = {
+const acceleratedSettings = {
   splitSize: 120_100_000,
   splitWatch: seconds(1),
   splitAtLeast: seconds(2),
@@ -44,7 +45,7 @@ const createFleet = (changes: Partial<FleetOptions> = {}) =>
       { name: "orders", capacity: { mode: "on-demand" }, partitions: 4, bytes: 480_000_000 },
     ],
     updates: [update],
-    ...hurried,
+    ...acceleratedSettings,
     ...changes,
   });
 
@@ -60,14 +61,18 @@ const expectations = [
   reached("replica-healed"),
 ];
 
-/** A split, a node lost, replicas built anew and a node updated, in faults of the seed's own. */
+/**
+ * Combines a split, a node failure, replica rebuilds and a node update with random faults chosen by
+ * the seed.
+ */
 export default scenario({
   name: "all-at-once",
   topic: "any",
-  question: "Splits, lost nodes, moves and updates all at once: does any check fail?",
+  question:
+    "Does any check fail when partition splits, node failures, replica moves and deployments overlap?",
   answer: ({ figure, counted }) => [
-    `No: all ${figure("acknowledged")} acknowledged writes survive, through ${counted("elections", "election")}.`,
-    "What is lost with a node is built anew from the replicas that are left.",
+    `No. All ${figure("acknowledged")} acknowledged writes survived ${counted("elections", "election")}.`,
+    "The replicas on a failed node are rebuilt from the remaining replicas.",
   ],
   source: "DynamoDB's paper (ATC '22), §4.3, §4.4, §5, §6.4; swarm testing (Groce et al. 2012)",
   claims: ["F5", "W5", "O1"],
@@ -100,7 +105,8 @@ export default scenario({
     {
       name: "overloaded nodes",
       system: createFleet({
-        // A partition takes 90 WCU. After a split its node is still overloaded, and one half fits elsewhere.
+        // A partition receives 90 WCU. After a split its node is still overloaded, and one half
+        // fits on another node.
         nodeWriteCapacity: 100,
         // Random faults end at 25 s, so none interrupts the second update.
         updates: [update, { node: "storage-c-3", at: seconds(27) }],

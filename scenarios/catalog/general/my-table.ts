@@ -4,23 +4,23 @@ import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
-import { sizesFor } from "../../../sim/client/workload/value-size.ts";
+import { computeKeyAndValueSizes } from "../../../sim/client/workload/value-size.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { patientOverRegions } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
 import {
-  askersOf,
-  attributesOf,
-  changesOf,
-  placesOf,
-  readersOf,
-  tableSpecOf,
+  buildItemAttributes,
+  buildTableSpec,
+  buildTableTopology,
+  createRegionalTenants,
+  createStreamConsumers,
+  listTableChanges,
 } from "../../inputs/tables/dynamodb-table.ts";
 import { dynamodb, fleet } from "../../systems/dynamodb.ts";
 
-const load = {
+const defaultWorkload = {
   arrivals: poisson({ perSecond: 200 }),
   writes: 0.3,
   reads: "eventual",
@@ -30,7 +30,7 @@ const load = {
 
 const itemBytes = 1_000;
 
-const usual: DescribedTable = {
+const defaultTable: DescribedTable = {
   name: "my-table",
   partitionKey: "pk",
   capacity: { mode: "on-demand" },
@@ -38,25 +38,31 @@ const usual: DescribedTable = {
 };
 
 /** A table and a load that are told on the command line: see `scenarios/inputs/`. */
-function about(described: Partial<DescribedTable>): Scenario {
-  const table = { ...usual, ...described };
-  const attributes = attributesOf(table);
+function createScenario(overrides: Partial<DescribedTable>): Scenario {
+  const table = { ...defaultTable, ...overrides };
+  const attributes = buildItemAttributes(table);
   const items = {
     ...(table.sortKey === undefined ? {} : { sort: drawnSorts({ of: 10 }) }),
     ...(attributes.length === 0 ? {} : { attributes }),
   };
-  const { table: name, ...topology } = placesOf(table);
-  // Writes of a table that is strong over Regions wait for another one.
-  const patient = table.strong === undefined ? {} : patientOverRegions;
-  const workload = openLoop({ ...load, ...items, ...sizesFor(itemBytes, items), table: name });
-  const askers = askersOf(table, workload);
+  const { table: name, ...topology } = buildTableTopology(table);
+  // Writes to a table with multi-Region strong consistency wait for another Region, so they need
+  // longer timeouts.
+  const timeouts = table.strong === undefined ? {} : crossRegionTimeouts;
+  const workload = openLoop({
+    ...defaultWorkload,
+    ...items,
+    ...computeKeyAndValueSizes(itemBytes, items),
+    table: name,
+  });
+  const tenants = createRegionalTenants(table, workload);
   return scenario({
     name: "my-table",
     topic: "any",
-    question: "Does my table carry my load, and what does it cost?",
+    question: "Can my table handle my workload, and what does it cost?",
     answer: ({ figure }) => [
-      `Of its requests ${figure("requestsServed")} are served, and a million cost ${figure("onDemandCostPerMillion")} on demand.`,
-      "Its load stays below its limits.",
+      `The table served ${figure("requestsServed")} of requests. One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.`,
+      "The workload stays within the table's limits.",
     ],
     source: "DynamoDB's developer guide, throughput capacity; DynamoDB's paper (ATC '22), §4",
     claims: [],
@@ -64,7 +70,7 @@ function about(described: Partial<DescribedTable>): Scenario {
 
     topology,
     client: { sockets: 50, ...(table.strong === undefined ? {} : { timeout: seconds(3) }) },
-    ...(askers.length === 0 ? { workload } : { tenants: askers }),
+    ...(tenants.length === 0 ? { workload } : { tenants: tenants }),
     faults: [],
     duration: seconds(10),
     settle: seconds(2),
@@ -73,11 +79,11 @@ function about(described: Partial<DescribedTable>): Scenario {
     cases: [
       {
         system: fleet({
-          tables: [tableSpecOf(table)],
-          changes: changesOf(table),
-          consumers: readersOf(table),
+          tables: [buildTableSpec(table)],
+          changes: listTableChanges(table),
+          consumers: createStreamConsumers(table),
           ...(table.transactions && { transactions: true }),
-          ...patient,
+          ...timeouts,
         }),
         expect: [
           holds(acknowledgedWritesSurvive),
@@ -86,14 +92,14 @@ function about(described: Partial<DescribedTable>): Scenario {
         ],
       },
     ],
-    // Other databases have no tables with a capacity.
+    // Other databases have no table capacity settings.
     compared: {
       system: dynamodb(),
-      workload: openLoop({ ...load, ...sizesFor(itemBytes, {}) }),
+      workload: openLoop({ ...defaultWorkload, ...computeKeyAndValueSizes(itemBytes, {}) }),
       expect: [holds(linearizable)],
     },
-    about,
+    about: createScenario,
   });
 }
 
-export default about({});
+export default createScenario({});

@@ -10,16 +10,16 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
 /**
- * `random-faults` over a fleet: two storage nodes a zone carry six partitions, so that groups share
- * machines, and what their nodes promise one another is put to the test.
+ * Runs `random-faults` on a fleet. Two storage nodes per zone host six partitions, so replication
+ * groups share machines, which tests the guarantees between nodes.
  */
 export default scenario({
   name: "random-faults-in-a-region",
   topic: "any",
-  question: "Faults of all kinds in a whole Region, drawn from the seed: does any check fail?",
+  question: "Does any check fail when random faults hit a whole Region?",
   answer: ({ figure }) => [
-    `No: all ${figure("acknowledged")} acknowledged writes survive, and all ${figure("strongReadOk")} strong reads are right.`,
-    "Two of three replicas have what is acknowledged, and only who holds the lease answers strong reads.",
+    `No. All ${figure("acknowledged")} acknowledged writes survived, and all ${figure("strongReadOk")} strong reads were linearizable.`,
+    "Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.",
   ],
   source:
     "swarm testing (Groce et al. 2012); DynamoDB's paper (ATC '22), §5.4, §6 (failure injection)",

@@ -10,16 +10,16 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
 /**
- * Faults drawn from the seed, a different choice of kinds each time: whatever they are,
- * nothing that was acknowledged is lost, and strong reads are right.
+ * Each seed selects a different mix of random faults. Whatever the faults, no acknowledged write is
+ * lost and strong reads are linearizable.
  */
 export default scenario({
   name: "random-faults",
   topic: "any",
-  question: "Faults of all kinds at once, drawn from the seed: does any check fail?",
+  question: "Does any check fail under a random mix of faults?",
   answer: ({ figure }) => [
-    `No: all ${figure("acknowledged")} acknowledged writes survive, and all ${figure("strongReadOk")} strong reads are right.`,
-    "Two of three replicas have what is acknowledged, and only who holds the lease answers strong reads.",
+    `No. All ${figure("acknowledged")} acknowledged writes survived, and all ${figure("strongReadOk")} strong reads were linearizable.`,
+    "Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.",
   ],
   source:
     "swarm testing (Groce et al. 2012); DynamoDB's paper (ATC '22), §5.4, §6 (failure injection)",
@@ -39,7 +39,8 @@ export default scenario({
     ],
     ...region,
   },
-  // Few keys and conditional writes, so that histories say a lot about each.
+  // A few keys and some conditional writes give each key a history that constrains the checker
+  // tightly.
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
     mix: { get: 0.45, put: 0.35, conditionalPut: 0.1, update: 0.05, delete: 0.05 },

@@ -9,17 +9,17 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
 /**
- * A table for other people's loads: `--workload FILE` replays a request log against it, whose keys
- * become partition keys; without one it has a made-up load of the same kind.
+ * A table for replaying user workloads. `--workload FILE` replays a request log, using its keys as
+ * partition keys. Without a log, the scenario runs a similar synthetic workload.
  */
 export default scenario({
   name: "request-log-replay",
   topic: "any",
   question:
-    "A log of requests is replayed against a table: who is served, how fast, and at what price?",
+    "What are the success rate, latency and cost when a request log is replayed against a table?",
   answer: ({ figure }) => [
-    `Of all requests ${figure("requestsServed")} are served, a write takes ${figure("writeLatencyP50")} in the median, and a million requests cost ${figure("onDemandCostPerMillion")} on demand.`,
-    "The log asks for less than the table may do.",
+    `The table served ${figure("requestsServed")} of requests with a median write latency of ${figure("writeLatencyP50")}. One million requests cost ${figure("onDemandCostPerMillion")} in on-demand mode.`,
+    "The logged traffic stays within the table's limits.",
   ],
   source: "Yang et al., OSDI 2020 (request logs); DynamoDB's paper (ATC '22), §3, §4.2",
   claims: [],

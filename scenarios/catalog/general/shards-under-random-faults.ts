@@ -10,16 +10,16 @@ import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
 /**
- * Faults drawn from the seed, while a collection grows and the balancer moves documents from shard to shard all the
- * time, one by one.
+ * Injects random faults while a collection grows and the balancer continuously migrates documents
+ * between shards, one at a time.
  */
 export default scenario({
   name: "shards-under-random-faults",
   topic: "any",
-  question: "Machines and networks fail while MongoDB moves documents between shards: is one lost?",
+  question: "Does MongoDB lose documents when machines and networks fail during shard migrations?",
   answer: ({ figure }) => [
-    `No: all ${figure("acknowledged")} acknowledged writes are there.`,
-    "A shard gives up documents only when a majority of the new one's members has them.",
+    `No. All ${figure("acknowledged")} acknowledged writes survived.`,
+    "A shard releases documents only after a majority of the destination shard's members has them.",
   ],
   source: "MongoDB's manual, range migration procedure; swarm testing (Groce et al. 2012)",
   claims: [],

@@ -9,8 +9,8 @@ import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import { patientOverRegions } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
-import { overRegions } from "../../../sim/systems/dynamodb/hardware.ts";
+import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
@@ -23,8 +23,10 @@ const regions = {
 const staying = { name: "staying", tenants: ["staying"] } as const;
 const roaming = { name: "roaming", tenants: ["roaming-us", "roaming-eu"] } as const;
 
-/** Eight who are always served in one Region; eight whose requests reach one Region or another. */
-const customers = (tableOf: (region: string) => string): readonly Tenant[] =>
+/**
+ * Eight customers always use one Region, and eight others send requests to either of two Regions.
+ */
+const createCustomers = (getTableName: (region: string) => string): readonly Tenant[] =>
   [
     { name: "staying", region: "us" },
     { name: "roaming-us", region: "us" },
@@ -35,22 +37,22 @@ const customers = (tableOf: (region: string) => string): readonly Tenant[] =>
       think: constant(ms(40)),
       mix: { put: 0.4, get: 0.6 },
       keys: uniformKeys({ keys: 60 }),
-      table: tableOf(region),
+      table: getTableName(region),
     }),
     zones: { [`${region}-a`]: 8 },
   }));
 
 const orders = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 } as const;
 
-const ofEachRegion = {
+const eventuallyConsistent = {
   system: fleet({
     tables: [{ ...orders, stream: { view: "new-and-old-images" }, regions: Object.keys(regions) }],
   }),
-  tenants: customers((region) => `${region}:orders`),
+  tenants: createCustomers((region) => `${region}:orders`),
 };
 
-/** The clocks of one Region's storage nodes are behind. */
-const late = regions.eu.map((zone) =>
+/** The clocks of one Region's storage nodes run behind. */
+const laggingClocks = regions.eu.map((zone) =>
   clockOffset({
     machine: `storage-${zone}-1`,
     by: ms(-500) as Duration,
@@ -62,10 +64,11 @@ const late = regions.eu.map((zone) =>
 export default scenario({
   name: "global-table-sessions",
   topic: "regions",
-  question: "A customer is served now in one Region, now in another: do they see what they wrote?",
+  question:
+    "Does a global table guarantee read-your-writes when a client switches between Regions?",
   answer: ({ figure }) => [
-    `Not always in an eventually consistent table, where a write takes ${figure("eu.replicationLagP50")} to the other Region; in a strongly consistent one they do, and a read takes ${figure("roaming-eu.readLatencyP50", "strongly consistent")}.`,
-    "Each Region of an eventually consistent table answers from what it has heard so far.",
+    `Not with eventual consistency, where a write took ${figure("eu.replicationLagP50")} to reach the other Region. With strong consistency it does, but a read took ${figure("roaming-eu.readLatencyP50", "strongly consistent")}.`,
+    "Each Region of an eventually consistent table serves reads from the writes that it has received so far.",
   ],
   source: "developer guide, global tables; Terry et al., PDIS 1994 (session guarantees)",
   claims: [],
@@ -78,7 +81,7 @@ export default scenario({
     ],
   },
 
-  topology: overRegions(regions),
+  topology: createMultiRegionTopology(regions),
   client: { timeout: seconds(3) },
   faults: [],
   duration: seconds(6),
@@ -88,33 +91,30 @@ export default scenario({
   cases: [
     {
       name: "eventually consistent",
-      ...ofEachRegion,
+      ...eventuallyConsistent,
       expect: [
         holds(keepTheirReads(staying)),
         holds(keepTheirWrites(staying)),
-        breaks(
-          keepTheirReads(roaming),
-          "what one Region was told takes a while to reach the other",
-        ),
+        breaks(keepTheirReads(roaming), "a write takes time to replicate to the other Region"),
         holds(keepTheirWrites(roaming)),
       ],
     },
     {
       name: "eventually consistent, clocks apart",
-      ...ofEachRegion,
-      faults: late,
+      ...eventuallyConsistent,
+      faults: laggingClocks,
       expect: [
         holds(keepTheirReads(staying)),
         breaks(
           keepTheirWrites(roaming),
-          "the last writer wins, and a late clock makes it the first",
+          "the last writer wins, and a lagging clock makes a later write look older",
         ),
       ],
     },
     {
       name: "strongly consistent",
-      system: fleet({ tables: [{ ...orders, strong: {} }], ...patientOverRegions }),
-      tenants: customers(() => "orders"),
+      system: fleet({ tables: [{ ...orders, strong: {} }], ...crossRegionTimeouts }),
+      tenants: createCustomers(() => "orders"),
       expect: [
         holds(keepTheirReads(staying)),
         holds(keepTheirWrites(staying)),
@@ -125,8 +125,8 @@ export default scenario({
           within(
             "roaming-eu.readLatencyP50",
             { atLeast: 60 },
-            "That costs a read the way to another Region.",
-            "assumption: no figures are published",
+            "A strong read pays for a round trip to another Region.",
+            "assumption: AWS publishes no numbers",
           ),
         ),
       ],

@@ -7,8 +7,11 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { patientOverRegions } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
-import { betweenRegions, overRegions } from "../../../sim/systems/dynamodb/hardware.ts";
+import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import {
+  betweenRegions,
+  createMultiRegionTopology,
+} from "../../../sim/systems/dynamodb/hardware.ts";
 import type { StrongSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
@@ -21,46 +24,51 @@ const regions = {
 
 const orders = { name: "orders", capacity: { mode: "on-demand" }, partitions: 3 } as const;
 
-/** Customers of Regions; each asks for `table` of its own, or all for one. */
-const customers = (
-  tableOf: (region: string) => string,
-  of: readonly (keyof typeof regions)[] = ["us", "eu", "ap"],
+/**
+ * Creates one tenant per Region. Each uses either its Region's replica table or one shared table.
+ */
+const createCustomers = (
+  getTableName: (region: string) => string,
+  regionNames: readonly (keyof typeof regions)[] = ["us", "eu", "ap"],
   perSecond = 40,
 ): readonly Tenant[] =>
-  of.map((name) => ({
+  regionNames.map((name) => ({
     name,
     workload: openLoop({
       arrivals: poisson({ perSecond }),
       mix: { put: 0.4, get: 0.6 },
       keys: uniformKeys({ keys: 600 }),
-      table: tableOf(name),
+      table: getTableName(name),
     }),
     zones: Object.fromEntries(regions[name].map((zone) => [zone, 1])),
   }));
 
 /**
- * One table, whose partitions have a replica in each Region, or keep only the log in that of a
- * witness. Each Region leads some of them, as far as it may.
+ * One table whose partitions have a replica in each Region. A witness Region stores only the log.
+ * Leaders are spread over the eligible Regions.
  */
-const overThreeRegions = (strong: StrongSpec) =>
-  fleet({ tables: [{ ...orders, strong }], ...patientOverRegions });
+const createStrongTable = (strong: StrongSpec) =>
+  fleet({ tables: [{ ...orders, strong }], ...crossRegionTimeouts });
 
-const ofEachRegion = fleet({
+const eventuallyConsistent = fleet({
   tables: [{ ...orders, stream: { view: "new-and-old-images" }, regions: Object.keys(regions) }],
 });
 
-/** All of a Region goes dark, and stays so until after the load. */
-const lost = regions.us.map((zone) => zoneOutage({ zone, from: seconds(6), until: seconds(14) }));
+/** An entire Region fails and stays down until the workload ends. */
+const regionOutage = regions.us.map((zone) =>
+  zoneOutage({ zone, from: seconds(6), until: seconds(14) }),
+);
 
-const unpublished = "assumption: no figures are published";
+const unpublished = "assumption: AWS publishes no numbers";
 
 export default scenario({
   name: "global-table-strong",
   topic: "regions",
-  question: "What does it cost that a Region may be lost without losing a write?",
+  question:
+    "How much latency does multi-Region strong consistency add, and what does it save in a Region outage?",
   answer: ({ figure, counted }) => [
-    `A write takes ${figure("us.writeLatencyP50")} in place of ${figure("us.writeLatencyP50", "eventually consistent")}; an eventually consistent table would lack ${counted("eu.writesMissing", "write", "eventually consistent")} of the lost Region.`,
-    "Each write waits until a second Region has it.",
+    `A strongly consistent write took ${figure("us.writeLatencyP50")} instead of ${figure("us.writeLatencyP50", "eventually consistent")}, and none was lost. The eventually consistent table was missing ${counted("eu.writesMissing", "write", "eventually consistent")} from the failed Region.`,
+    "Each strongly consistent write waits until a second Region has stored it.",
   ],
   source: "developer guide, global tables (multi-Region strong and eventual consistency)",
   claims: [],
@@ -75,11 +83,11 @@ export default scenario({
     ],
   },
 
-  topology: overRegions(regions, (one, other) =>
+  topology: createMultiRegionTopology(regions, (one, other) =>
     one === "ap" || other === "ap" ? betweenRegions.far : betweenRegions.near,
   ),
   client: { timeout: seconds(3) },
-  faults: lost,
+  faults: regionOutage,
   duration: seconds(12),
   settle: seconds(8),
   seeds: { first: 1, count: 20 },
@@ -87,8 +95,8 @@ export default scenario({
   cases: [
     {
       name: "strongly consistent",
-      system: overThreeRegions({}),
-      tenants: customers(() => "orders"),
+      system: createStrongTable({}),
+      tenants: createCustomers(() => "orders"),
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
@@ -98,7 +106,7 @@ export default scenario({
           within(
             "us.readLatencyP95",
             { atMost: 100 },
-            "A strong read takes a round trip to the nearest other Region at most, whoever leads.",
+            "A strong read takes at most one round trip to the nearest other Region, wherever the leader is.",
             unpublished,
           ),
         ),
@@ -106,7 +114,7 @@ export default scenario({
           within(
             "eu.readLatencyP95",
             { atMost: 260 },
-            "Once a Region is lost it takes one to the other that is left, also while nobody leads.",
+            "After a Region fails, a strong read takes one round trip to the other surviving Region, even without a leader.",
             unpublished,
           ),
         ),
@@ -114,8 +122,8 @@ export default scenario({
     },
     {
       name: "strong reads at the leader",
-      system: overThreeRegions({ reads: "leader" }),
-      tenants: customers(() => "orders"),
+      system: createStrongTable({ reads: "leader" }),
+      tenants: createCustomers(() => "orders"),
       expect: [
         holds(linearizable),
         holds(
@@ -123,7 +131,7 @@ export default scenario({
             "strongly consistent",
             "us.readLatencyP95",
             { atLeast: 2 },
-            "Were leaders asked, a read would take the way to the farthest of them.",
+            "Reading from the leader takes a round trip to the most distant leader.",
             unpublished,
           ),
         ),
@@ -131,7 +139,7 @@ export default scenario({
           within(
             "eu.readLatencyP99",
             { atLeast: 1_000 },
-            "It would also wait until a lost leader's successor serves.",
+            "Reading from the leader also waits for failover when the leader is lost.",
             unpublished,
           ),
         ),
@@ -139,8 +147,8 @@ export default scenario({
     },
     {
       name: "with a witness",
-      system: overThreeRegions({ witness: "ap" }),
-      tenants: customers(() => "orders", ["us", "eu"]),
+      system: createStrongTable({ witness: "ap" }),
+      tenants: createCustomers(() => "orders", ["us", "eu"]),
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
@@ -149,7 +157,7 @@ export default scenario({
           within(
             "us.writeLatencyP50",
             { atLeast: 70, atMost: 90 },
-            "With the leader near, a write takes one round trip to the nearest other Region.",
+            "With a local leader, a write takes one round trip to the nearest other Region.",
             unpublished,
           ),
         ),
@@ -157,9 +165,9 @@ export default scenario({
     },
     {
       name: "eventually consistent",
-      system: ofEachRegion,
-      // So many that a Region always has something that it had not yet passed on.
-      tenants: customers((name) => `${name}:orders`, ["us", "eu", "ap"], 120),
+      system: eventuallyConsistent,
+      // The rate is high enough that a Region always has unreplicated writes.
+      tenants: createCustomers((name) => `${name}:orders`, ["us", "eu", "ap"], 120),
       expect: [
         holds(regionsConverge),
         holds(
@@ -167,7 +175,7 @@ export default scenario({
             "strongly consistent",
             "us.writeLatencyP50",
             { atMost: 0.05 },
-            "A write waits for no other Region, and is as fast as in a table of one.",
+            "A write does not wait for another Region, so it is as fast as in a single-Region table.",
             "developer guide, global tables (asynchronous)",
           ),
         ),
@@ -175,7 +183,7 @@ export default scenario({
           within(
             "eu.writesMissing",
             { atLeast: 1 },
-            "What a lost Region had not yet passed on is missing in the others.",
+            "Writes that the failed Region had not yet replicated are missing in the other Regions.",
             "developer guide, global tables (the recovery point is the replication delay)",
           ),
         ),

@@ -8,13 +8,13 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { FleetBug } from "../../../sim/systems/dynamodb/bugs.ts";
-import { overRegions } from "../../../sim/systems/dynamodb/hardware.ts";
+import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] } as const;
 
-const system = (bugs: readonly FleetBug[] = []) =>
+const createSystem = (bugs: readonly FleetBug[] = []) =>
   fleet({
     tables: [
       {
@@ -29,8 +29,8 @@ const system = (bugs: readonly FleetBug[] = []) =>
   });
 
 /**
- * Customers of a Region ask for the table there; both Regions' write the same items. Some twenty additions
- * are overwritten: so many that no seed is without.
+ * Each Region's clients use their local replica table, and both Regions write the same items. About
+ * 20 increments are overwritten, enough that every seed has some.
  */
 const tenants = Object.entries(regions).map(
   ([name, zones]): Tenant => ({
@@ -45,22 +45,22 @@ const tenants = Object.entries(regions).map(
   }),
 );
 
-const soon = (destination: string) =>
+const replicatesWithinOneSecond = (destination: string) =>
   within(
     `${destination}.replicationLagP50`,
     { atMost: 1_000 },
-    "Half of all writes are in the other Region within a second.",
+    "The median write reaches the other Region within one second.",
     "developer guide, global tables (typically within a second)",
   );
 
-/** Two Regions that are cut apart for a while, a replicator that dies and a leader that dies. */
+/** Two Regions go through a temporary network partition, a replicator crash and a leader crash. */
 export default scenario({
   name: "global-table",
   topic: "regions",
-  question: "Two Regions write the same items at once: do they come to hold the same ones?",
+  question: "Does a global table converge when two Regions write the same items concurrently?",
   answer: ({ counted }) => [
-    `Yes, and to do so they overwrite ${counted("overwrittenUpdates", "update")} of one another.`,
-    "Each Region keeps the write with the later time, and nobody is told of the other one.",
+    `Yes, but conflict resolution overwrote ${counted("overwrittenUpdates", "update")}.`,
+    "Each Region keeps the write with the later timestamp and silently discards the other.",
   ],
   source: "developer guide, global tables (asynchronous, the last writer wins)",
   claims: [],
@@ -73,7 +73,7 @@ export default scenario({
     ],
   },
 
-  topology: overRegions(regions),
+  topology: createMultiRegionTopology(regions),
   tenants,
   faults: [
     cut({ groups: [regions.us, regions.eu], from: seconds(3), until: seconds(5.5) }),
@@ -87,17 +87,17 @@ export default scenario({
   cases: [
     {
       name: "the last writer wins",
-      system: system(),
+      system: createSystem(),
       expect: [
         holds(regionsConverge),
         holds(streamIsExact),
-        holds(soon("eu")),
-        holds(soon("us")),
+        holds(replicatesWithinOneSecond("eu")),
+        holds(replicatesWithinOneSecond("us")),
         holds(
           within(
             "overwrittenUpdates",
             { atLeast: 1 },
-            "One Region writes over what was added in the other, and nobody is told.",
+            "One Region silently overwrites an update made in the other.",
             "AWS Prescriptive Guidance, global tables (conflicts are not logged)",
           ),
         ),
@@ -107,8 +107,13 @@ export default scenario({
     },
     {
       name: "the last arrival wins",
-      system: system(["last-arrival-wins"]),
-      expect: [breaks(regionsConverge, "each Region takes what the other overwrote meanwhile")],
+      system: createSystem(["last-arrival-wins"]),
+      expect: [
+        breaks(
+          regionsConverge,
+          "each Region applies a write that the other Region has already overwritten",
+        ),
+      ],
     },
   ],
 });

@@ -11,8 +11,8 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-/** Orders that go from customer to customer, and queries for all orders of one. */
-const asking = (reads: "ONE" | "QUORUM" | "eventual") =>
+/** Writes reassign orders between customers, and queries fetch all orders of one customer. */
+const createWorkload = (reads: "ONE" | "QUORUM" | "eventual") =>
   openLoop({
     arrivals: poisson({ perSecond: 150 }),
     mix: { put: 0.5, query: 0.5 },
@@ -27,23 +27,22 @@ const asking = (reads: "ONE" | "QUORUM" | "eventual") =>
     queries: { wants: { kind: "all" }, index: { name: "customer", by: "customer", reads } },
   });
 
-/** Clocks are exact here, so that stale rows are due to the level alone. */
+/** Clocks are exact here, so that only the consistency level can cause stale rows. */
 const system = cassandra({ clockError: ms(0) });
 
 const storage = ["a", "b", "c"].flatMap((zone) => [`storage-${zone}-1`, `storage-${zone}-2`]);
 
 /**
- * A replica that has missed a write still finds the order under its old customer. At QUORUM the coordinator asks the
- * other replicas for every row that not all of them have named.
+ * A replica that missed a write still indexes the order under its old customer. At QUORUM, the
+ * coordinator fetches from the other replicas every row that only some of them returned.
  */
 export default scenario({
   name: "cassandra-index-consistency",
   topic: "indexes",
-  question:
-    "Orders change hands while Cassandra's index is asked for a customer's: whose orders does it show at ONE and at QUORUM?",
+  question: "Can a Cassandra secondary index query return stale rows at ONE and at QUORUM?",
   answer: ({ figure }) => [
-    `At ONE also orders that have gone to others, at QUORUM the customer's alone; a query takes ${figure("queryLatencyP50", "ONE")} or ${figure("queryLatencyP50", "QUORUM")}.`,
-    "One replica may have missed the write that gave the order away.",
+    `At ONE, queries returned orders that had moved to other customers. At QUORUM they did not, but a query took ${figure("queryLatencyP50", "QUORUM")} instead of ${figure("queryLatencyP50", "ONE")}.`,
+    "A single replica may have missed the write that reassigned the order.",
   ],
   source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",
   claims: [],
@@ -63,15 +62,15 @@ export default scenario({
     {
       name: "ONE",
       system,
-      workload: asking("ONE"),
+      workload: createWorkload("ONE"),
       expect: [
-        breaks(noStaleRowsInQueries, "the one replica that answers may have missed a write"),
+        breaks(noStaleRowsInQueries, "the single replica that responds may have missed a write"),
       ],
     },
     {
       name: "QUORUM",
       system,
-      workload: asking("QUORUM"),
+      workload: createWorkload("QUORUM"),
       expect: [
         holds(noStaleRowsInQueries),
         holds(
@@ -79,7 +78,7 @@ export default scenario({
             "ONE",
             "queryLatencyP50",
             { atLeast: 1.2 },
-            "More replicas answer, and some are asked twice.",
+            "A QUORUM query is slower because it reads from more replicas, and from some twice.",
             "CASSANDRA-8273",
           ),
         ),
@@ -89,7 +88,7 @@ export default scenario({
     {
       name: "global index",
       duration: seconds(2),
-      workload: asking("eventual"),
+      workload: createWorkload("eventual"),
       faults: [],
       system: fleet({
         tables: [
@@ -101,10 +100,7 @@ export default scenario({
           },
         ],
       }),
-      expect: [
-        holds(allServed),
-        breaks(noStaleRowsInQueries, "a global index follows its table a little later"),
-      ],
+      expect: [holds(allServed), breaks(noStaleRowsInQueries, "a GSI is updated asynchronously")],
     },
   ],
 });

@@ -17,8 +17,8 @@ import { fleet } from "../../systems/dynamodb.ts";
 const source = "developer guide, GSI throttling (a hot partition of the index); claim K5";
 
 /**
- * A tenth of what one partition may write, so that a hundred writes a second are enough to make one
- * hot; the buffer is made smaller in proportion.
+ * The partition write limit is scaled down so that 100 writes per second make a partition hot. The
+ * index backlog is scaled down too.
  */
 const system = fleet({
   tables: [
@@ -35,8 +35,11 @@ const system = fleet({
   indexBacklogTime: ms(10),
 });
 
-/** Every order is new; nine in ten are of one status, or statuses are as many as one likes. */
-const load = (statuses: KeyChoice) =>
+/**
+ * Every order is new. Either nine in ten orders share one status, or statuses have high
+ * cardinality.
+ */
+const createWorkload = (statuses: KeyChoice) =>
   openLoop({
     arrivals: poisson({ perSecond: 110 }),
     writes: 1,
@@ -47,23 +50,23 @@ const load = (statuses: KeyChoice) =>
     retries: false,
   });
 
-const many = prefixed({ prefix: "status-", keys: uniformKeys({ keys: 10_000 }) });
+const manyStatuses = prefixed({ prefix: "status-", keys: uniformKeys({ keys: 10_000 }) });
 
-/** 110 x 0.9 = 99 writes a second for a partition of the index that may write 50. */
-const refuses = within(
+/** 110 x 0.9 = 99 writes per second go to an index partition with a limit of 50. */
+const throttlesWrites = within(
   "refusedByIndex",
   { atLeast: 10 },
-  "The table refuses writes, though neither it nor the index as a whole has too much to do.",
+  "The table throttles writes although both the table and the GSI have spare capacity overall.",
   source,
 );
 
 export default scenario({
   name: "hot-index-partition",
   topic: "indexes",
-  question: "What if nearly all items have the same value under the attribute of an index?",
+  question: "What happens when a low-cardinality key creates a hot GSI partition?",
   answer: ({ figure, counted }) => [
-    `The table refuses ${counted("refusedByIndex", "write")} though it has capacity left; where values differ, ${figure("refusedByIndex", "statuses without number")}.`,
-    "All their entries go to one partition of the index, and the table waits for it.",
+    `The table throttled ${counted("refusedByIndex", "write")} although it had spare capacity. With a high-cardinality key, it throttled ${figure("refusedByIndex", "statuses without number")}.`,
+    "All entries with the same key go to one GSI partition, whose backlog throttles the table.",
   ],
   source,
   claims: ["K5"],
@@ -82,9 +85,9 @@ export default scenario({
     {
       name: "nine in ten of one status",
       system,
-      workload: load(hotSpot({ share: 0.9, of: ["open"], others: many })),
+      workload: createWorkload(hotSpot({ share: 0.9, of: ["open"], others: manyStatuses })),
       expect: [
-        holds(refuses),
+        holds(throttlesWrites),
         holds(
           refusedByName({
             exception: "ThrottlingException",
@@ -98,9 +101,9 @@ export default scenario({
     {
       name: "statuses without number",
       system,
-      workload: load(many),
+      workload: createWorkload(manyStatuses),
       expect: [
-        breaks(refuses, "each of the index's partitions has a quarter of the writes"),
+        breaks(throttlesWrites, "each GSI partition receives a quarter of the writes"),
         holds(indexesConverge),
       ],
     },

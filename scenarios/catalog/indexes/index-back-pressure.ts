@@ -15,8 +15,10 @@ const source = "claim K5; developer guide, GSI throttling; AWS hands-on lab on G
 
 const provisioned = (write: number): Capacity => ({ mode: "provisioned", read: 100, write });
 
-/** The table may write five times what is asked of it, its index 60 units a second. */
-const system = (
+/**
+ * The table has five times the write capacity that it needs. An underprovisioned index has 60 WCU.
+ */
+const createSystem = (
   write: number,
   settings: Partial<Config> = {},
   [table, index]: readonly [Capacity, Capacity] = [provisioned(400), provisioned(write)],
@@ -39,34 +41,35 @@ const system = (
       },
     ],
     burstSeconds: 0,
-    // A third of the buffer that is assumed of the real one, so that it is full within seconds.
+    // A third of the backlog assumed for real DynamoDB, so that it fills within seconds.
     indexBacklogLeast: 300,
     ...settings,
   });
 
 /**
- * 80 writes a second move two entries each: 160 units a second against 60, so that the queue gains
- * 100 a second and is full after 3 s of 8. From then on the table takes what the index does.
+ * Each of 80 writes per second changes two index entries. That needs 160 WCU and the index has 60,
+ * so the queue grows by 100 entries per second and fills after 3 s of the 8 s run. From then on the
+ * table accepts writes only as fast as the index does.
  */
 const bounded = within(
   "indexBacklogMax",
   { atLeast: 300, atMost: 320 },
-  "The queue fills up to its bound, and not beyond, but for writes under way.",
+  "The GSI backlog fills to its limit and exceeds it only by writes in flight.",
   source,
 );
-const refuses = within(
+const throttlesWrites = within(
   "refusedByIndex",
   { atLeast: 50 },
-  "The table refuses writes, though it has capacity, and names the index.",
+  "The table throttles writes despite spare capacity, and the error names the GSI.",
   source,
 );
 const drained = within(
   "indexBacklogEnd",
   { atMost: 0 },
-  "When the load is over the queue drains to nothing.",
+  "The GSI backlog drains after the workload ends.",
   source,
 );
-const named = refusedByName({
+const errorNamesIndex = refusedByName({
   exception: "ProvisionedThroughputExceededException",
   write: "IndexWriteProvisionedThroughputExceeded",
   within: ms(50),
@@ -75,10 +78,10 @@ const named = refusedByName({
 export default scenario({
   name: "index-back-pressure",
   topic: "indexes",
-  question: "What becomes of writes to a table whose index may write less than they ask of it?",
+  question: "Why does an underprovisioned GSI throttle writes to the base table?",
   answer: ({ figure, counted }) => [
-    `The table refuses ${counted("refusedByIndex", "write")} though it has capacity left; otherwise ${figure("indexBacklogMax", "no back-pressure")} entries would wait for the index.`,
-    "The queue to the index has a bound, and who would exceed it is refused.",
+    `GSI back pressure throttled ${counted("refusedByIndex", "write")} although the table had spare capacity. Without it, the backlog grew to ${figure("indexBacklogMax", "no back-pressure")} entries.`,
+    "The queue of pending GSI updates is bounded, and the table throttles writes that would overflow it.",
   ],
   source,
   claims: ["K5"],
@@ -110,11 +113,11 @@ export default scenario({
   cases: [
     {
       name: "an index too small",
-      system: system(60),
+      system: createSystem(60),
       expect: [
         holds(bounded),
-        holds(refuses),
-        holds(named),
+        holds(throttlesWrites),
+        holds(errorNamesIndex),
         holds(drained),
         holds(indexesConverge),
         reached("throttled-by-index", 50),
@@ -122,10 +125,10 @@ export default scenario({
     },
     {
       name: "on demand, with a maximum",
-      system: system(60, {}, [{ mode: "on-demand" }, { mode: "on-demand", maxWrite: 60 }]),
+      system: createSystem(60, {}, [{ mode: "on-demand" }, { mode: "on-demand", maxWrite: 60 }]),
       expect: [
         holds(bounded),
-        holds(refuses),
+        holds(throttlesWrites),
         holds(
           refusedByName({
             exception: "ThrottlingException",
@@ -139,26 +142,26 @@ export default scenario({
     },
     {
       name: "an index as large as the table",
-      system: system(400),
+      system: createSystem(400),
       expect: [
         holds(
           within(
             "indexBacklogMax",
             { atMost: 60 },
-            "The queue holds what is on its way, and no more.",
+            "The GSI backlog holds only updates in flight.",
             source,
           ),
         ),
-        breaks(refuses, "the index takes what the table does"),
+        breaks(throttlesWrites, "the GSI keeps up with the table"),
         holds(indexesConverge),
       ],
     },
     {
       name: "no back-pressure",
-      system: system(60, { indexBackPressure: false }),
+      system: createSystem(60, { indexBackPressure: false }),
       expect: [
-        breaks(bounded, "whatever the index does not take waits, for as long as the load lasts"),
-        breaks(refuses, "nobody is refused"),
+        breaks(bounded, "the backlog grows for as long as the workload runs"),
+        breaks(throttlesWrites, "no write is throttled without back pressure"),
         holds(indexesConverge),
       ],
     },

@@ -9,8 +9,8 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-/** The index is created when the table has been written to for three seconds. */
-const system = (bugs: readonly Bug[] = []) =>
+/** The index is created after the table has received writes for three seconds. */
+const createSystem = (bugs: readonly Bug[] = []) =>
   fleet({
     tables: [
       {
@@ -26,10 +26,10 @@ const system = (bugs: readonly Bug[] = []) =>
 export default scenario({
   name: "index-created-in-use",
   topic: "indexes",
-  question: "Can an index be added to a table that is written to meanwhile?",
+  question: "Can I add a GSI to a table while it is receiving writes?",
   answer: ({ figure, counted }) => [
-    `Yes: after ${counted("acknowledged", "write")} it shows the table as it is, with ${figure("indexEntries")} entries.`,
-    "What the scan finds gives way to whatever was written since.",
+    `Yes. After ${counted("acknowledged", "write")}, the GSI matched the table and had ${figure("indexEntries")} entries.`,
+    "The backfill never overwrites an index entry that a newer write has created.",
   ],
   source: "developer guide, managing GSIs (backfill: live writes go to the index as well)",
   claims: ["K3"],
@@ -60,22 +60,24 @@ export default scenario({
   cases: [
     {
       name: "an ordinary day",
-      system: system(),
+      system: createSystem(),
       expect: [holds(indexesConverge), reached("index-partition-scanned", 2)],
     },
     {
       name: "a leader dies at the scan",
-      system: system(),
+      system: createSystem(),
       faults: [crash({ machine: "storage-a-1", from: ms(3_004), until: seconds(6) })],
       expect: [holds(indexesConverge), reached("index-partition-scanned", 2)],
     },
     {
       name: "the scan overwrites",
-      system: system(["backfill-forgets-what-it-had"]),
+      system: createSystem(["backfill-forgets-what-it-had"]),
       breaksInvariants: {
-        "index-shows-what-was-written": "the scan names a position that no write has",
+        "index-shows-what-was-written": "the backfill uses a log position that no write has",
       },
-      expect: [breaks(indexesConverge, "no later write changes an entry that the scan has made")],
+      expect: [
+        breaks(indexesConverge, "later writes cannot replace an entry that the backfill created"),
+      ],
     },
   ],
 });

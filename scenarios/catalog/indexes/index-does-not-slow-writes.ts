@@ -9,7 +9,7 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-const names = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"] as const;
+const indexNames = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"] as const;
 
 const withIndexes = (count: number, settings: Partial<Config> = {}) =>
   fleet({
@@ -18,7 +18,7 @@ const withIndexes = (count: number, settings: Partial<Config> = {}) =>
         name: "orders",
         capacity: { mode: "on-demand" },
         partitions: 2,
-        indexes: names.slice(0, count).map((name) => ({ name, key: name, partitions: 1 })),
+        indexes: indexNames.slice(0, count).map((name) => ({ name, key: name, partitions: 1 })),
       },
     ],
     ...settings,
@@ -31,37 +31,37 @@ const asFast = [
     "no index",
     "writeLatencyP50",
     { atMost: 1.1 },
-    "The median write takes as long as without indexes, within a tenth.",
+    "Median write latency is at most 10% higher than without indexes.",
     source,
   ),
   timesThatOf(
     "no index",
     "writeLatencyP99",
     { atMost: 1.3 },
-    "So do the slowest writes, within a third.",
+    "The p99 write latency is at most 30% higher than without indexes.",
     source,
   ),
 ];
 
 /**
- * A write of its own takes about 2 ms. An index that has to be asked first takes the same way again:
- * propagator, router, leader of the index's partition, its quorum, and back.
+ * A plain write takes about 2 ms. A synchronous index update repeats that path: propagator, router,
+ * leader of the index partition, its quorum, and back.
  */
 const slower = timesThatOf(
   "no index",
   "writeLatencyP50",
   { atLeast: 1.6 },
-  "A write that waits for its indexes takes more than half as long again.",
+  "A write that waits for its indexes takes at least 60% longer.",
   source,
 );
 
 export default scenario({
   name: "index-does-not-slow-writes",
   topic: "indexes",
-  question: "Does a write take longer on a table with one global index, or with five?",
+  question: "Do GSIs increase write latency?",
   answer: ({ figure }) => [
-    `No: a write takes ${figure("writeLatencyP50", "no index")} without an index, and ${figure("writeLatencyP50", "five indexes")} with five; if it waited for them, ${figure("writeLatencyP50", "five indexes, synchronous")}.`,
-    "Indexes follow when the write has been acknowledged.",
+    `No. A write took ${figure("writeLatencyP50", "no index")} without a GSI and ${figure("writeLatencyP50", "five indexes")} with five. With synchronous index updates, it took ${figure("writeLatencyP50", "five indexes, synchronous")}.`,
+    "GSIs are updated asynchronously, after the write is acknowledged.",
   ],
   source,
   claims: ["K3"],
@@ -76,7 +76,7 @@ export default scenario({
     writes: 1,
     keys: uniformKeys({ keys: 400 }),
     table: "orders",
-    attributes: names.map((name) => ({
+    attributes: indexNames.map((name) => ({
       name,
       values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: 50 }) }),
     })),
@@ -92,7 +92,7 @@ export default scenario({
       system: withIndexes(0),
       expect: [
         holds(
-          within("writeLatencyP50", { atMost: 3 }, "Half of all writes take 3 ms at most.", source),
+          within("writeLatencyP50", { atMost: 3 }, "Median write latency is at most 3 ms.", source),
         ),
       ],
     },
@@ -119,7 +119,9 @@ export default scenario({
       name: "five indexes, synchronous",
       system: withIndexes(5, { indexFeeding: "synchronous" }),
       expect: [
-        ...asFast.slice(0, 1).map((figure) => breaks(figure, "each write waits for the slowest")),
+        ...asFast
+          .slice(0, 1)
+          .map((figure) => breaks(figure, "each write waits for the slowest index")),
         holds(slower),
         holds(indexesConverge),
       ],

@@ -11,7 +11,7 @@ import { fleet } from "../../systems/dynamodb.ts";
 
 const source = "claim K4; developer guide, GSI (within a fraction of a second)";
 
-const system = (settings: Partial<Config> = {}) =>
+const createSystem = (settings: Partial<Config> = {}) =>
   fleet({
     tables: [
       {
@@ -25,29 +25,30 @@ const system = (settings: Partial<Config> = {}) =>
   });
 
 /**
- * The propagator waits 7 ms in the median and 140 ms at p99; router, admission, leader and quorum of
- * the index take 2 to 3 ms more. Changes of one item wait for one another, but items are many here.
+ * The propagator delay is 7 ms at the median and 140 ms at p99. The router, admission control, and
+ * the index's leader and quorum add 2 to 3 ms. Changes to one item are serialized, but that is rare
+ * with this many items.
  */
-const median = within(
+const medianLag = within(
   "indexLagP50",
   { atLeast: 5, atMost: 14 },
-  "Half of all entries are in the index some 10 ms after the commit of their write.",
+  "Median GSI lag is about 10 ms from the commit of the write.",
   source,
 );
-const slow = within(
+const tailLag = within(
   "indexLagP99",
   { atLeast: 60, atMost: 400 },
-  "One in a hundred takes 100 ms and more.",
+  "The p99 GSI lag is on the order of 100 ms.",
   source,
 );
 
 export default scenario({
   name: "index-lag",
   topic: "indexes",
-  question: "How far is a global index behind its table, and how far a replica behind its leader?",
+  question: "How large is GSI lag, and how does it compare with replica lag?",
   answer: ({ figure }) => [
-    `An index ${figure("indexLagP50")} in the median and ${figure("indexLagMax")} at most, a replica ${figure("replicaLagP50")}.`,
-    "Changes wait a while before they are sent to the index, and there they are writes like any other.",
+    `Median GSI lag was ${figure("indexLagP50")} (max ${figure("indexLagMax")}). Median replica lag was ${figure("replicaLagP50")}.`,
+    "Changes are queued before they are sent to the GSI, where they are then committed like any other write.",
   ],
   source,
   claims: ["K4"],
@@ -76,7 +77,8 @@ export default scenario({
   settle: seconds(5),
   seeds: { first: 1, count: 50 },
 
-  // Their readers see how far each is behind: the index of a row is asked for a customer's orders.
+  // For comparisons, clients query the index for a customer's orders, which shows how far each
+  // database's index lags.
   compared: {
     system: fleet({
       tables: [
@@ -106,15 +108,15 @@ export default scenario({
   cases: [
     {
       name: "an ordinary day",
-      system: system(),
+      system: createSystem(),
       expect: [
-        holds(median),
-        holds(slow),
+        holds(medianLag),
+        holds(tailLag),
         holds(
           within(
             "indexLagMax",
             { atMost: 1_200 },
-            "No entry takes longer than a second, but for what waits for another of its item.",
+            "GSI lag stays within one second, plus any wait for an earlier update of the same item.",
             source,
           ),
         ),
@@ -122,7 +124,7 @@ export default scenario({
           within(
             "replicaLagP50",
             { atLeast: 1, atMost: 3 },
-            "Half of all writes reach the last replica within 1 to 3 ms of their commit.",
+            "The median write reaches the slowest replica 1 to 3 ms after its commit.",
             "claim R2",
           ),
         ),
@@ -131,14 +133,17 @@ export default scenario({
     },
     {
       name: "a propagator that never waits",
-      system: system({ indexDelay: us(0), indexDelaySlow: us(0), indexDelayMost: us(0) }),
+      system: createSystem({ indexDelay: us(0), indexDelaySlow: us(0), indexDelayMost: us(0) }),
       expect: [
-        breaks(median, "the way to the index takes 2 to 3 ms: the rest is the propagator's"),
+        breaks(
+          medianLag,
+          "the index write takes only 2 to 3 ms, and the rest of the lag is propagator delay",
+        ),
         holds(
           within(
             "indexLagP50",
             { atLeast: 1, atMost: 4 },
-            "What is left is a write through router, leader and quorum of the index.",
+            "The remaining lag is one write through the router and the index's leader and quorum.",
             source,
           ),
         ),

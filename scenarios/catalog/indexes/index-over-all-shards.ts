@@ -12,30 +12,33 @@ const source = "MongoDB's manual, mongos, targeted and broadcast operations; cla
 
 const machines = { a: 22, b: 21, c: 21 };
 
-/** Each shard has one member, so that only the number of shards differs. */
+/** Each shard has one member, so that the cases differ only in the number of shards. */
 const cluster = (shards: number) => mongodb({ shards, shardMembers: 1 });
 
-const asking = (shards: number) =>
+const contactsShards = (shards: number) =>
   within(
     "shardsAskedEach",
     { atLeast: shards, atMost: shards },
-    "A query goes to every shard that may have what it asks for.",
+    "A query goes to every shard that may hold a matching document.",
     source,
   );
 
-const timesThatOfAll = (bounds: { readonly atLeast?: number; readonly atMost?: number }) =>
+const latencyRelativeTo64Shards = (bounds: {
+  readonly atLeast?: number;
+  readonly atMost?: number;
+}) =>
   timesThatOf(
     "64 shards",
     "queryLatencyP50",
     bounds,
-    "A query takes as long as the slowest of the shards that it asks.",
+    "A query takes as long as the slowest shard that it contacts.",
     source,
   );
 
-/** One message in a hundred takes ten times as long as most, as where machines pause now and then. */
-const paused = lognormal({ median: ms(0.4), p99: ms(4) });
+/** One message in a hundred takes ten times the median, which models occasional machine pauses. */
+const longTailLatency = lognormal({ median: ms(0.4), p99: ms(4) });
 
-const load = (index: "customer" | undefined) =>
+const createWorkload = (index: "customer" | undefined) =>
   openLoop({
     arrivals: poisson({ perSecond: 100 }),
     mix: { put: 0.4, query: 0.6 },
@@ -56,11 +59,10 @@ const load = (index: "customer" | undefined) =>
 export default scenario({
   name: "index-over-all-shards",
   topic: "indexes",
-  question:
-    "Each shard of MongoDB indexes its own documents: what does a query wait for that names no shard key?",
+  question: "How slow is a MongoDB scatter-gather query that does not include the shard key?",
   answer: ({ figure }) => [
-    `For the slowest of all: ${figure("queryLatencyP50", "64 shards")} in the median with 64 shards, and ${figure("queryLatencyP50", "1 shard")} with 1.`,
-    "No shard knows what the others have, so each one is asked.",
+    `It waits for the slowest shard. Median latency was ${figure("queryLatencyP50", "64 shards")} with 64 shards and ${figure("queryLatencyP50", "1 shard")} with one.`,
+    "Each shard indexes only its own documents, so the query must go to all of them.",
   ],
   source,
   claims: ["K7"],
@@ -68,37 +70,56 @@ export default scenario({
 
   topology: {
     zones: Object.entries(machines).map(([name, count]) => ({ name, machines: count, clients: 2 })),
-    // Everybody is as far from everybody.
-    withinZone: paused,
-    acrossZones: paused,
+    // Latency is the same between all machines.
+    withinZone: longTailLatency,
+    acrossZones: longTailLatency,
   },
-  workload: load("customer"),
+  workload: createWorkload("customer"),
   faults: [],
   duration: seconds(2),
   settle: seconds(1),
   seeds: { first: 1, count: 50 },
 
   cases: [
-    { name: "64 shards", system: cluster(64), expect: [holds(allServed), holds(asking(64))] },
-    { name: "16 shards", system: cluster(16), expect: [holds(allServed), holds(asking(16))] },
+    {
+      name: "64 shards",
+      system: cluster(64),
+      expect: [holds(allServed), holds(contactsShards(64))],
+    },
+    {
+      name: "16 shards",
+      system: cluster(16),
+      expect: [holds(allServed), holds(contactsShards(16))],
+    },
     {
       name: "4 shards",
       system: cluster(4),
-      expect: [holds(allServed), holds(asking(4)), holds(timesThatOfAll({ atMost: 0.9 }))],
+      expect: [
+        holds(allServed),
+        holds(contactsShards(4)),
+        holds(latencyRelativeTo64Shards({ atMost: 0.9 })),
+      ],
     },
     {
       name: "1 shard",
       system: cluster(1),
-      expect: [holds(allServed), holds(asking(1)), holds(timesThatOfAll({ atMost: 0.8 }))],
+      expect: [
+        holds(allServed),
+        holds(contactsShards(1)),
+        holds(latencyRelativeTo64Shards({ atMost: 0.8 })),
+      ],
     },
     {
       name: "64 shards, by the shard key",
       system: cluster(64),
-      workload: load(undefined),
+      workload: createWorkload(undefined),
       expect: [
         holds(allServed),
-        holds(asking(1)),
-        breaks(timesThatOfAll({ atLeast: 1 }), "its hash says which shard has the documents"),
+        holds(contactsShards(1)),
+        breaks(
+          latencyRelativeTo64Shards({ atLeast: 1 }),
+          "the hash of the shard key identifies the one shard with the documents",
+        ),
       ],
     },
   ],

@@ -12,21 +12,31 @@ import { fleet } from "../../systems/dynamodb.ts";
 const source = "Cassandra's manual, secondary indexes; claim K7; developer guide, GSI";
 
 const machines = { a: 22, b: 21, c: 21 };
-const all = 64;
+const totalNodes = 64;
 
-/** One copy of each key; the other machines wait outside the ring. */
+/** Each key has one replica. The remaining machines stay outside the ring. */
 const ring = (nodes: number) =>
-  cassandra({ copies: 1, zonesAre: "nothing", joining: all - nodes, joinAfter: minutes(60) });
+  cassandra({
+    copies: 1,
+    zonesAre: "nothing",
+    joining: totalNodes - nodes,
+    joinAfter: minutes(60),
+  });
 
-const asking = (nodes: number) =>
-  within("nodesAskedEach", { atLeast: nodes, atMost: nodes }, "A query asks every node.", source);
+const contactsNodes = (nodes: number) =>
+  within(
+    "nodesAskedEach",
+    { atLeast: nodes, atMost: nodes },
+    "A query contacts every node.",
+    source,
+  );
 
 const faster = (atMost: number) =>
   timesThatOf(
     "64 nodes",
     "queryLatencyP50",
     { atMost },
-    "Fewer answers to wait for: the last one comes sooner.",
+    "A query is faster when it waits for fewer nodes.",
     source,
   );
 
@@ -38,17 +48,16 @@ const asLongAsOnTheRing = timesThatOf(
   source,
 );
 
-/** One message in a hundred takes ten times as long as most, as where machines pause now and then. */
-const paused = lognormal({ median: ms(0.4), p99: ms(4) });
+/** One message in a hundred takes ten times the median, which models occasional machine pauses. */
+const longTailLatency = lognormal({ median: ms(0.4), p99: ms(4) });
 
 export default scenario({
   name: "index-over-the-whole-ring",
   topic: "indexes",
-  question:
-    "Each node of Cassandra indexes its own rows: how long does a query take that has to ask them all?",
+  question: "How does the latency of a Cassandra secondary index query grow with cluster size?",
   answer: ({ figure }) => [
-    `With 64 nodes ${figure("queryLatencyP50", "64 nodes")} in the median, with 4 nodes ${figure("queryLatencyP50", "4 nodes")}; an index with partitions of its own takes ${figure("queryLatencyP50", "global index")}.`,
-    "Any node may have what is asked for, and the slowest answer counts.",
+    `Median query latency was ${figure("queryLatencyP50", "64 nodes")} with 64 nodes and ${figure("queryLatencyP50", "4 nodes")} with 4 nodes. A DynamoDB GSI took ${figure("queryLatencyP50", "global index")}.`,
+    "Each Cassandra node indexes only its own rows, so a query contacts every node and waits for the slowest.",
   ],
   source,
   claims: ["K7"],
@@ -56,9 +65,10 @@ export default scenario({
 
   topology: {
     zones: Object.entries(machines).map(([name, count]) => ({ name, machines: count, clients: 2 })),
-    // Everybody is as far from everybody, so that only the number of nodes differs.
-    withinZone: paused,
-    acrossZones: paused,
+    // Latency is the same between all machines, so that the cases differ only in the number of
+    // nodes.
+    withinZone: longTailLatency,
+    acrossZones: longTailLatency,
   },
   workload: openLoop({
     arrivals: poisson({ perSecond: 60 }),
@@ -82,18 +92,18 @@ export default scenario({
     {
       name: "64 nodes",
       system: ring(64),
-      expect: [holds(allServed), holds(asking(64)), reached("index-asked", 1_000)],
+      expect: [holds(allServed), holds(contactsNodes(64)), reached("index-asked", 1_000)],
     },
-    { name: "16 nodes", system: ring(16), expect: [holds(allServed), holds(asking(16))] },
+    { name: "16 nodes", system: ring(16), expect: [holds(allServed), holds(contactsNodes(16))] },
     {
       name: "4 nodes",
       system: ring(4),
-      expect: [holds(allServed), holds(asking(4)), holds(faster(0.9))],
+      expect: [holds(allServed), holds(contactsNodes(4)), holds(faster(0.9))],
     },
     {
       name: "1 node",
       system: ring(1),
-      expect: [holds(allServed), holds(asking(1)), holds(faster(0.8))],
+      expect: [holds(allServed), holds(contactsNodes(1)), holds(faster(0.8))],
     },
     {
       name: "global index",
@@ -111,7 +121,7 @@ export default scenario({
       expect: [
         holds(allServed),
         holds(faster(0.9)),
-        breaks(asLongAsOnTheRing, "one partition of the index has all that is asked for"),
+        breaks(asLongAsOnTheRing, "a single GSI partition holds all matching entries"),
       ],
     },
   ],

@@ -13,7 +13,10 @@ import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-/** Few values, so that items move between the partitions of the index, and one in five without. */
+/**
+ * A few attribute values, so that items move between index partitions. One item in five lacks the
+ * attribute.
+ */
 const attributes: readonly AttributeChoice[] = [
   {
     name: "customer",
@@ -33,14 +36,17 @@ const orders: TableSpec = {
   ],
 };
 
-/** The leader of either partition dies in the middle of the load, then everything at once. */
+/**
+ * Two storage nodes crash in turn during the workload, and a router crashes during the second
+ * outage.
+ */
 const crashes = [
   crash({ machine: "storage-a-1", from: seconds(2), until: ms(3_500) }),
   crash({ machine: "storage-b-1", from: seconds(5), until: seconds(7) }),
   crash({ machine: "router-a-1", from: ms(5_500), until: seconds(6) }),
 ];
 
-/** Every partition is cut in two as soon as it holds 18 KB. */
+/** Every partition splits as soon as it holds 18 KB. */
 const splits = {
   splitSize: 18_000,
   splitWatch: seconds(1),
@@ -49,10 +55,10 @@ const splits = {
 };
 
 /**
- * A leader's machine stands still until another one leads and has passed on what it had not, and
- * more; then it wakes, and sends what it was about to.
+ * A leader's machine pauses until a new leader has propagated its pending updates and newer ones.
+ * It then resumes and sends its outdated updates.
  */
-const standstill = ["a", "b", "c"].map((zone, turn) =>
+const leaderPauses = ["a", "b", "c"].map((zone, turn) =>
   pause({
     machine: `storage-${zone}-1`,
     from: seconds(1 + 3 * turn),
@@ -63,10 +69,10 @@ const standstill = ["a", "b", "c"].map((zone, turn) =>
 export default scenario({
   name: "index-under-random-faults",
   topic: "indexes",
-  question: "Does an index come to show its table, whoever crashes and whatever splits meanwhile?",
+  question: "Does a GSI converge with its table despite crashes and partition splits?",
   answer: ({ counted }) => [
-    `Yes: its entries are those of the table after ${counted("acknowledged", "write")} and ${counted("elections", "election")}.`,
-    "A new leader passes on what its predecessor had not, and an index takes each change once.",
+    `Yes. The GSI matched the table after ${counted("acknowledged", "write")} and ${counted("elections", "election")}.`,
+    "A new leader propagates the updates that its predecessor had not sent, and the GSI applies each change only once.",
   ],
   source: "developer guide, GSI; AWS re:Invent 2018, DAT321 (log propagator)",
   claims: ["K3"],
@@ -110,14 +116,19 @@ export default scenario({
     {
       name: "leaders stand still",
       system: fleet({ tables: [orders] }),
-      faults: standstill,
+      faults: leaderPauses,
       expect: [holds(indexesConverge), holds(replicasConverge), reached("election-won")],
     },
     {
       name: "sources forgotten",
       system: fleet({ tables: [orders], bugs: ["removed-entry-comes-back"] }),
-      faults: standstill,
-      expect: [breaks(indexesConverge, "who wakes undoes what its successor has passed on")],
+      faults: leaderPauses,
+      expect: [
+        breaks(
+          indexesConverge,
+          "a resumed leader overwrites the newer updates that its successor propagated",
+        ),
+      ],
     },
   ],
 });

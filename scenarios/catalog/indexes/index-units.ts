@@ -13,22 +13,22 @@ import { fleet } from "../../systems/dynamodb.ts";
 const source =
   "claim K6; developer guide, GSI; AWS's cost calculator, measured on the service, 2026";
 
-const names = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"] as const;
+const indexNames = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"] as const;
 
 type Change = "new" | "changed" | "moved" | "untouched";
 
-/** Items of 400 bytes: each entry, and each item, is one unit. */
-const load = (change: Change, absent = change === "untouched" ? 1 : 0) =>
+/** Items are 400 bytes, so each item and each index entry costs one write unit. */
+const createWorkload = (change: Change, absent = change === "untouched" ? 1 : 0) =>
   openLoop({
     arrivals: poisson({ perSecond: 25 }),
     writes: 1,
     keys: change === "new" ? sequential({ keys: 1_000_000 }) : uniformKeys({ keys: 5 }),
     valueBytes: 300,
     table: "orders",
-    attributes: names.map(
+    attributes: indexNames.map(
       (name): AttributeChoice => ({
         name,
-        // Drawn from so many, a value never comes twice.
+        // With this many values, repeats are negligible.
         values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: 1_000_000 }) }),
         stays: change !== "moved",
         absent,
@@ -36,30 +36,30 @@ const load = (change: Change, absent = change === "untouched" ? 1 : 0) =>
     ),
   });
 
-/** What a put costs by facts: one unit for the item, and for each index what its entry does. */
+/** The write units that a put costs per index, in addition to one unit for the item. */
 const perIndex: Readonly<Record<Change, number>> = { new: 1, changed: 1, moved: 2, untouched: 0 };
 
-const caseOf = (
+const createCase = (
   change: Change,
   count: number,
   projection: IndexSpec["projection"] = "all",
-  each = perIndex[change],
+  unitsPerIndex = perIndex[change],
 ): Case => {
-  const most = 1 + each * count;
-  // The first put of an item that will be moved makes it: one unit an index in place of two.
-  const least = change === "moved" ? 1 + each * count * 0.9 : most;
+  const maxUnits = 1 + unitsPerIndex * count;
+  // The first put creates the item, which costs one unit per index instead of the two for a move.
+  const minUnits = change === "moved" ? 1 + unitsPerIndex * count * 0.9 : maxUnits;
   const entries = projection === "keys-only" ? ", keys only" : "";
   const indexes = count === 0 ? "no index" : count === 1 ? "one index" : "five indexes";
   return {
     name: `${change}, ${indexes}${entries}`,
-    workload: load(change),
+    workload: createWorkload(change),
     system: fleet({
       tables: [
         {
           name: "orders",
           capacity: { mode: "on-demand" },
           partitions: 1,
-          indexes: names
+          indexes: indexNames
             .slice(0, count)
             .map((name) => ({ name, key: name, projection, partitions: 1 })),
         },
@@ -67,12 +67,12 @@ const caseOf = (
     }),
     expect: [
       ...(count === 0
-        ? [within("writeUnitsEach", { atLeast: 1, atMost: 1 }, "A put costs a unit.", source)]
+        ? [within("writeUnitsEach", { atLeast: 1, atMost: 1 }, "A put costs 1 WCU.", source)]
         : [
             within(
               "unitsPerPut",
-              { atLeast: least, atMost: most },
-              `A put of an item costs 1 unit, and ${each} more for each of ${count} indexes.`,
+              { atLeast: minUnits, atMost: maxUnits },
+              `A put costs 1 WCU for the item, plus ${unitsPerIndex} for each of ${count} indexes.`,
               source,
             ),
             indexesConverge,
@@ -85,10 +85,10 @@ const caseOf = (
 export default scenario({
   name: "index-units",
   topic: "indexes",
-  question: "What does a put cost on a table with indexes, by what it does to their entries?",
+  question: "How many WCU does a put consume on a table with GSIs?",
   answer: ({ figure }) => [
-    `With one index a new item costs ${figure("unitsPerPut", "new, one index")} units, a changed one ${figure("unitsPerPut", "changed, one index")}, and one whose entry is untouched ${figure("unitsPerPut", "untouched, one index")}; with five indexes ${figure("unitsPerPut", "new, five indexes")}, ${figure("unitsPerPut", "changed, five indexes")} and ${figure("unitsPerPut", "untouched, five indexes")}.`,
-    "Every entry that is written is a write of its own.",
+    `With one GSI, a put cost ${figure("unitsPerPut", "new, one index")} WCU for a new item, ${figure("unitsPerPut", "changed, one index")} for a changed item and ${figure("unitsPerPut", "untouched, one index")} for an item outside the index. With five GSIs, it cost ${figure("unitsPerPut", "new, five indexes")}, ${figure("unitsPerPut", "changed, five indexes")} and ${figure("unitsPerPut", "untouched, five indexes")}.`,
+    "Every index entry that a put changes is billed as a separate write.",
   ],
   source,
   claims: ["K6"],
@@ -104,13 +104,13 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   cases: [
-    caseOf("new", 1),
-    caseOf("new", 5),
-    caseOf("changed", 1),
-    caseOf("changed", 5),
-    caseOf("moved", 1),
-    caseOf("moved", 5),
-    caseOf("untouched", 1),
-    caseOf("untouched", 5),
+    createCase("new", 1),
+    createCase("new", 5),
+    createCase("changed", 1),
+    createCase("changed", 5),
+    createCase("moved", 1),
+    createCase("moved", 5),
+    createCase("untouched", 1),
+    createCase("untouched", 5),
   ],
 });

@@ -14,7 +14,7 @@ import { fleet } from "../../systems/dynamodb.ts";
 
 const source = "developer guide, LSI";
 
-const system = (settings: Partial<Config> = {}) =>
+const createSystem = (settings: Partial<Config> = {}) =>
   fleet({
     tables: [
       {
@@ -31,10 +31,10 @@ const system = (settings: Partial<Config> = {}) =>
 export default scenario({
   name: "local-index-reads",
   topic: "indexes",
-  question: "What does an index in the table's own partitions give, and what does it cost?",
+  question: "What does a local secondary index (LSI) guarantee, and what is the trade-off?",
   answer: ({ figure }) => [
-    `It gives strong reads: ${figure("strongUnlikeOwnWrites", "a leader dies")} lack the reader's own write, also when a leader dies; it costs a limit on all items of one partition key.`,
-    "An item and its entry are in one partition, and change together.",
+    `An LSI supports strong reads: ${figure("strongUnlikeOwnWrites", "a leader dies")} missed the client's own write, even during a failover. In exchange, it limits the size of each item collection.`,
+    "An item and its LSI entry are in the same partition and are updated atomically.",
   ],
   source,
   claims: ["U4"],
@@ -63,13 +63,13 @@ export default scenario({
   cases: [
     {
       name: "a leader dies",
-      system: system(),
+      system: createSystem(),
       faults: [crash({ machine: "storage-a-1", from: seconds(2), until: seconds(5) })],
       expect: [holds(neverBackInTime("strong")), reached("election-won")],
     },
     {
       name: "a partition splits",
-      system: system({
+      system: createSystem({
         splitSize: 60_000,
         splitWatch: seconds(1),
         splitAtLeast: seconds(1),
@@ -83,13 +83,13 @@ export default scenario({
     },
     {
       name: "collections of 40 KB at most",
-      system: system({ collectionLimit: 40_000 }),
+      system: createSystem({ collectionLimit: 40_000 }),
       expect: [holds(collectionsWithinLimit), reached("collection-full", 10)],
     },
     {
       name: "the limit forgotten",
-      system: system({ collectionLimit: 40_000, bugs: ["collection-grows-on"] }),
-      expect: [breaks(collectionsWithinLimit, "items of one partition key come without end")],
+      system: createSystem({ collectionLimit: 40_000, bugs: ["collection-grows-on"] }),
+      expect: [breaks(collectionsWithinLimit, "an item collection grows past its size limit")],
     },
   ],
 });

@@ -11,7 +11,10 @@ import { mongodb } from "../../systems/mongodb.ts";
 const source =
   "MongoDB's manual, read concern available, and orphaned documents; SERVER-3645, SERVER-8948";
 
-/** A small collection, and small ranges to go with it; what has moved stays longer than this run takes. */
+/**
+ * A small collection with correspondingly small ranges. Orphaned documents are not cleaned up
+ * before the run ends.
+ */
 const growing = {
   shards: 3,
   filledShards: 1,
@@ -20,16 +23,20 @@ const growing = {
   readPreference: "secondary",
 } as const;
 
-const once = within("countedTwice", { atMost: 0 }, "A query finds each document once.", source);
+const noDoubleCounting = within(
+  "countedTwice",
+  { atMost: 0 },
+  "A query returns each document only once.",
+  source,
+);
 
 export default scenario({
   name: "mongodb-orphaned-documents",
   topic: "indexes",
-  question:
-    "MongoDB moves documents to new shards while clients count them: do the counts stay right?",
+  question: "Are MongoDB counts correct while the balancer migrates documents between shards?",
   answer: ({ counted }) => [
-    `They do with read concern local; with available, ${counted("countedTwice", "document", "read concern available")} are counted twice.`,
-    "What has moved is still at its old shard for a while, and is counted there, too.",
+    `They are with read concern local. With read concern available, queries counted ${counted("countedTwice", "document", "read concern available")} twice.`,
+    "Migrated documents remain on the old shard as orphans for a while and are counted there too.",
   ],
   source,
   claims: [],
@@ -58,7 +65,7 @@ export default scenario({
     {
       name: "read concern local",
       system: mongodb(growing),
-      expect: [holds(allServed), holds(once), reached("range-moved", 2)],
+      expect: [holds(allServed), holds(noDoubleCounting), reached("range-moved", 2)],
     },
     {
       name: "read concern available",
@@ -66,8 +73,8 @@ export default scenario({
       expect: [
         holds(allServed),
         breaks(
-          once,
-          "documents that have moved are still at their old shard, and are counted there, too",
+          noDoubleCounting,
+          "migrated documents remain on the old shard and are counted there too",
         ),
         reached("range-moved", 2),
       ],

@@ -14,8 +14,8 @@ const source = "claim K8; MySQL manual, clustered and secondary indexes; develop
 
 const customers = prefixed({ prefix: "customer-", keys: uniformKeys({ keys: 25 }) });
 
-/** Orders move from customer to customer, while others ask for a customer's orders. */
-const load = (reads: "strong" | "eventual") =>
+/** Writes reassign orders between customers, and queries fetch the orders of one customer. */
+const createWorkload = (reads: "strong" | "eventual") =>
   openLoop({
     arrivals: poisson({ perSecond: 200 }),
     mix: { put: 0.4, query: 0.6 },
@@ -29,10 +29,10 @@ export default scenario({
   name: "relational-secondary-index",
   topic: "indexes",
   question:
-    "A relational index changes with its row: what does that spare its readers, and what does it cost?",
+    "How does a relational secondary index compare with a DynamoDB GSI in consistency and cost?",
   answer: ({ figure }) => [
-    `They see every write at once, for ${figure("lookUpsPerQuery")} look-ups a query; by DynamoDB's global index ${figure("indexUnlikeOwnWrites", "global index")} of rows lack the reader's own write.`,
-    "The index changes in the row's own transaction, and says only where the row is.",
+    `The relational index showed every write immediately and needed ${figure("lookUpsPerQuery")} lookups per query. With a GSI, ${figure("indexUnlikeOwnWrites", "global index")} of the rows read missed the client's own write.`,
+    "A relational index is updated in the same transaction as the row, but stores only a pointer to it.",
   ],
   source,
   claims: ["K8"],
@@ -62,7 +62,7 @@ export default scenario({
       system: relational({
         indexes: [{ name: "by-customer", key: "customer", table: "orders" }],
       }),
-      workload: load("strong"),
+      workload: createWorkload("strong"),
       expect: [
         holds(relationalIndexesWhole),
         holds(neverBackInTime("strong")),
@@ -70,7 +70,7 @@ export default scenario({
           within(
             "lookUpsPerQuery",
             { atLeast: 1.6, atMost: 2.4 },
-            "A query for one row looks twice: in the index, and then for the row.",
+            "A query for one row needs two lookups: one in the index and one for the row.",
             source,
           ),
         ),
@@ -88,10 +88,13 @@ export default scenario({
           },
         ],
       }),
-      workload: load("eventual"),
+      workload: createWorkload("eventual"),
       expect: [
-        breaks(neverBackInTime("index"), "the index hears of a write after its client does"),
-        holds(within("indexLagP50", { atLeast: 5 }, "It is some 10 ms behind.", source)),
+        breaks(
+          neverBackInTime("index"),
+          "the GSI receives a write after the client gets its acknowledgment",
+        ),
+        holds(within("indexLagP50", { atLeast: 5 }, "The GSI lags by about 10 ms.", source)),
       ],
     },
   ],

@@ -9,31 +9,35 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
-import { leadingNode } from "../../../sim/systems/dynamodb/leading-node.ts";
+import { findInitialLeaderNode } from "../../../sim/systems/dynamodb/leading-node.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
 const source = "claim W6; developer guide, choosing a partition key";
 
-/** Ids of 30 bits stand for UUIDs: among 1,200 two are the same in one run of 1,500. */
+/**
+ * Random 30-bit IDs stand in for UUIDs. Among 1,200 IDs, a collision occurs in one run out of
+ * 1,500.
+ */
 const uuids = uniformKeys({ keys: 1 << 30 });
 const partitions = 12;
-/** A tenth of the published 1,000, so that ten times fewer requests show it. */
+/** A tenth of the published limit of 1,000, so that the scenario needs a tenth of the requests. */
 const partitionWriteLimit = 100;
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 4, clients: 3 }));
 const orders = { name: "orders", capacity: { mode: "on-demand" }, partitions } as const;
 
-const table = (sorted: boolean) => fleet({ tables: [{ ...orders, sorted }], partitionWriteLimit });
+const createSystem = (sorted: boolean) =>
+  fleet({ tables: [{ ...orders, sorted }], partitionWriteLimit });
 
-interface Load {
+interface InsertWorkload {
   readonly perSecond: number;
   readonly keys: KeyChoice;
   readonly sort?: SortChoice;
 }
 
-/** What is refused stays refused, so that rates are those of the load. */
-const inserts = ({ perSecond, keys, sort }: Load) =>
+/** Throttled requests are not retried, so that measured rates match the workload. */
+const inserts = ({ perSecond, keys, sort }: InsertWorkload) =>
   openLoop({
     arrivals: poisson({ perSecond }),
     mix: { put: 1 },
@@ -43,8 +47,8 @@ const inserts = ({ perSecond, keys, sort }: Load) =>
     retries: false,
   });
 
-const fast = 300;
-const slow = 60;
+const highRate = 300;
+const lowRate = 60;
 
 const spread = within(
   "writePartitions",
@@ -52,41 +56,53 @@ const spread = within(
   "Writes reach every partition.",
   source,
 );
-/** A twelfth is 8.3 %; the busiest of twelve draws of 600 to 1,200 stays below twice that. */
+/**
+ * An even share is 8.3%. With 600 to 1,200 writes, the busiest of twelve partitions stays below
+ * twice that.
+ */
 const even = within(
   "busiestPartition",
   { atMost: 2 / partitions },
-  "No partition takes twice its share of the writes.",
+  "No partition receives more than twice its even share of the writes.",
   source,
 );
 const throttledBy = (share: number) =>
   within(
     "throttledShare",
     { atLeast: share },
-    "The partition that hands out ids refuses what exceeds its limit.",
+    "The partition that holds the ID counter throttles traffic above its limit.",
     source,
   );
-/** The counter's bucket is full at first, so it hands out 100 ids and 100 a second: 500 in 4 s. */
-const more = timesThatOf(
+/**
+ * The counter's token bucket starts full, so it issues 100 IDs plus 100 per second, or 500 in 4 s.
+ */
+const higherThroughput = timesThatOf(
   "one counter",
   "putsPerSecond",
   { atLeast: 2 },
-  "Without a counter more than twice as many orders are inserted.",
+  "Without a counter, at least twice as many orders are inserted.",
   source,
 );
 
-/** Twelve nodes lead a partition each: with this one ids stop, and of the orders a twelfth. */
-const leaderOfTheCounter = leadingNode(zones, [orders], { table: "orders", key: "next-id" });
-const lost = [crash({ machine: leaderOfTheCounter, from: seconds(1), until: seconds(4) })];
+/**
+ * Each of twelve nodes leads one partition. Losing this node stops all new IDs and a twelfth of the
+ * orders.
+ */
+const leaderOfTheCounter = findInitialLeaderNode(zones, [orders], {
+  table: "orders",
+  key: "next-id",
+});
+const counterLeaderCrash = [
+  crash({ machine: leaderOfTheCounter, from: seconds(1), until: seconds(4) }),
+];
 
 export default scenario({
   name: "auto-increment-ids",
   topic: "keys",
-  question:
-    "Ids from a counter, or ids that nobody hands out: how many inserts, and what may stop?",
+  question: "How do auto-increment IDs compare with UUIDs for insert throughput and availability?",
   answer: ({ figure }) => [
-    `A counter allows ${figure("putsPerSecond")} inserts a second, and ids that nobody hands out ${figure("putsPerSecond", "UUIDs as partition key")}; if the counter's leader dies, all inserts stop for ${figure("longestOutage", "one counter, its leader dies")}.`,
-    "Every insert writes the counter first, and that is one item in one partition.",
+    `A counter allowed ${figure("putsPerSecond")} inserts per second, and UUIDs allowed ${figure("putsPerSecond", "UUIDs as partition key")}. When the counter's leader crashed, all inserts stopped for ${figure("longestOutage", "one counter, its leader dies")}.`,
+    "Every insert first updates the counter, which is a single item in a single partition.",
   ],
   source,
   claims: ["W6"],
@@ -106,51 +122,56 @@ export default scenario({
   cases: [
     {
       name: "one counter",
-      system: table(false),
-      workload: inserts({ perSecond: fast, keys: handedOut() }),
+      system: createSystem(false),
+      workload: inserts({ perSecond: highRate, keys: handedOut() }),
       expect: [
         holds(linearizable),
-        // Of 1,200 asks for an id 500 are answered, and 500 orders written: 700 refused of 1,700.
+        // Of 1,200 ID requests, 500 succeed and lead to 500 order writes, so 700 of 1,700 requests
+        // are throttled.
         holds(throttledBy(0.35)),
         breaks(
           even,
-          "every insert writes the counter first: more than half of all writes are one item's",
+          "every insert updates the counter first, so more than half of all writes go to one item",
         ),
       ],
     },
     {
       name: "UUIDs as partition key",
-      system: table(false),
-      workload: inserts({ perSecond: fast, keys: uuids }),
-      expect: [holds(allServed), holds(spread), holds(even), holds(more)],
+      system: createSystem(false),
+      workload: inserts({ perSecond: highRate, keys: uuids }),
+      expect: [holds(allServed), holds(spread), holds(even), holds(higherThroughput)],
     },
     {
       name: "ULIDs as sort key",
-      system: table(true),
+      system: createSystem(true),
       workload: inserts({
-        perSecond: fast,
+        perSecond: highRate,
         keys: uniformKeys({ keys: 1_000 }),
         sort: timeSortable,
       }),
-      expect: [holds(allServed), holds(spread), holds(even), holds(more)],
+      expect: [holds(allServed), holds(spread), holds(even), holds(higherThroughput)],
     },
     {
       name: "one counter, its leader dies",
-      system: table(false),
-      workload: inserts({ perSecond: slow, keys: handedOut() }),
-      faults: lost,
+      system: createSystem(false),
+      workload: inserts({ perSecond: lowRate, keys: handedOut() }),
+      faults: counterLeaderCrash,
       expect: [
         holds(linearizable),
-        breaks(outageAtMost(ms(500)), "nobody gets an id until the counter has a new leader"),
+        breaks(
+          outageAtMost(ms(500)),
+          "no IDs are issued until the counter's partition has a new leader",
+        ),
         reached("election-won"),
       ],
     },
     {
-      // 11 of 12 partitions go on: 55 writes a second; a gap of 500 ms has a chance of e^-27.
+      // 11 of 12 partitions keep serving 55 writes per second, so a 500 ms gap has a probability of
+      // e^-27.
       name: "UUIDs as partition key, the same node dies",
-      system: table(false),
-      workload: inserts({ perSecond: slow, keys: uuids }),
-      faults: lost,
+      system: createSystem(false),
+      workload: inserts({ perSecond: lowRate, keys: uuids }),
+      faults: counterLeaderCrash,
       expect: [holds(linearizable), holds(outageAtMost(ms(500))), reached("election-won")],
     },
   ],

@@ -9,7 +9,7 @@ import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-const asking = (mix: Partial<Mix>) =>
+const createWorkload = (mix: Partial<Mix>) =>
   openLoop({
     arrivals: poisson({ perSecond: 100 }),
     mix,
@@ -17,8 +17,8 @@ const asking = (mix: Partial<Mix>) =>
     table: "orders",
   });
 
-const plain = asking({ get: 0.5, put: 0.4, delete: 0.1 });
-const rich = asking({
+const plain = createWorkload({ get: 0.5, put: 0.4, delete: 0.1 });
+const rich = createWorkload({
   put: 0.2,
   conditionalPut: 0.2,
   update: 0.2,
@@ -27,18 +27,21 @@ const rich = asking({
   transactGet: 0.1,
 });
 
-const served = (bounds: { readonly atLeast: number } | { readonly atMost: number }, why: string) =>
-  within("requestsServed", bounds, "Clients get what this store knows, and no more.", why);
+const served = (
+  bounds: { readonly atLeast: number } | { readonly atMost: number },
+  source: string,
+) =>
+  within("requestsServed", bounds, "Only the operations that this store supports succeed.", source);
 
-const putsAlone = served({ atMost: 0.35 }, "SOSP '07, §2.3: a fifth are plain puts");
+const onlyPutsServed = served({ atMost: 0.35 }, "SOSP '07, §2.3: a fifth are plain puts");
 
 export default scenario({
   name: "dynamo-key-value-api",
   topic: "keys",
-  question: "Which requests does Dynamo know, and which of them only DynamoDB?",
+  question: "Which operations does DynamoDB support that the original Dynamo does not?",
   answer: ({ figure }) => [
-    `Dynamo knows get, put and delete; of a load with conditions, counters, queries and transactions it serves ${figure("requestsServed", "conditions, counters, queries, transactions")}, and DynamoDB ${figure("requestsServed", "the same")}.`,
-    "Dynamo's machines take any value for any key, and have nobody who could compare or order them.",
+    `Dynamo supports only get, put and delete. In a workload with conditions, counters, queries and transactions, Dynamo served ${figure("requestsServed", "conditions, counters, queries, transactions")} of requests and DynamoDB served ${figure("requestsServed", "the same")}.`,
+    "Dynamo stores opaque values and has no leader that could evaluate conditions or order writes.",
   ],
   source: "DeCandia et al., SOSP 2007, §2.3 and §4.1 (get and put); API reference of DynamoDB",
   claims: ["D4"],
@@ -64,7 +67,7 @@ export default scenario({
       name: "conditions, counters, queries, transactions",
       system: dynamo(),
       workload: rich,
-      expect: [holds(putsAlone)],
+      expect: [holds(onlyPutsServed)],
     },
     {
       name: "the same",
@@ -74,8 +77,11 @@ export default scenario({
       }),
       workload: rich,
       expect: [
-        holds(served({ atLeast: 0.95 }, "API reference; transactions may meet")),
-        breaks(putsAlone, "DynamoDB knows conditions, counters, queries and transactions too"),
+        holds(served({ atLeast: 0.95 }, "API reference; transactions may conflict")),
+        breaks(
+          onlyPutsServed,
+          "DynamoDB also supports conditions, counters, queries and transactions",
+        ),
       ],
     },
   ],

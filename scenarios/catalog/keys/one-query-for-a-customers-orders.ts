@@ -21,21 +21,21 @@ const zones = { a: 1, b: 1, c: 1 };
 const customers = uniformKeys({ keys: 10 });
 const orderIds = uniformKeys({ keys: 1 << 30 });
 
-type Asked = Omit<Load, "table"> & { readonly perSecond: number };
+type TenantWorkload = Omit<Load, "table"> & { readonly perSecond: number };
 
-const asking = (name: string, { perSecond, ...load }: Asked): Tenant => ({
+const createTenant = (name: string, { perSecond, ...load }: TenantWorkload): Tenant => ({
   name,
   zones,
   workload: openLoop({ arrivals: poisson({ perSecond }), table: "orders", ...load }),
 });
 
-/** 200 orders a second over ten customers, for 5 s. */
+/** Writes 200 orders per second across ten customers, for 5 s. */
 const shop = (load: Pick<Load, "keys" | "sort">): Tenant =>
-  asking("shop", { perSecond: 200, mix: { put: 1 }, ...load });
+  createTenant("shop", { perSecond: 200, mix: { put: 1 }, ...load });
 
-/** In the last second, when there are 800 to 1,000 orders. */
-const support = (load: Omit<Asked, "perSecond">): Tenant => ({
-  ...asking("support", { perSecond: 40, ...load }),
+/** Reads during the last second, when the table has 800 to 1,000 orders. */
+const support = (load: Omit<TenantWorkload, "perSecond">): Tenant => ({
+  ...createTenant("support", { perSecond: 40, ...load }),
   from: seconds(4),
 });
 
@@ -49,33 +49,40 @@ const customersOrders = (sort: SortChoice, wants: "last second" | "all"): readon
   }),
 ];
 
-const orders = (sorted: boolean) =>
+const createSystem = (sorted: boolean) =>
   fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, sorted, partitions: 4 }],
   });
 
-/** 20 orders of 931 bytes in the customer's last second: 18,620 bytes, five units of 4,096. */
-const fewUnits = (what: "query" | "scan") =>
+/**
+ * A customer's last second has 20 orders of 931 bytes. That is 18,620 bytes, or five 4,096-byte
+ * read units.
+ */
+const fewUnits = (operation: "query" | "scan") =>
   within(
-    `${what}UnitsEach`,
+    `${operation}UnitsEach`,
     { atMost: 7 },
-    "The orders of a second cost what 4 KB of them cost each.",
+    "Fetching one second of orders costs only the RCU for those orders (1 per 4 KB).",
     source,
   );
-const onePage = within("queryPagesEach", { atMost: 1 }, "One query is one request.", source);
+const onePage = within(
+  "queryPagesEach",
+  { atMost: 1 },
+  "Each query needs only one request.",
+  source,
+);
 
 /**
- * Items are 5 bytes of partition key, 26 or 36 of sort key, and 900. A customer's orders of one
- * second are 20 of 80 to 100, and of 800 to 1,000 of all customers: 5 units, 21, and 205.
+ * An item has a 5-byte partition key, a 26- or 36-byte sort key and a 900-byte value. The 20 wanted
+ * orders cost 5 RCU, the customer's 80 to 100 orders cost 21, and all 800 to 1,000 orders cost 205.
  */
 export default scenario({
   name: "one-query-for-a-customers-orders",
   topic: "keys",
-  question:
-    "One customer's orders of the last second: what do they cost to find, by the key chosen?",
+  question: "How does key design affect the cost of fetching a customer's recent orders?",
   answer: ({ figure }) => [
-    `They cost ${figure("queryUnitsEach", "time-sortable id")} read units by an id that sorts by time, ${figure("queryUnitsEach", "random id")} by a random one, and ${figure("scanUnitsEach", "order id as partition key, scan with filter")} by a scan.`,
-    "A query pays for what it reads, and a filter only hides what was paid for.",
+    `Fetching them cost ${figure("queryUnitsEach", "time-sortable id")} RCU with a time-sortable ID, ${figure("queryUnitsEach", "random id")} RCU with a random ID, and ${figure("scanUnitsEach", "order id as partition key, scan with filter")} RCU with a filtered scan.`,
+    "A request is billed for everything that it reads, including the items that a filter discards.",
   ],
   source,
   claims: ["K2"],
@@ -93,44 +100,49 @@ export default scenario({
   cases: [
     {
       name: "time-sortable id",
-      system: orders(true),
+      system: createSystem(true),
       tenants: customersOrders(timeSortable, "last second"),
       expect: [holds(allServed), holds(queriesAgree), holds(onePage), holds(fewUnits("query"))],
     },
     {
-      // The query cannot name the second: it reads all orders, and the application picks.
+      // The query cannot select a time range, so it reads all of the customer's orders and the
+      // application filters them.
       name: "random id",
-      system: orders(true),
+      system: createSystem(true),
       tenants: customersOrders(randomIds, "all"),
       expect: [
         holds(allServed),
         holds(queriesAgree),
-        breaks(fewUnits("query"), "all of the customer's orders are read, of whatever time"),
+        breaks(
+          fewUnits("query"),
+          "the query reads all of the customer's orders, regardless of their time",
+        ),
         holds(
           timesThatOf(
             "time-sortable id",
             "queryUnitsEach",
             { atLeast: 3, atMost: 6 },
-            "Reading all of 80 to 100 orders costs four times what 20 of them cost.",
+            "Reading all 80 to 100 orders costs about four times as much as reading 20.",
             source,
           ),
         ),
       ],
     },
     {
-      // Customer and time are attributes like any other: a filter leaves out what was paid for.
+      // Customer and time are non-key attributes, so a filter discards items that were already
+      // billed.
       name: "order id as partition key, scan with filter",
-      system: orders(false),
+      system: createSystem(false),
       tenants: [shop({ keys: orderIds }), support({ mix: { scan: 1 }, keys: orderIds })],
       expect: [
         holds(allServed),
         holds(scansAreWhole),
-        breaks(fewUnits("scan"), "a scan reads the whole table, whatever its filter leaves"),
+        breaks(fewUnits("scan"), "a scan reads the whole table, regardless of its filter"),
         holds(
           within(
             "scanUnitsEach",
             { atLeast: 150, atMost: 260 },
-            "A scan costs what all items of the table cost.",
+            "A scan is billed for every item in the table.",
             source,
           ),
         ),

@@ -19,7 +19,7 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-interface Asking {
+interface TenantOptions {
   readonly perSecond?: number;
   readonly mix?: Partial<Mix>;
   readonly keys?: number;
@@ -28,10 +28,10 @@ interface Asking {
   readonly queries?: Queries;
 }
 
-/** Everybody writes what they query; those of one table write and query the same items. */
-const tenant = (name: string, table: string, asking: Asking): Tenant => {
-  const { perSecond = 40, mix = { put: 0.4, delete: 0.1, query: 0.5 }, keys = 12 } = asking;
-  const { sort = drawnSorts({ of: 30 }), queries, valueBytes } = asking;
+/** Each tenant both writes and queries. Tenants of the same table share the same items. */
+const createTenant = (name: string, table: string, options: TenantOptions): Tenant => {
+  const { perSecond = 40, mix = { put: 0.4, delete: 0.1, query: 0.5 }, keys = 12 } = options;
+  const { sort = drawnSorts({ of: 30 }), queries, valueBytes } = options;
   return {
     name,
     zones: { a: 1, b: 1, c: 1 },
@@ -48,36 +48,39 @@ const tenant = (name: string, table: string, asking: Asking): Tenant => {
   };
 };
 
-/** What of a partition key is wanted, how far, and in which direction. */
+/** The tenants cover different sort key conditions, limits and directions. */
 const tenants: readonly Tenant[] = [
-  tenant("all", "orders", { queries: { wants: { kind: "all" }, limit: 7 } }),
-  tenant("backwards", "orders", { queries: { wants: { kind: "all" }, backwards: true, limit: 7 } }),
-  tenant("range", "orders", { queries: { wants: { kind: "up-to", count: 8 } } }),
-  tenant("newest", "orders", { queries: { wants: { kind: "newest", count: 5 } } }),
-  tenant("one", "orders", { queries: { wants: { kind: "equals" } } }),
-  tenant("prefix", "notes", {
+  createTenant("all", "orders", { queries: { wants: { kind: "all" }, limit: 7 } }),
+  createTenant("backwards", "orders", {
+    queries: { wants: { kind: "all" }, backwards: true, limit: 7 },
+  }),
+  createTenant("range", "orders", { queries: { wants: { kind: "up-to", count: 8 } } }),
+  createTenant("newest", "orders", { queries: { wants: { kind: "newest", count: 5 } } }),
+  createTenant("one", "orders", { queries: { wants: { kind: "equals" } } }),
+  createTenant("prefix", "notes", {
     sort: randomIds,
     queries: { wants: { kind: "prefix", letters: 1 } },
   }),
-  tenant("lately", "events", {
+  createTenant("lately", "events", {
     sort: timeSortable,
     queries: { wants: { kind: "last", within: ms(500) } },
   }),
-  // A page ends with the item that reaches 1,048,576 bytes: the third of 400,000. Two keys of five
-  // sort keys each are two pages of up to five items. A write is 391 units, so they are few.
-  tenant("large", "photos", {
+  // A page ends with the item that reaches 1,048,576 bytes, which is the third 400,000-byte item.
+  // Each of the two partition keys has up to five items, or two pages. A write costs 391 WCU, so
+  // the rate is low.
+  createTenant("large", "photos", {
     perSecond: 6,
     mix: { put: 0.5, query: 0.5 },
     keys: 2,
     sort: drawnSorts({ of: 5 }),
     valueBytes: 400_000,
   }),
-  tenant("scan", "orders", { perSecond: 4, mix: { scan: 1 } }),
+  createTenant("scan", "orders", { perSecond: 4, mix: { scan: 1 } }),
 ];
 
 const capacity = { mode: "on-demand" } as const;
 
-const system = (bugs: readonly Bug[] = []) =>
+const createSystem = (bugs: readonly Bug[] = []) =>
   fleet({
     tables: [
       { name: "orders", capacity, sorted: true, partitions: 4 },
@@ -89,23 +92,23 @@ const system = (bugs: readonly Bug[] = []) =>
   });
 
 /**
- * Items of 900 bytes come at most 30 to a partition key: 7 units, in five pages of seven. The 400 KB
- * ones come in pages of three: 98 x 3 = 294 units.
+ * A partition key has at most 30 items of 900 bytes, which cost 7 RCU in five pages of seven items.
+ * The 400 KB items come in pages of three, which cost 98 x 3 = 294 RCU.
  */
-const pages = within(
+const paginates = within(
   "queryPagesEach",
   { atLeast: 1.05 },
   "Some queries take more than one page.",
-  "developer guide, Query (1 MB a page, limit)",
+  "developer guide, Query (1 MB per page, Limit)",
 );
 
 export default scenario({
   name: "queries-in-key-order",
   topic: "keys",
-  question: "Does a query give what matches, all of it, in order, whatever happens to leaders?",
+  question: "Does a paginated query return all matching items in order, even during a failover?",
   answer: ({ counted }) => [
-    `Yes: ${counted("queryPages", "page")} have what was written, all of it and in order.`,
-    "A partition keeps its items in the order of their keys, and each page says where the next one begins.",
+    `Yes. Across ${counted("queryPages", "page")}, the results were complete and in sort key order.`,
+    "A partition stores its items in key order, and each page returns the key at which the next page starts.",
   ],
   source: "developer guide, key conditions of queries; claim K1",
   claims: ["K1"],
@@ -124,24 +127,29 @@ export default scenario({
   cases: [
     {
       name: "ordinary day",
-      system: system(),
-      expect: [holds(queriesAgree), holds(scansAreWhole), holds(pages)],
+      system: createSystem(),
+      expect: [holds(queriesAgree), holds(scansAreWhole), holds(paginates)],
     },
     {
       name: "a leader dies",
-      system: system(),
+      system: createSystem(),
       faults: [crash({ machine: "storage-a-1", from: seconds(1), until: seconds(4) })],
       expect: [holds(queriesAgree), holds(scansAreWhole), reached("election-won")],
     },
     {
       name: "direction forgotten",
-      system: system(["backwards-read-forwards"]),
-      expect: [breaks(queriesAgree, "the five newest are the five oldest, and in the wrong order")],
+      system: createSystem(["backwards-read-forwards"]),
+      expect: [
+        breaks(
+          queriesAgree,
+          "a query for the five newest items returns the five oldest, in the wrong order",
+        ),
+      ],
     },
     {
       name: "partitions forgotten",
-      system: system(["page-without-what-lies-behind"]),
-      expect: [breaks(scansAreWhole, "the scan ends with the first of the table's partitions")],
+      system: createSystem(["page-without-what-lies-behind"]),
+      expect: [breaks(scansAreWhole, "the scan stops after the table's first partition")],
     },
   ],
 });

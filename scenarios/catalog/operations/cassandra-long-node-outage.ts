@@ -10,23 +10,29 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** All rows are written at first. When node c has been away for a while, half of them change, the others are deleted. */
-const requests = (change: number) =>
+/**
+ * Writes all rows at the start. After node c has been down for a while, half of them are updated
+ * and the rest are deleted.
+ */
+const createRequests = (changeAtSecond: number) =>
   Array.from({ length: 40 }, (_, index): readonly WrittenRequest[] => {
     const write = { key: `row-${index + 1}`, condition: undefined, bytes: 100 } as const;
     const later = ms(20) * index;
     const kind = index % 2 === 0 ? "put" : "delete";
     return [
       { at: seconds(1) + later, client: 0, call: { kind: "put", ...write } },
-      { at: seconds(change) + later, client: 1, call: { kind, ...write } },
+      { at: seconds(changeAtSecond) + later, client: 1, call: { kind, ...write } },
     ];
   }).flat();
 
-const away = (until: number, machine = "storage-c-1") =>
+const nodeOutage = (until: number, machine = "storage-c-1") =>
   crash({ machine, from: seconds(3), until: seconds(until) });
 
-/** Hints are kept for 10 s of an outage and deletes for 40 s, in place of three hours and ten days. */
-const system = (changes: Partial<Config> = {}) =>
+/**
+ * Hints are kept for 10 s of an outage and tombstones for 40 s, instead of three hours and ten
+ * days.
+ */
+const createSystem = (changes: Partial<Config> = {}) =>
   cassandra({
     hintWindow: seconds(10),
     gcGrace: seconds(40),
@@ -39,10 +45,10 @@ export default scenario({
   name: "cassandra-long-node-outage",
   topic: "operations",
   question:
-    "A node of Cassandra is away for longer than others keep its writes, or than they remember deletes: what comes back with it?",
+    "Do deleted rows come back when a Cassandra node is down longer than the hint window or gc_grace_seconds?",
   answer: ({ figure }) => [
-    `Of the rows deleted meanwhile ${figure("lost", "back when deletes are forgotten")} are back, if it was away for longer than deletes are remembered.`,
-    "It still has the old rows, and nobody knows any more that they were deleted.",
+    `They do after an outage longer than gc_grace_seconds: ${figure("lost", "back when deletes are forgotten")} of the deleted rows came back.`,
+    "The returning node still has the old rows, and the other nodes have already purged their tombstones.",
   ],
   source: "Cassandra's manual, hints, tombstones and repair",
   claims: [],
@@ -52,17 +58,17 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: name === "c" ? 0 : 1 })),
     ...region,
   },
-  workload: writtenWorkload(requests(20)),
-  faults: [away(30)],
+  workload: writtenWorkload(createRequests(20)),
+  faults: [nodeOutage(30)],
   duration: seconds(75),
   seeds: { first: 1, count: 200 },
 
   cases: [
     {
       name: "back while its writes are kept",
-      system: system(),
-      workload: writtenWorkload(requests(6)),
-      faults: [away(10)],
+      system: createSystem(),
+      workload: writtenWorkload(createRequests(6)),
+      faults: [nodeOutage(10)],
       expect: [
         holds(cassandraReplicasConverge),
         holds(acknowledgedWritesSurvive),
@@ -71,18 +77,21 @@ export default scenario({
     },
     {
       name: "back after that",
-      system: system(),
-      // Deletes are still remembered at the end.
+      system: createSystem(),
+      // The run ends before the tombstones are purged.
       duration: seconds(42),
       expect: [
         holds(acknowledgedWritesSurvive),
-        breaks(cassandraReplicasConverge, "what it missed it gets only where somebody reads"),
+        breaks(
+          cassandraReplicasConverge,
+          "the node receives the writes that it missed only through read repair",
+        ),
         reached("hint-dropped", 10),
       ],
     },
     {
       name: "back after that, and repaired",
-      system: system({ repairEvery: seconds(10) }),
+      system: createSystem({ repairEvery: seconds(10) }),
       expect: [
         holds(cassandraReplicasConverge),
         holds(acknowledgedWritesSurvive),
@@ -91,16 +100,19 @@ export default scenario({
     },
     {
       name: "back when deletes are forgotten",
-      system: system(),
-      faults: [away(70)],
+      system: createSystem(),
+      faults: [nodeOutage(70)],
       expect: [
-        breaks(acknowledgedWritesSurvive, "it still has the deleted rows, and nobody knows better"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "the node still has the deleted rows, and the tombstones have been purged",
+        ),
         reached("delete-forgotten", 2),
       ],
     },
     {
       system: dynamodb({ firstLeader: "a" }),
-      faults: [away(70, "storage-c")],
+      faults: [nodeOutage(70, "storage-c")],
       expect: [holds(acknowledgedWritesSurvive)],
     },
   ],

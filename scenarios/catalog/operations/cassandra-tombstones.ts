@@ -16,7 +16,7 @@ const jobs = Array.from({ length: 1_000 }, (_, index): readonly WrittenRequest[]
   ];
 }).flat();
 
-const looking = Array.from(
+const pollingQueries = Array.from(
   { length: 100 },
   (_, index): WrittenRequest => ({
     at: seconds(1) + ms(100) * index,
@@ -36,19 +36,23 @@ const looking = Array.from(
   }),
 );
 
-/** A two-hundredth of the usual threshold of 100,000 tombstones, as so many jobs take long to run. */
-const system = (changes: Partial<Config> = {}) =>
+/**
+ * 1/200 of the default threshold of 100,000 tombstones, because that many jobs would take too long
+ * to simulate.
+ */
+const createSystem = (changes: Partial<Config> = {}) =>
   cassandra({ tombstoneFailureThreshold: 500, ...changes });
 
-/** There are never more than 50 jobs, and whoever looks for them reads past all that were there before. */
+/**
+ * At most 50 jobs are live at a time, but each query also scans the tombstones of all earlier jobs.
+ */
 export default scenario({
   name: "cassandra-tombstones",
   topic: "operations",
-  question:
-    "Jobs are written to a table of Cassandra, found by an index, and deleted when done: for how long does that go well?",
+  question: "Why do tombstones break a job queue that is stored in Cassandra?",
   answer: ({ figure }) => [
-    `Until deleted jobs pile up: then queries fail, and ${figure("requestsServed")} of all requests are served.`,
-    "A query reads past every deleted job for as long as Cassandra remembers the delete.",
+    `Queries started to fail once too many tombstones had accumulated. Overall, ${figure("requestsServed")} of requests succeeded.`,
+    "A query scans the tombstone of every deleted job until Cassandra purges it.",
   ],
   source: "Cassandra's manual, tombstones; cassandra.yaml, tombstone_failure_threshold",
   claims: [],
@@ -58,7 +62,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
     ...region,
   },
-  workload: writtenWorkload([...jobs, ...looking]),
+  workload: writtenWorkload([...jobs, ...pollingQueries]),
   faults: [],
   duration: seconds(12),
   seeds: { first: 1, count: 100 },
@@ -66,15 +70,18 @@ export default scenario({
   cases: [
     {
       name: "deletes remembered for ten days",
-      system: system(),
+      system: createSystem(),
       expect: [
-        breaks(allServed, "after five hundred jobs no query gets to those that wait"),
+        breaks(
+          allServed,
+          "after 500 jobs, every query hits the tombstone limit before it reaches the waiting jobs",
+        ),
         reached("tombstones-overwhelmed", 25),
       ],
     },
     {
       name: "for two seconds",
-      system: system({ gcGrace: seconds(2) }),
+      system: createSystem({ gcGrace: seconds(2) }),
       expect: [holds(allServed)],
     },
   ],

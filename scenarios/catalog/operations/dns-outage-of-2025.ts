@@ -18,40 +18,46 @@ const source = "claim O4; PES25";
 const neverEmpty = within(
   "emptyRecord",
   { atMost: 0 },
-  "The regional record is empty for no time at all.",
+  "The regional DNS record is never empty.",
   source,
 );
-const everyLookUp = within(
+const allLookupsSucceed = within(
   "lookUpsFailed",
   { atMost: 0 },
-  "Every look-up of the regional endpoint finds an address.",
+  "Every DNS lookup of the regional endpoint returns an address.",
   source,
 );
 
-/** What the claim is about has taken place: an act came to a record that had a newer plan already. */
-const cameLate = reached("older-plan-came");
+/** Confirms that the race occurred: an update arrived at a record that already had a newer plan. */
+const staleUpdateArrived = reached("older-plan-came");
 
 /**
- * The sums, with turns of 10 s, a third of one apart (a at 43.3 s, b at 46.7 s, c at 50 s):
+ * The timing, with each enactor running every 10 s, a third of a period apart (a at 43.3 s, b at
+ * 46.7 s, c at 50 s):
  *
- * - An application in good order is 30 records at 0.2 s each, 6 s with the answers.
- * - Enactor a asks at 43.3 s and is answered by way of two slow messages; each of ten records before
- *   the regional one costs two more and its 0.2 s; the eleventh act is one more. That is 2 s and 23
- *   messages of 0.38 s: it comes at 54.1 s, 10.4 s after the check, or up to 1.4 s sooner or later,
- *   as messages vary by 0.06 s.
- * - Enactor c has put its plan there at 52.1 s, and cleans up at 56 s: a's act falls in between, on
- *   every seed. Its plan, of 43.7 s, is 31 generations older than c's, of 50 s: more than 20.
- * - No clean-up before has deleted it: b's, at 52.7 s, goes by a plan of 46.7 s, 15 newer.
+ * Normally, applying a plan updates 30 records at 0.2 s each, or 6 s including responses.
  *
- * When the clean-up is over the link is in good order again; the record is not.
+ * Enactor a starts its check at 43.3 s, which takes two slow messages. Each of the ten records
+ * before the regional one takes two more messages and 0.2 s, and the eleventh update takes one more
+ * message. That is 2 s plus 23 messages of 0.38 s, so the update arrives at 54.1 s, 10.4 s after
+ * the check. Message jitter of 0.06 s shifts this by up to 1.4 s.
+ *
+ * Enactor c applies its plan to that record at 52.1 s and cleans up at 56 s, so a's update falls in
+ * between on every seed. The plan of a (43.7 s) is 31 generations older than that of c (50 s),
+ * which exceeds the cleanup threshold of 20.
+ *
+ * No earlier cleanup deletes it, because b's cleanup at 52.7 s uses a plan from 46.7 s, which is
+ * only 15 generations newer.
+ *
+ * The link recovers after the cleanup, but the record does not.
  */
 export default scenario({
   name: "dns-outage-of-2025",
   topic: "operations",
-  question: "One of three DNS enactors is slow between its check and its act: what can it destroy?",
+  question: "How did a race between DNS enactors cause the DynamoDB outage of October 2025?",
   answer: ({ figure }) => [
-    `The record of the whole Region: it is empty for ${figure("emptyRecord")}, and ${figure("lookUpsFailed")} of look-ups fail.`,
-    "The slow enactor puts an old plan over a newer one, and another one's clean-up deletes that plan for its age.",
+    `One delayed enactor left the Region's DNS record empty for ${figure("emptyRecord")}, and ${figure("lookUpsFailed")} of DNS lookups failed.`,
+    "The delayed enactor overwrote a newer plan with an old one, and another enactor's cleanup then deleted that plan as outdated.",
   ],
   source:
     "AWS, Summary of the Amazon DynamoDB Service Disruption in the Northern Virginia Region, 19 and 20 October 2025 (PES25)",
@@ -62,7 +68,7 @@ export default scenario({
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 2 })),
-    // Half of the round trips measured within and between zones, as in the scenarios of DynamoDB.
+    // Half of the round-trip times measured within and between zones, as in the DynamoDB scenarios.
     withinZone: lognormal({ median: ms(0.125), p99: ms(0.3) }),
     acrossZones: lognormal({ median: ms(0.4), p99: ms(0.8) }),
     bandwidth: 1_250_000_000,
@@ -91,50 +97,54 @@ export default scenario({
       expect: [
         breaks(
           dnsRegionalEndpointResolves,
-          "an enactor that was held up puts an old plan over a newer one, which its check cannot " +
-            "know of any more, and the clean-up of another one deletes that plan for its age",
+          "a delayed enactor overwrites a newer plan with an old one, because its earlier check is " +
+            "stale, and another enactor's cleanup then deletes that plan as outdated",
         ),
-        breaks(dnsRecordsNeverGoBack, "the check is made once, at the start of 30 acts"),
-        breaks(neverEmpty, "nothing but people can repair a record whose plan is gone"),
-        breaks(everyLookUp, "a record without a plan has no address"),
+        breaks(dnsRecordsNeverGoBack, "the enactor checks only once, before all 30 updates"),
+        breaks(neverEmpty, "only an operator can repair a record whose plan was deleted"),
+        breaks(allLookupsSucceed, "a record without a plan has no addresses"),
         breaks(
           servedFrom({ from: seconds(60), share: 0.95 }),
-          "connections that close cannot be opened again",
+          "closed connections cannot be reopened",
         ),
         holds(dnsClientsReturn),
-        cameLate,
+        staleUpdateArrived,
         reached("change-refused-as-inconsistent"),
         reached("restored-by-hand"),
       ],
       breaksInvariants: {
-        "active-plan-exists": "clean-up asks how old a plan is, not whether it is in use",
+        "active-plan-exists": "cleanup checks a plan's age but not whether it is in use",
       },
     },
     {
-      // Refused at the first record where another enactor has been meanwhile, it gives up.
+      // The delayed enactor gives up at the first record that another enactor has changed in the
+      // meantime.
       name: "compare-and-set",
       system: dns2025({ remedy: "compare-and-set" }),
       expect: [
         holds(dnsRegionalEndpointResolves),
         holds(dnsRecordsNeverGoBack),
         holds(neverEmpty),
-        holds(everyLookUp),
+        holds(allLookupsSucceed),
         holds(allServed),
-        cameLate,
+        staleUpdateArrived,
         reached("gave-up-overtaken"),
       ],
     },
     {
-      // The record is not emptied, and is out of date until the next enactor comes by.
+      // The record is not emptied, but it stays outdated until the next enactor updates it.
       name: "clean-up keeps what is referenced",
       system: dns2025({ cleanUp: "keeps-referenced" }),
       expect: [
         holds(dnsRegionalEndpointResolves),
-        breaks(dnsRecordsNeverGoBack, "what clean-up spares has been put there all the same"),
+        breaks(
+          dnsRecordsNeverGoBack,
+          "cleanup keeps the old plan, but that plan still overwrites the newer one",
+        ),
         holds(neverEmpty),
-        holds(everyLookUp),
+        holds(allLookupsSucceed),
         holds(allServed),
-        cameLate,
+        staleUpdateArrived,
       ],
     },
     {
@@ -144,9 +154,9 @@ export default scenario({
         holds(dnsRegionalEndpointResolves),
         holds(dnsRecordsNeverGoBack),
         holds(neverEmpty),
-        holds(everyLookUp),
+        holds(allLookupsSucceed),
         holds(allServed),
-        cameLate,
+        staleUpdateArrived,
         reached("gave-up-overtaken"),
       ],
     },

@@ -13,8 +13,11 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "GitHub, October 21 post-incident analysis (2018)";
 
-/** MySQL's usual replication; a standby is promoted 15 s after its primary was last heard of. */
-const system = (changes: Options) =>
+/**
+ * MySQL's default asynchronous replication. A standby is promoted 15 s after the last contact with
+ * the primary.
+ */
+const createSystem = (changes: Options) =>
   relational({
     engine: "mysql",
     witnesses: ["cloud"],
@@ -25,24 +28,27 @@ const system = (changes: Options) =>
     ...changes,
   });
 
-const thrownAway = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("acknowledgedThrownAway", bounds, why, source));
+const expectLostCommits = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("acknowledgedThrownAway", bounds, statement, source));
 
-const across = "promoted across the country";
+const crossCountryCase = "promoted across the country";
 
 /**
- * One busy cluster had 954 writes that never reached the west coast: 22 a second for 43 s. The west and a public
- * cloud in the east are a majority. Assumption: 65 ms from coast to coast and back. GitHub kept both histories and
- * put them together by hand; here the old primary throws its own away, which says how much there was to mend.
+ * One busy cluster had 954 writes that never reached the West Coast, or 22 per second for 43 s. The
+ * West Coast and a public cloud in the east form a majority. The 65 ms round trip between coasts is
+ * an assumption. GitHub kept both histories and reconciled them manually. Here the old primary
+ * discards its own, which measures how much needed reconciling.
  */
 export default scenario({
   name: "github-outage-of-2018",
   topic: "operations",
   question:
-    "GitHub's east coast is cut off for 43 s, and the west takes over: what do its databases lose?",
+    "What did the 43 s network partition and cross-country failover cost GitHub's databases in 2018?",
   answer: ({ figure, counted }) => [
-    `They lose ${counted("acknowledgedThrownAway", "acknowledged write")} of the east, and writes then take ${figure("writeLatencyAfterFaultsP50")} in place of ${figure("writeLatencyBeforeFaultsP50")}.`,
-    "The west is promoted without them, and the east's applications now write across the country.",
+    `The failover lost ${counted("acknowledgedThrownAway", "acknowledged write")} from the East Coast, and write latency rose from ${figure("writeLatencyBeforeFaultsP50")} to ${figure("writeLatencyAfterFaultsP50")}.`,
+    "The West Coast replica was promoted without those writes, and East Coast applications then had to write across the country.",
   ],
   source,
   claims: [],
@@ -69,7 +75,8 @@ export default scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 22 }),
     writes: 1,
-    // So many that few are written twice, which would hide that the first write was lost.
+    // Enough keys that few are written twice, because a second write would hide the loss of the
+    // first.
     keys: uniformKeys({ keys: 2_000 }),
   }),
   faults: [cut({ groups: [["east"], ["west", "cloud"]], from: seconds(5), until: seconds(48) })],
@@ -78,16 +85,22 @@ export default scenario({
 
   cases: [
     {
-      name: across,
-      system: system({}),
+      name: crossCountryCase,
+      system: createSystem({}),
       expect: [
-        breaks(acknowledgedWritesSurvive, "the west has never seen what the east took meanwhile"),
-        thrownAway({ atLeast: 715, atMost: 1_193 }, "954 writes, within a quarter."),
+        breaks(
+          acknowledgedWritesSurvive,
+          "the West Coast never received the writes that the East Coast accepted during the partition",
+        ),
+        expectLostCommits(
+          { atLeast: 715, atMost: 1_193 },
+          "The number of lost writes is within 25% of the 954 that GitHub reported.",
+        ),
         holds(
           within(
             "writeLatencyAfterFaultsP50",
             { atLeast: 65 },
-            "Applications in the east now write to the west, at a round trip each.",
+            "After the failover, each write from the East Coast takes a round trip to the West Coast.",
             source,
           ),
         ),
@@ -97,23 +110,28 @@ export default scenario({
     },
     {
       name: "never promoted across the country",
-      system: system({ neverPromoted: ["west"] }),
+      system: createSystem({ neverPromoted: ["west"] }),
       expect: [
         holds(acknowledgedWritesSurvive),
-        thrownAway({ atMost: 0 }, "There is one history."),
-        holds(within("promotions", { atMost: 1 }, "The primary stays where it is.", source)),
-        holds(within("longestOutage", { atMost: 1_000 }, "Nobody in the east notices.", source)),
+        expectLostCommits({ atMost: 0 }, "The histories never diverge, so no write is lost."),
+        holds(within("promotions", { atMost: 1 }, "The primary does not change.", source)),
+        holds(
+          within("longestOutage", { atMost: 1_000 }, "East Coast clients see no outage.", source),
+        ),
         holds(relationalServersConverge),
       ],
     },
     {
       name: "promoted, and the old primary fenced",
-      system: system({ fencing: true }),
+      system: createSystem({ fencing: true }),
       expect: [
-        breaks(acknowledgedWritesSurvive, "the old primary serves alone until its lock runs out"),
+        breaks(
+          acknowledgedWritesSurvive,
+          "the isolated primary keeps accepting writes until its lock expires",
+        ),
         holds(
           timesThatOf(
-            across,
+            crossCountryCase,
             "acknowledgedThrownAway",
             { atMost: 0.5 },
             "15 s of writes are lost instead of 43 s.",
@@ -124,7 +142,7 @@ export default scenario({
           within(
             "longestOutage",
             { atLeast: 25_000 },
-            "In exchange the east has no database for the rest of the cut.",
+            "In exchange, the East Coast has no database for the rest of the network partition.",
             source,
           ),
         ),

@@ -13,22 +13,22 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 const gigabyte = 1_000_000_000;
 const terabyte = 1_000 * gigabyte;
-/** The storage node is gone from here on. */
-const dies = 5;
+/** The second at which the storage node fails permanently. */
+const crashAtSecond = 5;
 
-const orders = (bytes: number, changes: Partial<FleetOptions> = {}, partitions = 1) =>
+const createSystem = (bytes: number, changes: Partial<FleetOptions> = {}, partitions = 1) =>
   fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, bytes, partitions }],
-    // What is too large is left so: its size is the question.
+    // Oversized partitions are not split, because their size is what the scenario varies.
     splitting: false,
     ...changes,
   });
 
 /**
- * Half a day is simulated, so idle machines talk less often than they would: a lost node is missed
- * after 8 s instead of 1 s. Parts of the copy are fewer and larger: 0.16 s of a link each.
+ * The run simulates half a day, so background messages are less frequent: a failed node is detected
+ * after 8 s instead of 1 s. Snapshot chunks are larger and each occupies a link for 0.16 s.
  */
-const unhurried = {
+const slowTimers = {
   heartbeat: seconds(5),
   detection: seconds(8),
   leaderLease: seconds(12),
@@ -41,30 +41,36 @@ const unhurried = {
 } as const;
 
 const { logRepairRate, unarchivedLog, repairRate } = configure();
-/** Seconds that the copies alone take, by the rates that are set. */
-const ofTheLog = unarchivedLog / logRepairRate;
-const ofAll = (bytes: number): number => bytes / repairRate;
-/** To miss the node, to ask for a replica, to be taken in, to look again: a second or two each. */
+/** The transfer time in seconds at the configured rates, excluding overhead. */
+const logCopySeconds = unarchivedLog / logRepairRate;
+const fullCopySeconds = (bytes: number): number => bytes / repairRate;
+/**
+ * Seconds of overhead. Detecting the failure, requesting a replica, joining and rechecking each
+ * take a second or two.
+ */
 const overhead = 10;
 
 const source = "ATC '22, §5.1: a log replica in a few seconds, a copy in several minutes";
 
-const slackWithin = (atMost: number) =>
+const toleranceRestoredWithin = (atMost: number) =>
   within(
     "slackRestoredAfter",
-    { atLeast: ofTheLog, atMost },
-    `Whatever the partition holds, ${unarchivedLog / 1_000_000} MB of log at ` +
-      `${logRepairRate / 1_000_000} MB/s are ${ofTheLog} s, and two of three have slack again ` +
+    { atLeast: logCopySeconds, atMost },
+    `Regardless of partition size, copying ${unarchivedLog / 1_000_000} MB of log at ` +
+      `${logRepairRate / 1_000_000} MB/s takes ${logCopySeconds} s, so the group can tolerate another failure ` +
       `within ${atMost} s of the crash.`,
     source,
   );
 
-const wholeAfter = (bytes: number) =>
+const fullyReplicatedInTime = (bytes: number) =>
   within(
     "fullyReplicatedAfter",
-    { atLeast: ofAll(bytes), atMost: 1.05 * ofAll(bytes) + ofTheLog + overhead },
-    `${bytes / gigabyte} GB at ${repairRate / 1_000_000} MB/s are ${ofAll(bytes)} s: three replicas ` +
-      "hold everything again within 5 % more, a log replica's time, and some seconds.",
+    {
+      atLeast: fullCopySeconds(bytes),
+      atMost: 1.05 * fullCopySeconds(bytes) + logCopySeconds + overhead,
+    },
+    `Copying ${bytes / gigabyte} GB at ${repairRate / 1_000_000} MB/s takes ${fullCopySeconds(bytes)} s. Full replication ` +
+      "is restored within that time plus 5%, the time to add a log replica, and a few seconds.",
     source,
   );
 
@@ -72,12 +78,12 @@ const inParallel = timesThatOf(
   "1 TB",
   "fullyReplicatedAfter",
   { atMost: 0.02 },
-  "The same terabyte, lost as 100 partitions of 10 GB, is whole 50 times sooner.",
+  "A terabyte stored as 100 partitions of 10 GB is fully replicated again at least 50 times sooner.",
   source,
 );
 
-/** Light: what is to be seen is the copy. 1,000 requests in all. */
-const lasting = (length: number): Pick<Case, "duration" | "workload"> => ({
+/** A light workload of 1,000 requests in total, because the scenario measures the copy. */
+const lightWorkload = (length: number): Pick<Case, "duration" | "workload"> => ({
   duration: seconds(length),
   workload: openLoop({
     arrivals: poisson({ perSecond: 1_000 / length }),
@@ -88,19 +94,20 @@ const lasting = (length: number): Pick<Case, "duration" | "workload"> => ({
   }),
 });
 
-const minutes = lasting(500);
-const hours = lasting(1.02 * ofAll(terabyte));
+const shortRun = lightWorkload(500);
+const longRun = lightWorkload(1.02 * fullCopySeconds(terabyte));
 const noLogReplicas = { logReplicas: false } as const;
-const always = [holds(acknowledgedWritesSurvive), holds(groupsAreWhole)];
-const whyLate = "without log replicas there is no slack before all of it is copied";
+const commonExpectations = [holds(acknowledgedWritesSurvive), holds(groupsAreWhole)];
+const whyLate =
+  "without log replicas, the group cannot tolerate another failure until all data is copied";
 
 export default scenario({
   name: "healing-time-by-size",
   topic: "operations",
-  question: "A storage node is gone for good: how long is a partition at risk, by what it holds?",
+  question: "After a storage node fails permanently, how does partition size affect recovery time?",
   answer: ({ figure }) => [
-    `It cannot spare another replica for ${figure("slackRestoredAfter", "10 GB")} if it holds 10 GB, and for ${figure("slackRestoredAfter", "1 TB")} if it holds 1 TB; without log replicas it would be ${figure("slackRestoredAfter", "1 TB, no log replicas")}.`,
-    "A replica that only logs joins soon, and stands in until the data is copied.",
+    `Fault tolerance was restored after ${figure("slackRestoredAfter", "10 GB")} for a 10 GB partition and after ${figure("slackRestoredAfter", "1 TB")} for 1 TB. Without log replicas, 1 TB took ${figure("slackRestoredAfter", "1 TB, no log replicas")}.`,
+    "A log replica, which stores only recent log records, joins quickly and fills in until the data is copied.",
   ],
   source,
   claims: ["F5"],
@@ -114,53 +121,76 @@ export default scenario({
     ],
     ...region,
   },
-  // Until the run is over, however long it is.
-  faults: [crash({ machine: "storage-a-1", from: seconds(dies), until: seconds(100_000) })],
+  // The node stays down until the end of even the longest run.
+  faults: [
+    crash({ machine: "storage-a-1", from: seconds(crashAtSecond), until: seconds(100_000) }),
+  ],
   duration: seconds(500),
   seeds: { first: 1, count: 20 },
 
   cases: [
     {
       name: "10 GB",
-      system: orders(10 * gigabyte),
-      ...minutes,
-      expect: [holds(slackWithin(15)), holds(wholeAfter(10 * gigabyte)), ...always],
+      system: createSystem(10 * gigabyte),
+      ...shortRun,
+      expect: [
+        holds(toleranceRestoredWithin(15)),
+        holds(fullyReplicatedInTime(10 * gigabyte)),
+        ...commonExpectations,
+      ],
     },
     {
       name: "10 GB, no log replicas",
-      system: orders(10 * gigabyte, noLogReplicas),
-      ...minutes,
-      expect: [breaks(slackWithin(15), whyLate), holds(wholeAfter(10 * gigabyte)), ...always],
+      system: createSystem(10 * gigabyte, noLogReplicas),
+      ...shortRun,
+      expect: [
+        breaks(toleranceRestoredWithin(15), whyLate),
+        holds(fullyReplicatedInTime(10 * gigabyte)),
+        ...commonExpectations,
+      ],
     },
     {
       name: "100 MB",
-      system: orders(gigabyte / 10),
-      ...lasting(40),
-      expect: [holds(slackWithin(15)), holds(wholeAfter(gigabyte / 10)), ...always],
+      system: createSystem(gigabyte / 10),
+      ...lightWorkload(40),
+      expect: [
+        holds(toleranceRestoredWithin(15)),
+        holds(fullyReplicatedInTime(gigabyte / 10)),
+        ...commonExpectations,
+      ],
     },
     {
       name: "1 TB",
-      system: orders(terabyte, unhurried),
-      ...hours,
-      expect: [holds(slackWithin(40)), holds(wholeAfter(terabyte)), ...always],
+      system: createSystem(terabyte, slowTimers),
+      ...longRun,
+      expect: [
+        holds(toleranceRestoredWithin(40)),
+        holds(fullyReplicatedInTime(terabyte)),
+        ...commonExpectations,
+      ],
     },
     {
       name: "1 TB, no log replicas",
-      system: orders(terabyte, { ...unhurried, ...noLogReplicas }),
-      ...hours,
-      expect: [breaks(slackWithin(40), whyLate), holds(wholeAfter(terabyte)), ...always],
+      system: createSystem(terabyte, { ...slowTimers, ...noLogReplicas }),
+      ...longRun,
+      expect: [
+        breaks(toleranceRestoredWithin(40), whyLate),
+        holds(fullyReplicatedInTime(terabyte)),
+        ...commonExpectations,
+      ],
     },
     {
-      // 300 partitions over three nodes a zone: the node that dies has 100 of them.
+      // 300 partitions are spread over the three nodes of zone a, so the failed node holds 100 of
+      // them.
       name: "1 TB as 100 partitions",
-      system: orders(3 * terabyte, { repairChunk: 16_000_000 }, 300),
-      ...minutes,
+      system: createSystem(3 * terabyte, { repairChunk: 16_000_000 }, 300),
+      ...shortRun,
       expect: [
-        holds(slackWithin(40)),
-        holds(wholeAfter(10 * gigabyte)),
+        holds(toleranceRestoredWithin(40)),
+        holds(fullyReplicatedInTime(10 * gigabyte)),
         holds(inParallel),
         reached("replica-healed", 100),
-        ...always,
+        ...commonExpectations,
       ],
     },
   ],

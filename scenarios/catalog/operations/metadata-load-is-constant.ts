@@ -10,8 +10,8 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 const source = "ATC '22, §6.6";
 
-/** The load goes on to the end, or is over after 60 ms. */
-const asking = (isShort: boolean) =>
+/** The workload runs until the end, or stops after 60 ms if `isShort` is set. */
+const createWorkload = (isShort: boolean) =>
   openLoop({
     arrivals: poisson({
       perSecond: 1_000,
@@ -22,71 +22,72 @@ const asking = (isShort: boolean) =>
     table: "orders",
   });
 
-/** 90 routers, of which each has a cache of its own. */
-const manyRouters = (more: Partial<FleetOptions> = {}) =>
+/** 90 routers, each with its own cache. */
+const manyRouters = (overrides: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 3 }],
     routersPerZone: 30,
-    // Ninety routers that begin at once would share out a new table's first tokens unevenly.
+    // With global admission control, 90 routers that start together would divide a new table's
+    // first tokens unevenly.
     admission: "static",
-    ...more,
+    ...overrides,
   });
 
-const constant = within(
+const oneLookupPerRequest = within(
   "lookUpsEach",
   { atLeast: 0.98, atMost: 1.02 },
-  "Every request is one look-up, whether or not the cache knew its route.",
+  "Every request causes one metadata lookup, whether or not its route was cached.",
   source,
 );
-const asBefore = timesThatOf(
+const sameLoadAsWarm = timesThatOf(
   "warm",
   "lookUpsEach",
   { atLeast: 0.98, atMost: 1.02 },
-  "With empty caches metadata servers are asked as often as with full ones.",
+  "The metadata service receives the same load with cold caches as with warm caches.",
   source,
 );
-const seldom = within(
+const rareLookups = within(
   "lookUpsEach",
   { atMost: 0.008 },
-  "Full caches that are not refreshed leave a look-up for one request in four hundred.",
+  "Warm caches without background refresh cause a lookup for about one request in 400.",
   source,
 );
 const noStorm = timesThatOf(
   "warm, refreshed on a miss",
   "lookUpsEach",
   { atMost: 10 },
-  "Empty caches add less than ten times the look-ups of full ones.",
+  "Cold caches cause at most ten times as many lookups as warm caches.",
   source,
 );
-const soon = within(
+const fastReads = within(
   "strongReadLatencyP50",
   { atMost: 10 },
-  "Half of the reads are answered within 10 ms, a look-up included.",
+  "Median read latency is at most 10 ms, including the metadata lookup.",
   source,
 );
-const nearlyAll = within(
+const nearlyAllMiss = within(
   "lookUpsEach",
   { atLeast: 0.9, atMost: 1.1 },
-  "With empty caches nearly every request asks the metadata service.",
+  "With cold caches, nearly every request queries the metadata service.",
   source,
 );
 
 /**
- * With refresh on a miss and a hit rate of 99.75 %, full caches ask for 0.0025 of the requests, and
- * empty ones, as long as each request is a router's first, for all: 1 / 0.0025 = 400 times as many. A
- * cache is filled by its first miss, so the storm lasts as long as there are routers left that have
- * not asked. Balancers deal requests out in turn: in 60 ms 20 in each zone, to 30 routers.
+ * With refresh on miss and a hit rate of 99.75%, warm caches cause a lookup for 0.0025 of requests.
+ * Cold caches cause one for each router's first request, which is up to 1 / 0.0025 = 400 times as
+ * many. The first miss fills a cache, so the storm lasts until every router has had a request. Load
+ * balancers use round robin, so in 60 ms each zone sends 20 requests to its 30 routers.
  *
- * The warm share is counted over 3,000 requests: 7.5 look-ups expected, none at all on one seed in
- * 2,000, and more than 24 (0.008 a request) on none.
+ * The warm rate is measured over 3,000 requests, with 7.5 lookups expected. One seed in 2,000 has
+ * none, and no seed has more than 24 (0.008 per request).
  */
 export default scenario({
   name: "metadata-load-is-constant",
   topic: "operations",
-  question: "All routers lose their caches at once: what does the metadata service have to do?",
+  question: "Does the metadata service get a load spike when all routers lose their caches?",
   answer: ({ figure }) => [
-    `No more than ever: ${figure("lookUpsEach", "warm")} look-up a request with full caches, and ${figure("lookUpsEach", "cold")} with empty ones; if only misses were looked up, ${figure("lookUpsEach", "warm, refreshed on a miss")} and ${figure("lookUpsEach", "cold, refreshed on a miss")}.`,
-    "Routers ask for every request, also where their cache has the answer.",
+    `No. Lookups per request were ${figure("lookUpsEach", "warm")} with warm caches and ${figure("lookUpsEach", "cold")} with cold caches. With lookups only on a cache miss, they jumped from ${figure("lookUpsEach", "warm, refreshed on a miss")} to ${figure("lookUpsEach", "cold, refreshed on a miss")}.`,
+    "Routers query the metadata service on every request, even on a cache hit, so its load is constant.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §6.6 (hit rate of 99.75 %, MemDS); AWS, re:Invent 2025, DAT436",
@@ -105,40 +106,48 @@ export default scenario({
   cases: [
     {
       name: "warm",
-      workload: asking(false),
+      workload: createWorkload(false),
       system: manyRouters(),
-      expect: [holds(allServed), holds(constant)],
+      expect: [holds(allServed), holds(oneLookupPerRequest)],
     },
     {
       name: "cold",
-      workload: asking(true),
+      workload: createWorkload(true),
       system: manyRouters({ coldRouters: true }),
-      expect: [holds(allServed), holds(constant), holds(asBefore), holds(soon)],
-    },
-    {
-      name: "warm, refreshed on a miss",
-      workload: asking(false),
-      system: manyRouters({ routeRefresh: "on-miss" }),
-      expect: [holds(allServed), holds(seldom)],
-    },
-    {
-      name: "cold, refreshed on a miss",
-      workload: asking(true),
-      system: manyRouters({ routeRefresh: "on-miss", coldRouters: true }),
       expect: [
         holds(allServed),
-        holds(soon),
-        holds(nearlyAll),
-        breaks(noStorm, "each router asks at its first use of the table, all in the same moment"),
+        holds(oneLookupPerRequest),
+        holds(sameLoadAsWarm),
+        holds(fastReads),
       ],
     },
     {
-      // 3 servers of 4 cores, 60 ms a look-up: 200 a second, eighty times the warm 2.5. The storm
-      // wants 900 a second, and asks again after 5 ms without an answer.
+      name: "warm, refreshed on a miss",
+      workload: createWorkload(false),
+      system: manyRouters({ routeRefresh: "on-miss" }),
+      expect: [holds(allServed), holds(rareLookups)],
+    },
+    {
+      name: "cold, refreshed on a miss",
+      workload: createWorkload(true),
+      system: manyRouters({ routeRefresh: "on-miss", coldRouters: true }),
+      expect: [
+        holds(allServed),
+        holds(fastReads),
+        holds(nearlyAllMiss),
+        breaks(noStorm, "all routers look up the table at the same moment, on their first request"),
+      ],
+    },
+    {
+      // Three servers with four cores at 60 ms per lookup handle 200 lookups per second, 80 times
+      // the warm rate of 2.5. The storm sends 900 per second and retries after 5 ms without a
+      // response.
       name: "cold, refreshed on a miss, service sized for eighty times the warm load",
-      workload: asking(true),
+      workload: createWorkload(true),
       system: manyRouters({ routeRefresh: "on-miss", coldRouters: true, metadataService: ms(60) }),
-      expect: [breaks(soon, "look-ups queue for longer than routers wait, and are asked again")],
+      expect: [
+        breaks(fastReads, "lookups queue for longer than the router timeout and are retried"),
+      ],
     },
   ],
 });

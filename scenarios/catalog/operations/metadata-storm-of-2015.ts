@@ -13,7 +13,7 @@ import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { metadata2015, metadataMachine } from "../../systems/metadata-2015.ts";
 
-/** Nothing is wrong before and after. */
+/** The only fault in the run. */
 const disruption = { from: seconds(20), until: seconds(22) };
 const within = seconds(60);
 const until = seconds(120);
@@ -22,22 +22,23 @@ const fleetRecovers = metadataFleetRecovers({ disruption, within, until });
 const overloadEnds = metadataOverloadEnds({ disruption, within, until });
 const clientsAreServed = servedFrom({ from: (disruption.until + within) as Duration, share: 0.95 });
 
-/** Whoever is silent for two seconds is noticed by all 120 servers. */
+/** All 120 storage servers detect the two-second loss of the metadata service. */
 const storm = reached("connection-lost", 120);
 
 /**
- * The sums are in `sim/systems/metadata-2015/costs.ts`: questions ten seconds apart need 60 % of the
- * service, questions a second apart six times what it has. Clients spread over all servers, so the
- * share of their requests that is refused is the share of servers out of service.
+ * See `sim/systems/metadata-2015/costs.ts` for the arithmetic. One request per server every ten
+ * seconds uses 60% of the service's capacity, and one per second needs six times its capacity.
+ * Clients spread over all servers, so the share of rejected requests equals the share of servers
+ * that are out of service.
  */
 export default scenario({
   name: "metadata-storm-of-2015",
   topic: "operations",
   question:
-    "Two seconds without network make every storage server ask for its membership: does it end?",
+    "Does the metadata service recover by itself from a retry storm like the DynamoDB outage of 2015?",
   answer: ({ figure }) => [
-    `No: ${figure("requestsServed")} of requests are served in all, and the service does not recover by itself; where work is constant, ${figure("requestsServed", "constant work")} are.`,
-    "Who gets no answer asks again, and that alone is more than the service can do.",
+    `No. After a two-second network disruption it never recovered, and only ${figure("requestsServed")} of requests succeeded. With a constant-work design, ${figure("requestsServed", "constant work")} succeeded.`,
+    "Storage servers retry membership requests that time out, and the retries alone exceed the service's capacity.",
   ],
   source:
     "AWS, Summary of the Amazon DynamoDB Service Disruption, 20 September 2015 (PES15); DynamoDB's paper (ATC '22), §6.6",
@@ -46,7 +47,7 @@ export default scenario({
 
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 40, clients: 2 })),
-    // Half of the round trips measured within and between zones, as in the scenarios of DynamoDB.
+    // Half of the round-trip times measured within and between zones, as in the DynamoDB scenarios.
     withinZone: lognormal({ median: ms(0.125), p99: ms(0.3) }),
     acrossZones: lognormal({ median: ms(0.4), p99: ms(0.8) }),
     bandwidth: 1_250_000_000,
@@ -67,18 +68,18 @@ export default scenario({
       expect: [
         breaks(
           fleetRecovers,
-          "120 servers that ask again every second want six times what the service can do, so " +
-            "that no answer comes in time and nobody stops asking",
+          "120 servers that retry every second need six times the service's capacity, so " +
+            "every response is too late and the retries never stop",
         ),
-        breaks(overloadEnds, "the retries are the load: it stays when its cause has gone"),
-        breaks(clientsAreServed, "a server without a lease refuses"),
+        breaks(overloadEnds, "the retries sustain the overload after its cause is gone"),
+        breaks(clientsAreServed, "a server without a lease rejects requests"),
         holds(metadataNobodyServesWithoutALease),
         storm,
       ],
     },
     {
-      // Lists a fifth as long: 100 a second. Of 120 that ask in the first second, 100 are answered
-      // in it; the 20 others ask again, and are in time.
+      // Membership lists are a fifth as long, so the service handles 100 per second. Of the 120
+      // requests in the first second, 100 succeed, and the other 20 succeed on retry.
       name: "before there were indexes",
       system: metadata2015({ indexesPerTable: 0 }),
       expect: [
@@ -91,7 +92,8 @@ export default scenario({
       ],
     },
     {
-      // 24 cores make 120 lists a second: what a fleet that asks every second wants.
+      // 24 cores produce 120 lists per second, which is enough for a fleet that retries every
+      // second.
       name: "six times the capacity",
       system: metadata2015({ metadataCores: 24 }),
       expect: [
@@ -104,7 +106,8 @@ export default scenario({
       ],
     },
     {
-      // The service needs 120 / 20 = 6 s for everybody's list: the last one comes within 8 s.
+      // The service needs 120 / 20 = 6 s to produce every list, so the last one arrives within the
+      // 8 s timeout.
       name: "longer time limit, lower rate",
       system: metadata2015({ timeLimit: seconds(8), renewal: seconds(20), lease: seconds(30) }),
       expect: [
@@ -117,8 +120,8 @@ export default scenario({
       ],
     },
     {
-      // Waits of up to 2, 4, 8, 16 and 30 s: from the fourth question on 120 servers ask less often
-      // than 20 times a second, and the queue of the first ones is worked off.
+      // Backoff delays are up to 2, 4, 8, 16 and 30 s. From the fourth attempt on, the 120 servers
+      // send fewer than 20 requests per second, and the queue drains.
       name: "back-off with jitter",
       system: metadata2015({ backOff: true }),
       expect: [
@@ -131,7 +134,8 @@ export default scenario({
       ],
     },
     {
-      // 120 pushes of 20 ms in 4 s are 15 % of four cores, before, during and after.
+      // 120 pushes of 20 ms every 4 s use 15% of four cores before, during and after the
+      // disruption.
       name: "constant work",
       system: metadata2015({ constantWork: true }),
       expect: [

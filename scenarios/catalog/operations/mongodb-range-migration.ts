@@ -12,7 +12,10 @@ import { mongodb } from "../../systems/mongodb.ts";
 
 const source = "MongoDB's manual, sharded cluster balancer, and range migration procedure";
 
-/** Two of three shards are new. Ranges are as small as the collection, and copied document by document. */
+/**
+ * Two of the three shards start empty. Ranges are scaled down with the collection and copied one
+ * document at a time.
+ */
 const growing = {
   shards: 3,
   filledShards: 1,
@@ -24,10 +27,10 @@ const growing = {
 export default scenario({
   name: "mongodb-range-migration",
   topic: "operations",
-  question: "MongoDB's balancer moves documents to new shards: do those notice who write them?",
+  question: "Do writers notice when the MongoDB balancer migrates documents to new shards?",
   answer: ({ figure }) => [
-    `Hardly: their slowest write takes ${figure("writeLatencyMax")}, and none is lost.`,
-    "Documents are copied while they are in use, and writes wait for the last changes alone.",
+    `Barely. The slowest write took ${figure("writeLatencyMax")}, and no write was lost.`,
+    "Documents are copied while they are in use, and writes block only while the final changes are transferred.",
   ],
   source,
   claims: [],
@@ -58,7 +61,7 @@ export default scenario({
           within(
             "writeLatencyMax",
             { atMost: 100 },
-            "Writes wait while the last changes are copied, and no longer.",
+            "Writes block only while the final changes are transferred.",
             source,
           ),
         ),
@@ -69,18 +72,21 @@ export default scenario({
       name: "the last changes forgotten",
       system: mongodb({ ...growing, bugs: ["moves-without-the-last-changes"] }),
       breaksInvariants: {
-        "mongodb-migrations-are-complete": "the recipient lacks the last changes",
+        "mongodb-migrations-are-complete": "the destination shard lacks the final changes",
       },
-      expect: [
-        breaks(linearizable, "what was written while its range was copied stays where it was"),
-      ],
+      expect: [breaks(linearizable, "writes made during the migration stay on the old shard")],
     },
     {
       name: "old maps accepted",
-      // When it is back it learns a newer map than the others have.
+      // After it restarts, this router loads a newer shard map than the others have.
       faults: [crash({ machine: "router-b", from: seconds(1.5), until: seconds(1.7) })],
       system: mongodb({ ...growing, bugs: ["old-maps-are-good-enough"] }),
-      expect: [breaks(linearizable, "routers go on asking the shard that had the range before")],
+      expect: [
+        breaks(
+          linearizable,
+          "routers keep sending requests to the shard that used to own the range",
+        ),
+      ],
     },
   ],
 });

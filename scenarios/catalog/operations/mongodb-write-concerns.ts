@@ -9,23 +9,26 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-/** 460 of 6,000 writes had been made when the article's network was split. */
-const split = cut({ groups: [["a"], ["b"]], from: seconds(1.74), until: seconds(20) });
+/** In the article, the network partition started after 460 of 6,000 writes. */
+const networkPartition = cut({ groups: [["a"], ["b"]], from: seconds(1.74), until: seconds(20) });
 
-const lost = (published: string) => [
-  breaks(acknowledgedWritesSurvive, "the primary is in the smaller half, and undoes them"),
+const expectLostWrites = (published: string) => [
+  breaks(
+    acknowledgedWritesSurvive,
+    "the primary is on the minority side and later rolls back its writes",
+  ),
   holds(
     within(
       "lost",
       { atLeast: 750, atMost: 1_500 },
-      "Of some 3,000 writes a quarter to a half are lost, all of them written during the split.",
+      "A quarter to a half of about 3,000 writes are lost, all of them made during the network partition.",
       published,
     ),
   ),
   reached("rolled-back"),
 ];
 
-const counting = (writeConsistency: string) =>
+const createIncrementWorkload = (writeConsistency: string) =>
   closedLoop({
     mix: { update: 1 },
     writeConsistency,
@@ -34,17 +37,19 @@ const counting = (writeConsistency: string) =>
   });
 
 /**
- * Five clients, who reach every machine, count up one document, half as often as the article's. The primary and
- * one secondary are cut off from the three others, and it takes writes until it steps down after ten seconds. By
- * then the three have a primary of their own.
+ * Five clients that can reach every machine increment one document, with half as many writes as in
+ * the article. The primary and one secondary are isolated from the other three members. The primary
+ * keeps accepting writes until it steps down after ten seconds, by which time the other three have
+ * elected their own primary.
  */
 export default scenario({
   name: "mongodb-write-concerns",
   topic: "operations",
-  question: "MongoDB is split in two: how many acknowledged writes does each write concern lose?",
+  question:
+    "How many acknowledged writes does each MongoDB write concern lose in a network partition?",
   answer: ({ figure }) => [
-    `If the primary or two members acknowledge, ${figure("lost", "the primary acknowledges")} or ${figure("lost", "two members acknowledge")}; if a majority does, ${figure("lost", "a majority acknowledges")}.`,
-    "The primary is in the smaller half, and undoes what the larger one never had.",
+    `MongoDB lost ${figure("lost", "the primary acknowledges")} writes when only the primary had to acknowledge, and ${figure("lost", "two members acknowledge")} when two of five members had to. With majority write concern, it lost ${figure("lost", "a majority acknowledges")}.`,
+    "The old primary is on the minority side and rolls back the writes that the majority never received.",
   ],
   source: "K. Kingsbury, Call me maybe: MongoDB, 2013",
   claims: [],
@@ -58,8 +63,8 @@ export default scenario({
     ],
     ...region,
   },
-  workload: counting("w:1"),
-  faults: [split],
+  workload: createIncrementWorkload("w:1"),
+  faults: [networkPartition],
   duration: seconds(24),
   seeds: { first: 1, count: 200 },
 
@@ -67,24 +72,24 @@ export default scenario({
     {
       name: "nobody acknowledges",
       system: mongodb(),
-      workload: counting("w:0"),
-      expect: lost("5,700 acknowledged, 2,381 lost: 42 %"),
+      workload: createIncrementWorkload("w:0"),
+      expect: expectLostWrites("5,700 acknowledged, 2,381 lost: 42 %"),
     },
     {
       name: "the primary acknowledges",
       system: mongodb(),
-      expect: lost("5,900 acknowledged, 2,208 lost: 37 %"),
+      expect: expectLostWrites("5,900 acknowledged, 2,208 lost: 37 %"),
     },
     {
       name: "two members acknowledge",
       system: mongodb(),
-      workload: counting("w:2"),
-      expect: lost("5,695 acknowledged, 1,927 lost: 34 %"),
+      workload: createIncrementWorkload("w:2"),
+      expect: expectLostWrites("5,695 acknowledged, 1,927 lost: 34 %"),
     },
     {
       name: "a majority acknowledges",
       system: mongodb(),
-      workload: counting("majority"),
+      workload: createIncrementWorkload("majority"),
       expect: [holds(acknowledgedWritesSurvive), reached("rolled-back")],
     },
   ],

@@ -11,7 +11,7 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Each storage node is down for 3 s, one after the other; drained half a second before. */
+/** Each storage node in turn is drained and, half a second later, goes down for 3 s. */
 const updates = [
   { zone: "a", at: seconds(4) },
   { zone: "b", at: seconds(10) },
@@ -23,10 +23,10 @@ const drains = updates.map(({ zone, at }) => ({ zone, at: (at - ms(500)) as Dura
 export default scenario({
   name: "rolling-deployment",
   topic: "operations",
-  question: "Every storage node is updated in turn: what does handing leadership over save?",
+  question: "How much downtime does a leadership handover save during a rolling deployment?",
   answer: ({ figure }) => [
-    `It saves ${figure("longestOutage", "killed")} without writes: if leaders hand over, nobody waits longer than ${figure("longestOutage", "handing over")}.`,
-    "The successor of a killed leader waits until its lease is over.",
+    `With handover, the longest write outage was ${figure("longestOutage", "handing over")}. When leaders were killed instead, it was ${figure("longestOutage", "killed")}.`,
+    "The successor of a killed leader must wait for the old lease to expire.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership before an update)",
@@ -58,8 +58,8 @@ export default scenario({
       name: "handing over",
       system: dynamodb({ firstLeader: "a", drains }),
       expect: [
-        // A hand-over takes two round trips and two flushes, some 3 ms; a router asks again after
-        // 20 ms; 50 writes/s leave gaps of 20 ms: 300 ms is far above their sum.
+        // A handover takes two round trips and two flushes (about 3 ms), a router retries after 20
+        // ms, and 50 writes per second leave gaps of 20 ms. 300 ms is far above their sum.
         holds(outageAtMost(ms(300))),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
@@ -71,7 +71,7 @@ export default scenario({
       name: "killed",
       system: dynamodb({ firstLeader: "a", drains, handOver: false }),
       expect: [
-        breaks(outageAtMost(ms(300)), "the successor waits until the old lease is over"),
+        breaks(outageAtMost(ms(300)), "the new leader waits for the old lease to expire"),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
         holds(replicasConverge),

@@ -15,8 +15,11 @@ const source = "Monzo, Why Monzo wasn't working on July 29th (2019)";
 
 const keys = 1_000;
 
-/** All rows are there before anybody joins. Then a thousandth of them is written anew each second. */
-const load = (from: Duration, writes = 0.01): readonly Tenant[] => [
+/**
+ * All rows are written before any server joins. After that, a thousandth of them is rewritten per
+ * second.
+ */
+const createTenants = (from: Duration, writes = 0.01): readonly Tenant[] => [
   {
     name: "before",
     workload: openLoop({
@@ -41,8 +44,8 @@ const load = (from: Duration, writes = 0.01): readonly Tenant[] => [
   },
 ];
 
-/** Clocks are exact here, so that nothing else is to blame for a row that is missing. */
-const system = (changes: Partial<Config> = {}) =>
+/** Clocks are exact here, so that clock skew cannot cause a missing row. */
+const createSystem = (changes: Partial<Config> = {}) =>
   cassandra({
     tokens: 256,
     zonesAre: "nothing",
@@ -50,32 +53,34 @@ const system = (changes: Partial<Config> = {}) =>
     joining: 6,
     joinAfter: seconds(8),
     bootstrap: false,
-    // A fifth of what Cassandra waits for news to spread: on a ring of 27 nodes that takes a few seconds.
+    // A fifth of Cassandra's default wait for gossip to spread, which takes a few seconds on a ring
+    // of 27 nodes.
     ringDelay: seconds(6),
     ...changes,
   });
 
-const missing = (bounds: Parameters<typeof within>[1], why: string) =>
-  within("staleReads", bounds, why, source);
+const missedReads = (bounds: Parameters<typeof within>[1], statement: string) =>
+  within("staleReads", bounds, statement, source);
 
-const notFound = "two new servers answer, and the one that has the row is not asked";
+const notFound = "two empty servers form the quorum, and the replica that has the row is not read";
 
-const joined = "six empty servers";
+const emptyServersCase = "six empty servers";
 
 /**
- * Six servers joined 21 with `auto_bootstrap` off: they took over their share of the keys at once, and had none of the
- * rows. Monzo published no shares. Those expected here are worked out: of 27 servers 6 are empty, so that a majority
- * of a key's three copies is empty for 11.5 % of the keys, and both servers that a read asks are for 4.3 %.
- * The bounds below allow for the noise of one seed; `baselines/across-seeds.test.ts` bounds the mean.
+ * Six servers joined a ring of 21 with `auto_bootstrap` off, so they immediately owned their share
+ * of the keys but had none of the rows. Monzo published no rates, so the expected ones are derived.
+ * With 6 of 27 servers empty, a majority of the three replicas is empty for 11.5% of the keys, and
+ * both servers in a quorum are empty for 4.3% of reads. The bounds below allow for the noise of one
+ * seed, and `baselines/across-seeds.test.ts` bounds the mean.
  */
 export default scenario({
   name: "six-empty-servers-of-2019",
   topic: "operations",
   question:
-    "Six servers join Monzo's Cassandra without copying their data first: how many rows do reads at quorum no longer find?",
+    "How many quorum reads miss their row when six empty servers join Cassandra, as in Monzo's 2019 outage?",
   answer: ({ figure }) => [
-    `Of all reads ${figure("staleReads")} miss their row; if data is copied first, ${figure("staleReads", "data copied first")}.`,
-    "Two of a row's three servers can be new and empty, and a quorum may ask just those two.",
+    `Without bootstrapping, ${figure("staleReads")} of reads missed their row. When the new servers copied their data first, ${figure("staleReads", "data copied first")} did.`,
+    "Two of a row's three replicas can be new and empty, and a quorum read may use only those two.",
   ],
   source,
   claims: [],
@@ -85,22 +90,24 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 9, clients: 0 })),
     ...region,
   },
-  tenants: load(seconds(18)),
+  tenants: createTenants(seconds(18)),
   faults: [],
   duration: seconds(40),
   seeds: { first: 1, count: 50 },
 
   cases: [
     {
-      name: joined,
-      system: system({ readRepair: "NONE" }),
+      name: emptyServersCase,
+      system: createSystem({ readRepair: "NONE" }),
       expect: [
-        holds(missing({ atLeast: 0.02, atMost: 0.07 }, "4.3 % of reads find no such row.")),
+        holds(
+          missedReads({ atLeast: 0.02, atMost: 0.07 }, "About 4.3% of reads miss an existing row."),
+        ),
         holds(
           within(
             "keysMostlyMissing",
             { atLeast: 0.075, atMost: 0.155 },
-            "Of 11.5 % of the keys two or three copies are empty.",
+            "About 11.5% of the keys have two or three empty replicas.",
             source,
           ),
         ),
@@ -110,15 +117,15 @@ export default scenario({
     },
     {
       name: "six empty servers, read repair",
-      system: system(),
+      system: createSystem(),
       expect: [
         breaks(noStaleReads, notFound),
         holds(
           timesThatOf(
-            joined,
+            emptyServersCase,
             "staleReads",
             { atMost: 0.95 },
-            "Each read that asks one server with the row fills an empty one.",
+            "Read repair fills an empty replica whenever the other replica in the quorum has the row.",
             source,
           ),
         ),
@@ -126,34 +133,38 @@ export default scenario({
     },
     {
       name: "removed, their data handed over",
-      system: system({ leaveAfter: seconds(40), leaveEvery: seconds(10) }),
+      system: createSystem({ leaveAfter: seconds(40), leaveEvery: seconds(10) }),
       duration: seconds(120),
       tenants: [
-        ...load(seconds(105)),
-        { ...load(seconds(18))[1]!, name: "meanwhile", until: seconds(38) },
+        ...createTenants(seconds(105)),
+        { ...createTenants(seconds(18))[1]!, name: "meanwhile", until: seconds(38) },
       ],
       expect: [holds(acknowledgedWritesSurvive), reached("node-left", 6)],
     },
     {
       name: "removed at once",
-      system: system({ leaveAfter: seconds(38), leaveEvery: ms(100), decommission: false }),
-      tenants: load(seconds(18), 1),
+      system: createSystem({ leaveAfter: seconds(38), leaveEvery: ms(100), decommission: false }),
+      tenants: createTenants(seconds(18), 1),
       expect: [
-        breaks(acknowledgedWritesSurvive, "what the new servers alone had written is gone"),
+        breaks(acknowledgedWritesSurvive, "writes stored only on the new servers are lost"),
         reached("node-left", 6),
       ],
     },
     {
       name: "one empty server",
-      system: system({ joining: 1, readRepair: "NONE" }),
-      expect: [holds(missing({ atMost: 0 }, "Every two of three copies have the row."))],
+      system: createSystem({ joining: 1, readRepair: "NONE" }),
+      expect: [
+        holds(missedReads({ atMost: 0 }, "Every quorum includes a replica that has the row.")),
+      ],
     },
     {
       name: "data copied first",
-      system: system({ bootstrap: true }),
+      system: createSystem({ bootstrap: true }),
       duration: seconds(130),
-      tenants: load(seconds(115)),
-      expect: [holds(missing({ atMost: 0 }, "Nobody serves what it has not yet."))],
+      tenants: createTenants(seconds(115)),
+      expect: [
+        holds(missedReads({ atMost: 0 }, "No server serves a key before it has copied the data.")),
+      ],
     },
   ],
 });

@@ -15,10 +15,11 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 /**
- * A partition writes at most 1 MB a second, so the last of its 10 GB take hours. The run begins just
- * below a threshold just below the limit, and the split works for seconds instead of minutes.
+ * A partition accepts at most 1 MB per second, so filling 10 GB would take hours. The run starts
+ * just below the split threshold, which is just below the size limit, and the split takes seconds
+ * instead of minutes.
  */
-const orders = (changes: Partial<FleetOptions> = {}) =>
+const createSystem = (changes: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [
       { name: "orders", capacity: { mode: "on-demand" }, partitions: 1, bytes: 9_990_000_000 },
@@ -30,21 +31,21 @@ const orders = (changes: Partial<FleetOptions> = {}) =>
     ...changes,
   });
 
-const pause = within(
+const briefPause = within(
   "writeLatencyMax",
   { atMost: 150 },
-  "No write waits longer than 150 ms, the cut-over included.",
-  "ATC '22, §4.4, names no pause; ours: 20 ms, then an election, then a router's next try",
+  "No write takes longer than 150 ms, even during the cutover.",
+  "ATC '22, §4.4, gives no pause; we assume 20 ms, plus an election and a router retry",
 );
 
-/** Fills one partition of one table, and reads from it all the while. */
+/** Fills the only partition of a table while also reading from it. */
 export default scenario({
   name: "split-for-size",
   topic: "operations",
-  question: "A partition comes to its 10 GB: does it split before, and what do its clients notice?",
+  question: "Does a partition split before it reaches 10 GB, and do clients notice?",
   answer: ({ figure }) => [
-    `It does, and its slowest write takes ${figure("writeLatencyMax")}, in place of ${figure("writeLatencyMax", "splitting off")} without a split.`,
-    "Data is copied while it is in use, and writes wait only while its halves take over.",
+    `It split in time. The slowest write took ${figure("writeLatencyMax")}, compared with ${figure("writeLatencyMax", "splitting off")} without a split.`,
+    "Data is copied while the partition keeps serving, and writes block only during the cutover to the two new partitions.",
   ],
   source: "DynamoDB's paper (ATC '22), §3, §4; developer guide (quotas)",
   claims: ["W5"],
@@ -73,11 +74,11 @@ export default scenario({
 
   cases: [
     {
-      system: orders(),
+      system: createSystem(),
       expect: [
         holds(partitionsWithinSize),
         reached("split-applied", 3),
-        holds(pause),
+        holds(briefPause),
         holds(allServed),
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
@@ -87,10 +88,10 @@ export default scenario({
     },
     {
       name: "splitting off",
-      system: orders({ splitting: false }),
+      system: createSystem({ splitting: false }),
       expect: [
-        breaks(partitionsWithinSize, "it goes on taking 0.7 MB a second"),
-        holds(atMost("split-begun", 0, "Nothing is split.")),
+        breaks(partitionsWithinSize, "the partition keeps growing by 0.7 MB per second"),
+        holds(atMost("split-begun", 0, "No partition splits.")),
         holds(groupsAreWhole),
       ],
     },

@@ -10,21 +10,26 @@ import { relational } from "../../systems/relational.ts";
 const source =
   "Sentry, transaction ID wraparound in Postgres (2015); PostgreSQL manual, routine vacuuming";
 
-/** A two-millionth of PostgreSQL's numbers: what takes it days is over in seconds. */
-const system = (vacuumTakes: Duration) =>
+/**
+ * Scales PostgreSQL's transaction ID space down by a factor of two million, so that days become
+ * seconds.
+ */
+const createSystem = (vacuumTakes: Duration) =>
   relational({ transactionNumbers: 1_000, freezeAfter: 100, vacuumTakes });
 
-const outage = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("longestOutage", bounds, why, source));
+const expectOutage = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("longestOutage", bounds, statement, source));
 
 export default scenario({
   name: "transaction-id-wraparound",
   topic: "operations",
   question:
-    "PostgreSQL numbers its transactions with 32 bits: what happens when old rows are not frozen in time?",
+    "What happens when PostgreSQL approaches transaction ID wraparound before VACUUM finishes?",
   answer: ({ figure }) => [
-    `PostgreSQL stops taking writes: ${figure("writesServed", "VACUUM takes 7 s")} of them are served, and ${figure("writesServed", "VACUUM takes 1 s")} if rows are frozen in time.`,
-    "If a number came round again, old rows would look as if they were yet to come.",
+    `PostgreSQL stopped accepting writes, so only ${figure("writesServed", "VACUUM takes 7 s")} of them succeeded. When VACUUM froze old rows in time, ${figure("writesServed", "VACUUM takes 1 s")} succeeded.`,
+    "If transaction IDs wrapped around, old rows would appear to come from the future and become invisible.",
   ],
   source,
   claims: [],
@@ -47,18 +52,28 @@ export default scenario({
   cases: [
     {
       name: "VACUUM takes 1 s",
-      system: system(seconds(1)),
+      system: createSystem(seconds(1)),
       expect: [
-        outage({ atMost: 500 }, "Rows are frozen long before numbers run out."),
+        expectOutage({ atMost: 500 }, "Rows are frozen long before transaction IDs run out."),
         reached("vacuum-begins", 5),
       ],
     },
     {
       name: "VACUUM takes 7 s",
-      system: system(seconds(7)),
+      system: createSystem(seconds(7)),
       expect: [
-        outage({ atLeast: 1_500 }, "Nobody writes until it has ended; reads go on."),
-        holds(within("writesServed", { atMost: 0.8 }, "Until then all are refused.", source)),
+        expectOutage(
+          { atLeast: 1_500 },
+          "Writes stop until VACUUM finishes, while reads continue.",
+        ),
+        holds(
+          within(
+            "writesServed",
+            { atMost: 0.8 },
+            "Writes are rejected until VACUUM finishes.",
+            source,
+          ),
+        ),
         reached("out-of-transaction-numbers"),
       ],
     },

@@ -12,33 +12,40 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
-/** Six nodes, one after the other, each down for 2 s; drained half a second before. */
+/** Each of six nodes in turn is drained and, half a second later, goes down for 2 s. */
 const turns = ["a-1", "b-1", "c-1", "a-2", "b-2", "c-2"].map((name, index) => ({
   node: `storage-${name}`,
   at: seconds(4 + 5 * index),
 }));
 const updates = turns.map(({ node, at }) => ({ node, at: (at - ms(500)) as Duration }));
 
-const orders = (changes: Partial<FleetOptions> = {}) =>
+const createSystem = (changes: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 6 }],
     ...changes,
   });
 
-/** A router that still asks the node that went down tries another one after 300 ms. */
+/** A router that still sends to the stopped node tries another one after 300 ms. */
 const noOutage = answeredWithin(ms(450));
-const notReplaced = atMost("join-begun", 0, "No replica of a node that is updated is replaced.");
-const safe = [holds(linearizable), holds(acknowledgedWritesSurvive), holds(groupsAreWhole)];
+const notReplaced = atMost(
+  "join-begun",
+  0,
+  "A node update does not trigger the replacement of its replicas.",
+);
+const safetyExpectations = [
+  holds(linearizable),
+  holds(acknowledgedWritesSurvive),
+  holds(groupsAreWhole),
+];
 
-/** Every node leads partitions: a key is without its leader whenever one goes down. */
+/** Every node leads some partitions, so every restart takes a leader away from some keys. */
 export default scenario({
   name: "updating-a-fleet",
   topic: "operations",
-  question:
-    "Every storage node of a fleet is updated in turn: what does each one cost its clients?",
+  question: "How does a rolling update of a storage fleet affect write latency?",
   answer: ({ figure }) => [
-    `Who waits longest for a write waits ${figure("writeLatencyMax", "handing over")} if leaders hand over, and ${figure("writeLatencyMax", "killed")} if they are killed.`,
-    "The successor of a killed leader waits until its lease is over.",
+    `The slowest write took ${figure("writeLatencyMax", "handing over")} when leaders handed over, and ${figure("writeLatencyMax", "killed")} when they were killed.`,
+    "The successor of a killed leader must wait for the old lease to expire.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership before an update)",
@@ -65,13 +72,21 @@ export default scenario({
   cases: [
     {
       name: "handing over",
-      system: orders({ updates }),
-      expect: [holds(noOutage), reached("handed-over", 6), holds(notReplaced), ...safe],
+      system: createSystem({ updates }),
+      expect: [
+        holds(noOutage),
+        reached("handed-over", 6),
+        holds(notReplaced),
+        ...safetyExpectations,
+      ],
     },
     {
       name: "killed",
-      system: orders(),
-      expect: [breaks(noOutage, "the successor waits until the old lease is over"), ...safe],
+      system: createSystem(),
+      expect: [
+        breaks(noOutage, "the new leader waits for the old lease to expire"),
+        ...safetyExpectations,
+      ],
     },
   ],
 });

@@ -11,14 +11,17 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** A follower returns under its old name with an empty disk: its records and its promises are gone. */
+/**
+ * A follower rejoins under its old name with an empty disk, having lost its log records and its
+ * Paxos promises.
+ */
 export default scenario({
   name: "wiped-replica",
   topic: "operations",
-  question: "A replica loses its disk and returns: does it come back without harm to the others?",
+  question: "Can a replica that lost its disk rejoin its group safely?",
   answer: ({ figure }) => [
-    `It does if it first asks what it promised: all ${figure("acknowledged")} acknowledged writes are there.`,
-    "A replica that has forgotten a promise could help to elect a second leader.",
+    `Yes, if it first recovers its Paxos promises from its peers. All ${figure("acknowledged")} acknowledged writes survived.`,
+    "A replica that has forgotten a promise could help elect a second leader.",
   ],
   source: "Liskov and Cowling 2012, §4.3 (recovery); DynamoDB's paper (ATC '22), §5.1 (healing)",
   claims: ["F5"],
@@ -49,7 +52,7 @@ export default scenario({
       expect: [
         holds(linearizable),
         holds(acknowledgedWritesSurvive),
-        // Two of three replicas carry on; nobody waits for the third.
+        // The other two replicas form a quorum, so writes do not wait for the wiped one.
         holds(outageAtMost(ms(300))),
         holds(replicasConverge),
         reached("recovery-done"),
@@ -60,7 +63,7 @@ export default scenario({
       system: dynamodb({ firstLeader: "a", bugs: ["wiped-replica-votes"] }),
       expect: [reached("write-acknowledged", 500)],
       breaksInvariants: {
-        "promises-are-kept": "it has forgotten what it promised, and votes all the same",
+        "promises-are-kept": "the replica votes although it has forgotten its promises",
       },
     },
   ],

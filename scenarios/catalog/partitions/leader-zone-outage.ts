@@ -14,16 +14,17 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 const outage = { zone: "a", from: seconds(10), until: seconds(20) };
 
 /**
- * A zone holds one third of the replicas and, at the start, the leader. Clients sit in the other
- * two zones, so that what they suffer is the database's doing and not their own outage.
+ * The failing zone holds a third of the replicas, including the initial leader. Clients are in the
+ * other two zones, so any errors they see come from the database and not from their own outage.
  */
 export default scenario({
   name: "leader-zone-outage",
   topic: "zones",
-  question: "A leader's zone goes dark: how long are writes refused, and is one lost?",
+  question:
+    "When the leader's Availability Zone fails, how long are writes unavailable, and are any lost?",
   answer: ({ figure }) => [
-    `Writes are refused for ${figure("longestOutage")}, and of ${figure("acknowledged")} that were acknowledged none is lost.`,
-    "The other zones have them all, and their new leader waits until the old lease has run out.",
+    `Writes were unavailable for ${figure("longestOutage")}. None of the ${figure("acknowledged")} acknowledged writes was lost.`,
+    "The other zones have every acknowledged write, and their new leader waits for the old lease to expire.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §6.1 (write quorum across zones), §6.2 (wait for the old lease)",
@@ -42,7 +43,7 @@ export default scenario({
     ],
     ...region,
   },
-  // A few hot keys, so that a stale read, if there is one, is soon seen.
+  // A few hot keys make any stale read easy to detect.
   workload: openLoop({
     arrivals: poisson({ perSecond: 300 }),
     writes: 0.5,
@@ -59,8 +60,8 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        // Lease 2 s, counted from its last renewal; detection (1.25 s) and one election fit into
-        // that; then up to 1 s until clients that timed out have tried again.
+        // The lease lasts 2 s from its last renewal, which covers failure detection (1.25 s) and
+        // one election. Clients that timed out retry within another 1 s.
         holds(writesResume({ after: outage.from, within: seconds(4) })),
         holds(replicasConverge),
         reached("election-won", 2),

@@ -11,18 +11,17 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Lease 2 s, counted from its last renewal; then up to 1 s until what timed out is tried again. */
-const failOver = outageAtMost(seconds(3));
+/** The lease lasts 2 s from its last renewal, and timed-out requests are retried within 1 s. */
+const fastFailover = outageAtMost(seconds(3));
 
-/** Each zone is dark for 5 s, longer than any fail-over; then it has 3 s to catch up. */
+/** Each zone is down for 5 s, which is longer than any failover, and then has 3 s to catch up. */
 export default scenario({
   name: "losing-a-zone",
   topic: "zones",
-  question:
-    "Each zone goes dark in turn: does any of them stop writes for longer than a fail-over?",
+  question: "Does an outage of any one Availability Zone stop writes for longer than a failover?",
   answer: ({ figure }) => [
-    `No: writes stop for ${figure("longestOutage")} at most; if all replicas were in one zone, for ${figure("longestOutage", "all replicas in one zone")}.`,
-    "Whichever zone goes, two of three replicas are left.",
+    `No. Writes stopped for at most ${figure("longestOutage")}. With all replicas in one zone, they stopped for ${figure("longestOutage", "all replicas in one zone")}.`,
+    "Whichever zone fails, two of three replicas remain.",
   ],
   source:
     "DynamoDB's paper (ATC '22), §3, §6.1 (three replicas in three zones, two of three to write)",
@@ -56,7 +55,7 @@ export default scenario({
       name: "a replica in each zone",
       system: dynamodb({ firstLeader: "a" }),
       expect: [
-        holds(failOver),
+        holds(fastFailover),
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
         holds(replicasConverge),
@@ -68,7 +67,7 @@ export default scenario({
       name: "all replicas in one zone",
       system: dynamodb({ firstLeader: "a", zones: ["a", "a", "a"] }),
       expect: [
-        breaks(failOver, "no replica is left until the zone is back, 5 s later"),
+        breaks(fastFailover, "no replica is available until the zone recovers 5 s later"),
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
       ],

@@ -12,19 +12,19 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-const apart = { groups: [["a"], ["b", "c"]], from: seconds(5), until: seconds(15) };
+const partition = { groups: [["a"], ["b", "c"]], from: seconds(5), until: seconds(15) };
 
 /**
- * Zone a is cut off, with its clients: they reach one replica of three. The system gives up their
- * availability and nobody's consistency, whichever side the leader is on.
+ * Zone a is isolated with its clients, which can reach only one of three replicas. Those clients
+ * lose availability, but no client loses consistency, whichever side the leader is on.
  */
 export default scenario({
   name: "network-partition",
   topic: "zones",
-  question: "The network is cut: which side goes on, and does any client see two truths?",
+  question: "Which side of a network partition keeps serving, and can split brain occur?",
   answer: ({ figure }) => [
-    `The side with two of three replicas goes on, after ${figure("longestOutage")} if the leader is on the other one, and no client sees two truths.`,
-    "One replica alone can commit nothing, and its lease is over before another leader serves.",
+    `The majority side resumed writes after ${figure("longestOutage")} when the leader was on the minority side. The minority side could not commit writes, and the history is linearizable.`,
+    "A single replica cannot commit a write, and its lease expires before the new leader starts serving.",
   ],
   source: "Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3 (quorum of two of three)",
   claims: ["F4", "W3"],
@@ -47,7 +47,7 @@ export default scenario({
     reads: "strong",
     keys: zipf({ keys: 100, exponent: 0.99 }),
   }),
-  faults: [cut(apart)],
+  faults: [cut(partition)],
   duration: seconds(20),
   seeds: { first: 1, count: 200 },
 
@@ -58,9 +58,10 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        // As when the leader dies: its lease must run out, for the majority cannot see it.
-        holds(writesResume({ after: apart.from, within: seconds(4) })),
-        breaks(outageAtMost(ms(500)), "the majority waits for a lease of 2 s to run out"),
+        // As in a leader crash, the majority cannot reach the leader and must wait for its lease to
+        // expire.
+        holds(writesResume({ after: partition.from, within: seconds(4) })),
+        breaks(outageAtMost(ms(500)), "the majority waits for the 2 s lease to expire"),
         holds(replicasConverge),
         reached("election-won", 2),
       ],
@@ -71,7 +72,7 @@ export default scenario({
       expect: [
         holds(acknowledgedWritesSurvive),
         holds(linearizable),
-        // Two of three replicas are enough, and the leader stays: nobody waits.
+        // Two of three replicas form a quorum and the leader does not change, so writes continue.
         holds(outageAtMost(ms(500))),
         holds(replicasConverge),
         reached("write-acknowledged", 1_000),

@@ -13,8 +13,8 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
-/** What takes 48 hours at most takes two seconds. */
-const sessions = (bugs: readonly FleetBug[] = [], changes: Partial<FleetOptions> = {}) =>
+/** The maximum TTL deletion delay is scaled down from 48 hours to two seconds. */
+const createSystem = (bugs: readonly FleetBug[] = [], changes: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [
       {
@@ -33,14 +33,17 @@ const sessions = (bugs: readonly FleetBug[] = [], changes: Partial<FleetOptions>
     ...changes,
   });
 
-/** A session that is used again in time is renewed; half of all keys' leaders die on the way. */
+/**
+ * A session is renewed if it is used again before it is deleted. The leader of half of the keys
+ * crashes during the run.
+ */
 export default scenario({
   name: "expiring-items",
   topic: "streams",
-  question: "Is what has expired removed once, and what was renewed in time never?",
+  question: "Does TTL delete each expired item exactly once and keep the items that were renewed?",
   answer: ({ counted }) => [
-    `Yes: ${counted("expiredItems", "expired item")} are removed, each once, and none that was renewed.`,
-    "An item is looked at again before it is removed, renewals under way included.",
+    `Yes. TTL deleted ${counted("expiredItems", "expired item")}, each exactly once, and no renewed item.`,
+    "TTL checks an item again just before deleting it, including any renewal in progress.",
   ],
   source: "developer guide, TTL",
   claims: [],
@@ -64,7 +67,7 @@ export default scenario({
   cases: [
     {
       name: "looked at again before it is removed",
-      system: sessions(),
+      system: createSystem(),
       expect: [
         holds(onlyExpiredItemsAreRemoved),
         holds(expiredItemsAreGone),
@@ -77,8 +80,9 @@ export default scenario({
     },
     {
       name: "removed whatever is under way",
-      // Few sessions that expire soon and are renewed all the time: one renewal is overlooked.
-      system: sessions(["renewed-item-removed"], {
+      // A few sessions expire quickly and are renewed constantly, so the bug misses at least one
+      // renewal.
+      system: createSystem(["renewed-item-removed"], {
         expiryDelayMost: ms(20),
         expiryInterval: ms(20),
       }),
@@ -91,9 +95,9 @@ export default scenario({
       }),
       duration: seconds(6),
       breaksInvariants: {
-        "only-expired-items-are-removed": "a renewal that is not yet committed is overlooked",
+        "only-expired-items-are-removed": "TTL misses a renewal that is not yet committed",
       },
-      expect: [breaks(onlyExpiredItemsAreRemoved, "an item that was renewed is removed")],
+      expect: [breaks(onlyExpiredItemsAreRemoved, "TTL deletes an item that was renewed")],
     },
   ],
 });

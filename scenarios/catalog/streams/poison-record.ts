@@ -8,8 +8,8 @@ import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consume
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-/** Its code fails on every change of one item. */
-const system = (spec: Partial<ConsumerSpec>) =>
+/** The consumer fails on every change to one item. */
+const createSystem = (spec: Partial<ConsumerSpec>) =>
   fleet({
     tables: [
       {
@@ -25,14 +25,14 @@ const system = (spec: Partial<ConsumerSpec>) =>
     ],
   });
 
-/** One item in twenty writes or so, on one of the two shards. */
+/** The poison item receives 2% of the writes and is on one of the two shards. */
 export default scenario({
   name: "poison-record",
   topic: "streams",
-  question: "A consumer fails on one item: does it stand still, and what does it take to go on?",
+  question: "Does a poison record block a stream consumer, and how can the consumer get past it?",
   answer: ({ counted }) => [
-    `Its shard stands still if it tries again endlessly; if it halves the batch and puts the item aside, it applies ${counted("streamApplied", "change")}.`,
-    "A shard is read in order, so nothing passes a batch that fails.",
+    `With unlimited retries, the record blocked its shard. By bisecting the batch and setting the record aside, the consumer applied ${counted("streamApplied", "change")}.`,
+    "A shard is processed in order, so a failing batch blocks all later records.",
   ],
   source: "Lambda developer guide, with DynamoDB (retries, bisection, destination of failures)",
   claims: ["S2"],
@@ -55,19 +55,19 @@ export default scenario({
   cases: [
     {
       name: "halved and put aside",
-      system: system({ retries: 2, bisect: true }),
+      system: createSystem({ retries: 2, bisect: true }),
       expect: [holds(consumersCaughtUp), reached("records-put-aside", 3)],
     },
     {
       name: "put aside by the batch",
-      system: system({ retries: 2 }),
+      system: createSystem({ retries: 2 }),
       expect: [holds(consumersCaughtUp), reached("records-put-aside")],
     },
     {
       name: "tried again endlessly",
-      system: system({}),
+      system: createSystem({}),
       expect: [
-        breaks(consumersCaughtUp, "a batch that fails blocks its shard"),
+        breaks(consumersCaughtUp, "a failing batch blocks its shard"),
         reached("batch-failed", 5),
       ],
     },

@@ -5,11 +5,11 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
-import type { ConsumerMistake } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import type { ConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 
-const system = (mistake?: ConsumerMistake) =>
+const createSystem = (bug?: ConsumerBug) =>
   fleet({
     tables: [
       {
@@ -19,7 +19,7 @@ const system = (mistake?: ConsumerMistake) =>
         stream: { view: "new-and-old-images" },
       },
     ],
-    // A batch takes half of the time between two polls: a crash often comes into the middle of one.
+    // A batch takes half of the polling interval, so a crash often interrupts one.
     consumerWork: ms(120),
     consumers: [
       {
@@ -28,27 +28,28 @@ const system = (mistake?: ConsumerMistake) =>
         zone: "a",
         kind: "aggregate",
         batch: 20,
-        ...(mistake === undefined ? {} : { mistake }),
+        ...(bug === undefined ? {} : { mistake: bug }),
       },
       { name: "copies", table: "accounts", zone: "b", kind: "archive", batch: 20 },
     ],
   });
 
-/** Both consumers die again and again, each time at another point of their work. */
-const deaths = [...Array(9).keys()].map((death) => {
-  const from = (seconds(1) + death * ms(1_270)) as Duration;
-  const machine = death % 3 === 2 ? "copies" : "totals";
-  return crash({ machine, from, until: (from + ms(100 + 37 * death)) as Duration });
+/** Both consumers crash repeatedly, each time at a different point in their work. */
+const consumerCrashes = [...Array(9).keys()].map((index) => {
+  const from = (seconds(1) + index * ms(1_270)) as Duration;
+  const machine = index % 3 === 2 ? "copies" : "totals";
+  return crash({ machine, from, until: (from + ms(100 + 37 * index)) as Duration });
 });
 
-/** Whatever it has applied is on its disk with the place up to which it has read. */
+/** A correct consumer stores its results atomically with its stream checkpoint. */
 export default scenario({
   name: "stream-aggregate",
   topic: "streams",
-  question: "Consumers of a stream crash and read again: is the aggregate still the table's own?",
+  question:
+    "Does an aggregate built from a stream still match the table after the consumer crashes and replays?",
   answer: ({ counted }) => [
-    `Only if a change and its place are noted together; if it is applied first, ${counted("streamReplayed", "change", "applied first")} count twice, and if noted first, some never.`,
-    "A crash may come between the two steps.",
+    `Only if each change is applied and checkpointed atomically. Applying first counted ${counted("streamReplayed", "change", "applied first")} twice, and checkpointing first skipped some.`,
+    "The consumer can crash between applying a change and saving its checkpoint.",
   ],
   source: "developer guide, Streams; Lambda developer guide (at least once); claim S2",
   claims: ["S2"],
@@ -64,7 +65,10 @@ export default scenario({
     keys: uniformKeys({ keys: 90 }),
     table: "accounts",
   }),
-  faults: [...deaths, crash({ machine: "storage-b-1", from: seconds(4), until: seconds(6) })],
+  faults: [
+    ...consumerCrashes,
+    crash({ machine: "storage-b-1", from: seconds(4), until: seconds(6) }),
+  ],
   duration: seconds(12),
   settle: seconds(6),
   seeds: { first: 1, count: 20 },
@@ -72,18 +76,28 @@ export default scenario({
   cases: [
     {
       name: "applied and noted together",
-      system: system(),
+      system: createSystem(),
       expect: [holds(consumersAgreeWithTables), reached("consumer-resumed", 6)],
     },
     {
       name: "noted first",
-      system: system("checkpoint-first"),
-      expect: [breaks(consumersAgreeWithTables, "what was noted and not yet applied is skipped")],
+      system: createSystem("checkpoint-first"),
+      expect: [
+        breaks(
+          consumersAgreeWithTables,
+          "changes that were checkpointed but not yet applied are skipped",
+        ),
+      ],
     },
     {
       name: "applied first",
-      system: system("apply-first"),
-      expect: [breaks(consumersAgreeWithTables, "what was applied and not yet noted counts twice")],
+      system: createSystem("apply-first"),
+      expect: [
+        breaks(
+          consumersAgreeWithTables,
+          "changes that were applied but not yet checkpointed are counted twice",
+        ),
+      ],
     },
   ],
 });

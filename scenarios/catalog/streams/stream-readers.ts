@@ -16,7 +16,7 @@ const readers: readonly ConsumerSpec[] = [
   { name: "analytics", table: "orders", zone: "c", kind: "archive" },
 ];
 
-const system = (count: number, hasStream = true) =>
+const createSystem = (count: number, hasStream = true) =>
   fleet({
     tables: [
       {
@@ -29,12 +29,12 @@ const system = (count: number, hasStream = true) =>
     consumers: readers.slice(0, count),
   });
 
-const asFast = (measure: string, bound: number) =>
+const asFast = (metric: string, bound: number) =>
   timesThatOf(
     "no stream",
-    measure,
+    metric,
     { atMost: bound },
-    "Writes take as long as they do where nobody follows them.",
+    "Write latency is the same as without a stream.",
     "developer guide, Streams (asynchronous, no effect on the table)",
   );
 
@@ -43,21 +43,21 @@ const writesAsFast = [
   holds(asFast("writeLatencyP99", 1.1)),
 ];
 
-const noneRefused = within(
+const noneThrottled = within(
   "streamReadsRefused",
   { atMost: 0 },
-  "No reader is refused.",
-  "developer guide, quotas (2 readers of a shard)",
+  "No stream reader is throttled.",
+  "developer guide, quotas (2 readers per shard)",
 );
 
-/** The same writes, with none to three applications behind the stream. */
+/** Runs the same writes with zero to three stream consumers. */
 export default scenario({
   name: "stream-readers",
   topic: "streams",
-  question: "What do consumers of a stream cost those who write, and what happens to a third one?",
+  question: "Do stream consumers slow down writes, and what happens with a third reader per shard?",
   answer: ({ figure }) => [
-    `Nothing: a write takes ${figure("writeLatencyP50", "no stream")} without a stream and ${figure("writeLatencyP50", "three readers")} with three readers, of which the third is refused ${figure("streamReadsRefused", "three readers")} times.`,
-    "They read a copy of the log, and a shard serves two at a time.",
+    `They do not. A write took ${figure("writeLatencyP50", "no stream")} without a stream and ${figure("writeLatencyP50", "three readers")} with three readers. The third reader was throttled ${figure("streamReadsRefused", "three readers")} times.`,
+    "Consumers read a copy of the log, and each shard serves at most two readers at a time.",
   ],
   source: "developer guide, Streams and quotas; claim S3",
   claims: ["S3"],
@@ -79,25 +79,25 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   cases: [
-    { name: "no stream", system: system(0, false), expect: [] },
-    { name: "no reader", system: system(0), expect: writesAsFast },
+    { name: "no stream", system: createSystem(0, false), expect: [] },
+    { name: "no reader", system: createSystem(0), expect: writesAsFast },
     {
       name: "one reader",
-      system: system(1),
-      expect: [...writesAsFast, holds(noneRefused), holds(consumersAgreeWithTables)],
+      system: createSystem(1),
+      expect: [...writesAsFast, holds(noneThrottled), holds(consumersAgreeWithTables)],
     },
     {
       name: "two readers",
-      system: system(2),
-      expect: [...writesAsFast, holds(noneRefused), holds(shardsServeTwoReaders)],
+      system: createSystem(2),
+      expect: [...writesAsFast, holds(noneThrottled), holds(shardsServeTwoReaders)],
     },
     {
       name: "three readers",
-      system: system(3),
+      system: createSystem(3),
       expect: [
         ...writesAsFast,
         holds(shardsServeTwoReaders),
-        breaks(noneRefused, "a shard serves two at a time"),
+        breaks(noneThrottled, "a shard serves at most two readers at a time"),
       ],
     },
   ],

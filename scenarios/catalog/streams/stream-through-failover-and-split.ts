@@ -7,12 +7,12 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
-import type { ConsumerMistake } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import type { ConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
-/** Two partitions that are nearly full split while leaders die; two consumers follow. */
-const orders = (mistake?: ConsumerMistake, changes: Partial<FleetOptions> = {}) =>
+/** Two nearly full partitions split while leaders crash. Two consumers read the stream. */
+const createSystem = (bug?: ConsumerBug, changes: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [
       {
@@ -33,7 +33,7 @@ const orders = (mistake?: ConsumerMistake, changes: Partial<FleetOptions> = {}) 
         table: "orders",
         zone: "b",
         kind: "aggregate",
-        ...(mistake === undefined ? {} : { mistake }),
+        ...(bug === undefined ? {} : { mistake: bug }),
       },
       { name: "copies", table: "orders", zone: "c", kind: "archive" },
     ],
@@ -43,19 +43,19 @@ const orders = (mistake?: ConsumerMistake, changes: Partial<FleetOptions> = {}) 
 const inOrder = within(
   "streamMisordered",
   { atMost: 0 },
-  "No consumer applies a change behind a later one of the same item.",
-  "developer guide, Streams (a parent's records before its children's)",
+  "No consumer applies a change after a later change to the same item.",
+  "developer guide, Streams (read a parent shard before its children)",
 );
 
-/** Few items, so that each is changed on both sides of a split, and by several leaders. */
+/** Uses few items, so that each one changes before and after a split and under several leaders. */
 export default scenario({
   name: "stream-through-failover-and-split",
   topic: "streams",
   question:
-    "Leaders die and partitions split: does the stream still have every change once, in order?",
+    "Does a stream deliver every change once and in order across failovers and partition splits?",
   answer: ({ figure, counted }) => [
-    `Yes: of ${counted("streamApplied", "change")} ${figure("streamMisordered")} are out of order; if a shard's children were read beside it, ${figure("streamMisordered", "children beside their parents")}.`,
-    "A shard's children are read when it has been read to its end.",
+    `Yes. Of ${counted("streamApplied", "change")}, ${figure("streamMisordered")} were out of order. When child shards were read in parallel with their parent, ${figure("streamMisordered", "children beside their parents")} were.`,
+    "A consumer reads child shards only after it has finished their parent shard.",
   ],
   source: "developer guide, Streams; claim S1",
   claims: ["S1"],
@@ -85,7 +85,7 @@ export default scenario({
   cases: [
     {
       name: "parents first",
-      system: orders(),
+      system: createSystem(),
       expect: [
         holds(streamIsExact),
         holds(inOrder),
@@ -97,9 +97,9 @@ export default scenario({
     },
     {
       name: "children beside their parents",
-      // A consumer that has fallen behind has both to read.
-      system: orders("no-lineage", { consumerWork: ms(400) }),
-      expect: [breaks(inOrder, "a child's records are read before its parent's are read out")],
+      // A lagging consumer has unread records in both the parent and its children.
+      system: createSystem("no-lineage", { consumerWork: ms(400) }),
+      expect: [breaks(inOrder, "a child shard is read before its parent shard is finished")],
     },
   ],
 });

@@ -19,8 +19,11 @@ import { relational } from "../../systems/relational.ts";
 const source = "developer guide, burst and adaptive capacity (3,000 and 1,000); ATC '22, §4.2";
 const published = { reads: 3_000, writes: 1_000 } as const;
 
-/** So many times what a partition gives: three strong reads for each write, a unit each. */
-const asked = (times: number) =>
+/**
+ * Offers a multiple of the partition limits, with three strong reads per write and one capacity
+ * unit per request.
+ */
+const createWorkload = (times: number) =>
   openLoop({
     arrivals: poisson({ perSecond: (published.reads + published.writes) * times }),
     writes: 0.25,
@@ -33,24 +36,26 @@ const asked = (times: number) =>
 const zones = { a: 3, b: 3, c: 3 };
 
 /**
- * A partition at rest has a second's worth at hand, which twice its limits use up in a second: what
- * is measured comes after it. "first" is whoever came before.
+ * An idle partition has one second of tokens, which twice the limit uses up in one second. The
+ * "steady" tenant is measured after that, and the "first" tenant provides the warm-up.
  */
 const steady = (times: number, { from = seconds(0), until = seconds(1) } = {}): Tenant[] => [
-  { name: "steady", workload: asked(times), zones, from, until },
+  { name: "steady", workload: createWorkload(times), zones, from, until },
 ];
 const afterTheFirstSecond = (times: number): Tenant[] => [
-  { name: "first", workload: asked(times), zones, until: ms(1_100) },
+  { name: "first", workload: createWorkload(times), zones, until: ms(1_100) },
   ...steady(times, { from: ms(1_100), until: ms(9_100) }),
 ];
 
 /**
- * One partition, whose leader's node can do 2.8 times its limits: 3,000 x 60 µs + 1,000 x 180 µs are
- * 36 % of a second. Two and a half times are 90 %, four times 144 %: more than the node has.
+ * One partition whose leader's node can handle 2.8 times the partition limits: 3,000 x 60 µs +
+ * 1,000 x 180 µs is 36% utilization. 2.5 times the limits is 90%, and four times is 144%, which
+ * overloads the node.
  */
-const node = (admission: NonNullable<FleetOptions["admission"]>) =>
+const createSystem = (admission: NonNullable<FleetOptions["admission"]>) =>
   fleet({
-    // The table's own limits are out of the way: 80,000 reads and writes a second.
+    // Raises the table's own limits to 80,000 reads and writes per second, so that they do not
+    // interfere.
     tables: [
       {
         name: "orders",
@@ -65,68 +70,73 @@ const node = (admission: NonNullable<FleetOptions["admission"]>) =>
   });
 
 /**
- * From half the limits to twice, p99 grows by some 4 %, as the node is busier. The p99 of 6,000 reads has
- * a standard error of 2.5 %, as the slowest wait for a page of the disk, and the ratio of two of 3.5 %:
- * that is too near to 10 %. Of 24,000 they are half as large. Writes scatter half as much as reads.
+ * From half the limits to twice the limits, p99 grows by about 4% because the node is busier. The
+ * slowest reads wait for a disk page, so the p99 of 6,000 reads has a standard error of 2.5%, and
+ * the ratio of two has 3.5%. That is too close to the 10% bound, so the cases use 24,000 reads,
+ * which halves the error. Writes vary half as much as reads.
  */
-const noFaster = (what: "write" | "read") =>
+const noFaster = (operation: "write" | "read") =>
   timesThatOf(
     "twice the limits",
-    `steady.${what}LatencyP99`,
+    `steady.${operation}LatencyP99`,
     { atLeast: 0.91 },
-    "Half the load is hardly faster than what is admitted of twice the load.",
+    "The p99 latency at half the limits is barely lower than that of admitted requests at twice the limits.",
     "ATC '22, §4.2 (predictable performance); claim H1",
   );
 
-const kept = (what: "write" | "read", than = "half the limits") =>
+const latencyUnchanged = (operation: "write" | "read", baselineCase = "half the limits") =>
   timesThatOf(
-    than,
-    `steady.${what}LatencyP99`,
+    baselineCase,
+    `steady.${operation}LatencyP99`,
     { atMost: 1.1 },
-    "What is admitted is as fast as in a partition that is half idle.",
+    "Admitted requests are as fast as on a partition at half its limits.",
     "ATC '22, §4.2 (predictable performance); claim H1",
   );
 
-const admitted = (what: "reads" | "writes") =>
+const admitted = (operation: "reads" | "writes") =>
   within(
-    `steady.${what}Admitted`,
-    { atLeast: published[what] * 0.98, atMost: published[what] * 1.02 },
-    "A partition gives what is published, and no more.",
+    `steady.${operation}Admitted`,
+    { atLeast: published[operation] * 0.98, atMost: published[operation] * 1.02 },
+    "A partition serves its published limit and no more.",
     source,
   );
 
-const named = refusedByName({
+const errorNamesLimit = refusedByName({
   exception: "ThrottlingException",
   read: "TableReadKeyRangeThroughputExceeded",
   write: "TableWriteKeyRangeThroughputExceeded",
   within: ms(10),
 });
 
-const answered = within(
+const mostRequestsServed = within(
   "steady.served",
   { atLeast: 0.95 },
-  "Nineteen of twenty requests are answered in time.",
-  "control run: offered load above what the node can do",
+  "At least 95% of requests succeed before they time out.",
+  "control run: the offered load exceeds the node's capacity",
 );
 
-const counter = (name: string, tenants: readonly Tenant[], more: readonly Expectation[]): Case => ({
+const createControlCase = (
+  name: string,
+  tenants: readonly Tenant[],
+  extraExpectations: readonly Expectation[],
+): Case => ({
   name: `${name}, no admission control`,
-  system: node("none"),
+  system: createSystem("none"),
   tenants,
   expect: [
-    breaks(kept("write"), "whatever comes is taken on, and waits its turn at the processor"),
-    breaks(kept("read"), "reads wait behind writes, and behind one another"),
-    ...more,
+    breaks(latencyUnchanged("write"), "every request is accepted and queues for the CPU"),
+    breaks(latencyUnchanged("read"), "reads queue behind writes and other reads"),
+    ...extraExpectations,
   ],
 });
 
 export default scenario({
   name: "admission-keeps-latency",
   topic: "throttling",
-  question: "What becomes of a partition's latency when it is asked for more than it gives?",
+  question: "What happens to a partition's p99 latency when traffic exceeds its limits?",
   answer: ({ figure }) => [
-    `What is admitted stays fast: at twice the limits the p99 of writes is ${figure("steady.writeLatencyP99")}, at half of them ${figure("steady.writeLatencyP99", "half the limits")}, and without admission control ${figure("steady.writeLatencyP99", "four times the limits, no admission control")}.`,
-    "What exceeds the limit is refused at once, so nothing queues.",
+    `Admitted requests stayed fast. The p99 write latency was ${figure("steady.writeLatencyP99")} at twice the limits and ${figure("steady.writeLatencyP99", "half the limits")} at half. Without admission control, it reached ${figure("steady.writeLatencyP99", "four times the limits, no admission control")} at four times the limits.`,
+    "Requests above the limit are throttled immediately, so no queue builds up.",
   ],
   source,
   claims: ["H1"],
@@ -152,30 +162,33 @@ export default scenario({
   cases: [
     {
       name: "twice the limits",
-      system: node("gac"),
+      system: createSystem("gac"),
       tenants: afterTheFirstSecond(2),
       duration: seconds(10),
-      expect: [holds(admitted("writes")), holds(admitted("reads")), holds(named)],
+      expect: [holds(admitted("writes")), holds(admitted("reads")), holds(errorNamesLimit)],
     },
     {
       name: "half the limits",
-      system: node("gac"),
+      system: createSystem("gac"),
       tenants: steady(0.5, { until: seconds(16) }),
       duration: seconds(16),
       expect: [holds(noFaster("write")), holds(noFaster("read"))],
     },
     {
       name: "at the limits",
-      system: node("gac"),
+      system: createSystem("gac"),
       tenants: steady(1, { until: seconds(8) }),
       duration: seconds(8),
-      expect: [holds(kept("write")), holds(kept("read"))],
+      expect: [holds(latencyUnchanged("write")), holds(latencyUnchanged("read"))],
     },
-    counter("two and a half times the limits", steady(2.5), []),
-    counter("four times the limits", steady(4, { until: ms(1_200) }), [
-      breaks(answered, "the queue grows by 0.44 s each second, and who has waited gives up"),
+    createControlCase("two and a half times the limits", steady(2.5), []),
+    createControlCase("four times the limits", steady(4, { until: ms(1_200) }), [
+      breaks(
+        mostRequestsServed,
+        "the queue grows by 0.44 s per second, so waiting requests time out",
+      ),
     ]),
-    // Its log's disk takes some 6,700 commits a second, one by one.
+    // The server's log disk handles about 6,700 commits per second without group commit.
     {
       name: "half the limits, one server",
       system: relational({ groupCommit: false }),
@@ -187,7 +200,10 @@ export default scenario({
       system: relational({ groupCommit: false }),
       tenants: steady(8, { until: ms(600) }),
       expect: [
-        breaks(kept("write", "half the limits, one server"), "commits wait their turn at the disk"),
+        breaks(
+          latencyUnchanged("write", "half the limits, one server"),
+          "commits queue for the disk",
+        ),
       ],
     },
   ],

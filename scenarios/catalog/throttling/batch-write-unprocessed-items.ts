@@ -13,24 +13,26 @@ const source = "API reference, BatchWriteItem; developer guide, error handling, 
 const allWritten = within(
   "writesServed",
   { atLeast: 1 },
-  "Every item of every batch is written in the end.",
+  "Every item of every batch is eventually written.",
   source,
 );
 
-/** Units a second; an item of 1,000 bytes takes one. */
-const bought = 100;
+/** Provisioned units per second. An item of 1,000 bytes costs one unit. */
+const provisioned = 100;
 
 const table = fleet({
-  tables: [{ name: "orders", capacity: { mode: "provisioned", read: bought, write: bought } }],
+  tables: [
+    { name: "orders", capacity: { mode: "provisioned", read: provisioned, write: provisioned } },
+  ],
 });
 
 export default scenario({
   name: "batch-write-unprocessed-items",
   topic: "throttling",
-  question: "BatchWriteItem succeeds: are all of its items written?",
+  question: "Are all items written when BatchWriteItem succeeds?",
   answer: ({ figure }) => [
-    `Only if the application asks for the rest again: otherwise ${figure("writesServed", "it takes a success for all of it")} of them are.`,
-    "What exceeds the table's capacity comes back unprocessed, in an answer that is a success.",
+    `Only if the application retries UnprocessedItems. Without retries, only ${figure("writesServed", "it takes a success for all of it")} of the items were written.`,
+    "Items that exceed the table's capacity are returned as UnprocessedItems in a successful response.",
   ],
   source,
   claims: [],
@@ -40,9 +42,9 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
     ...region,
   },
-  // 150 items a second, in batches of 25.
+  // 150 items per second, in batches of 25.
   workload: openLoop({
-    arrivals: poisson({ perSecond: (1.5 * bought) / 25 }),
+    arrivals: poisson({ perSecond: (1.5 * provisioned) / 25 }),
     batch: 25,
     writes: 1,
     keys: sequential({ keys: 10_000 }),
@@ -65,7 +67,7 @@ export default scenario({
       name: "it takes a success for all of it",
       system: table,
       client: { batchAttempts: 1, attempts: 10 },
-      expect: [breaks(allWritten, "nobody asks again for what was left unprocessed")],
+      expect: [breaks(allWritten, "the application does not retry the unprocessed items")],
     },
   ],
 });

@@ -9,19 +9,22 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 const source = "developer guide, burst and adaptive capacity; ATC '22, §4.1.1";
 
-/** Units a second: what is bought, and what is asked for. */
-const bought = 20;
+/** The provisioned rate and the burst rate, in units per second. */
+const provisioned = 20;
 const burst = 80;
 
-const table = (more: Partial<FleetOptions> = {}) =>
+const createSystem = (overrides: Partial<FleetOptions> = {}) =>
   fleet({
-    tables: [{ name: "orders", capacity: { mode: "provisioned", read: bought, write: bought } }],
-    // Routers that have no tokens yet admit nothing ahead of them that would count here.
+    tables: [
+      { name: "orders", capacity: { mode: "provisioned", read: provisioned, write: provisioned } },
+    ],
+    // Limits what routers admit before they have tokens, so that it does not distort the
+    // measurement.
     tokenCredit: 2,
-    ...more,
+    ...overrides,
   });
 
-/** Nobody asks for five minutes; then the burst comes, for so many seconds. */
+/** The table is idle for five minutes and then receives a burst of `length` seconds. */
 const burstFor = (length: number) =>
   openLoop({
     arrivals: poisson({
@@ -38,41 +41,56 @@ const burstFor = (length: number) =>
     retries: false,
   });
 
-/** What is saved is used up by the difference of the rates: 300 s x 20 / (80 - 20) are 100 s. */
-const secondsOf = (saved: number): number => (saved * bought) / (burst - bought);
+/** Burst capacity drains at the difference between the rates: 300 s x 20 / (80 - 20) = 100 s. */
+const computeBurstSeconds = (savedSeconds: number): number =>
+  (savedSeconds * provisioned) / (burst - provisioned);
 
-/** Seconds' worth that is good at routers, or at hand in a partition, on top of what is kept. */
-const inHand = 4;
+/**
+ * Seconds of capacity held as tokens by routers or the partition, in addition to the burst
+ * capacity.
+ */
+const bufferedSeconds = 4;
 
-/** Five standard deviations of what arrives in so many seconds, by how fast it uses up what is saved. */
-const chance = (length: number): number =>
-  Math.round((5 * Math.sqrt(burst * length)) / (burst - bought));
+/**
+ * The tolerance in seconds: five standard deviations of the arrivals in `length` seconds, divided
+ * by the drain rate.
+ */
+const computeTolerance = (length: number): number =>
+  Math.round((5 * Math.sqrt(burst * length)) / (burst - provisioned));
 
-const carries = (saved: number) =>
+const sustainsBurst = (savedSeconds: number) =>
   within(
     "firstThrottledAfter",
     {
-      atLeast: secondsOf(saved) - chance(secondsOf(saved)),
-      atMost: Math.ceil(secondsOf(saved + inHand)) + chance(secondsOf(saved)),
+      atLeast:
+        computeBurstSeconds(savedSeconds) - computeTolerance(computeBurstSeconds(savedSeconds)),
+      atMost:
+        Math.ceil(computeBurstSeconds(savedSeconds + bufferedSeconds)) +
+        computeTolerance(computeBurstSeconds(savedSeconds)),
     },
-    `What ${saved} s of ${bought} units a second have saved carries ${burst} a second for ${secondsOf(saved)} s.`,
+    `Burst capacity from ${savedSeconds} s at ${provisioned} WCU sustains ${burst} writes per second for ${computeBurstSeconds(savedSeconds)} s.`,
     source,
   );
 
-const one = (name: string, saved: number, more: Partial<FleetOptions> = {}): Case => ({
+const createCase = (
+  name: string,
+  savedSeconds: number,
+  overrides: Partial<FleetOptions> = {},
+): Case => ({
   name,
-  system: table(more),
-  workload: burstFor(secondsOf(saved) * 1.4),
-  expect: [holds(carries(saved))],
+  system: createSystem(overrides),
+  workload: burstFor(computeBurstSeconds(savedSeconds) * 1.4),
+  expect: [holds(sustainsBurst(savedSeconds))],
 });
 
 export default scenario({
   name: "burst-capacity",
   topic: "throttling",
-  question: "A table that was idle is asked for four times what was bought: how long does it last?",
+  question:
+    "How long does burst capacity last when an idle table receives four times its provisioned throughput?",
   answer: ({ figure }) => [
-    `It lasts ${figure("firstThrottledAfter")} on saved capacity, and ${figure("firstThrottledAfter", "nothing is kept")} without any.`,
-    "A table keeps for a few minutes what it did not use, and spends it on a burst.",
+    `Throttling started after ${figure("firstThrottledAfter")} with burst capacity and after ${figure("firstThrottledAfter", "nothing is kept")} without it.`,
+    "A table retains a few minutes of unused capacity and spends it during a burst.",
   ],
   source,
   claims: ["H3"],
@@ -88,15 +106,21 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   cases: [
-    one("300 s are kept", 300),
-    one("60 s are kept", 60, { burstSeconds: 60 }),
-    // One partition has the whole table: its own bucket does what the table's does today.
-    one("300 s are kept by the partition, as before 2018", 300, { admission: "static" }),
+    createCase("300 s are kept", 300),
+    createCase("60 s are kept", 60, { burstSeconds: 60 }),
+    // The table has a single partition, so the partition's token bucket behaves like the
+    // table-level bucket.
+    createCase("300 s are kept by the partition, as before 2018", 300, { admission: "static" }),
     {
       name: "nothing is kept",
-      system: table({ burstSeconds: 0 }),
+      system: createSystem({ burstSeconds: 0 }),
       workload: burstFor(30),
-      expect: [breaks(carries(300), "four times what was bought is refused after a second or two")],
+      expect: [
+        breaks(
+          sustainsBurst(300),
+          "four times the provisioned rate is throttled after a second or two",
+        ),
+      ],
     },
   ],
 });

@@ -17,9 +17,11 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
-/** The offer is over the limit of 1,000 units a second by half; nobody tries again. */
+/** The offered load is 50% above the limit of 1,000 WCU. Clients do not retry. */
 const perSecond = 1_500;
-/** Seconds of the run; the buckets begin full, so the first ones are not measured. */
+/**
+ * Phases of the run, in seconds. Token buckets start full, so the first seconds are not measured.
+ */
 const intervals = {
   warming: [0, 2],
   before: [2, 5.5],
@@ -28,8 +30,10 @@ const intervals = {
 } as const;
 const end = seconds(14);
 
-/** One load throughout, told apart by when it was asked for. */
-function tenants(
+/**
+ * One continuous workload, split into a tenant per phase so that each phase is measured separately.
+ */
+function createPhaseTenants(
   keys: KeyChoice,
   sort: SortChoice | undefined,
   rate = perSecond,
@@ -50,8 +54,11 @@ function tenants(
   }));
 }
 
-/** Ids that sort by their time: each goes behind all others. One tenant, from beginning to end. */
-const front: Tenant = {
+/**
+ * Uses time-sortable IDs, so every write goes to the end of the key range. One tenant covers the
+ * whole run.
+ */
+const sequentialWriter: Tenant = {
   name: "front",
   workload: openLoop({
     arrivals: poisson({ perSecond }),
@@ -65,11 +72,11 @@ const front: Tenant = {
 };
 
 /**
- * The published minutes would be millions of requests: the node looks over 2 s instead of 60 s, asks
- * after 2 s above the threshold instead of 120 s, and the split works for 2 to 4 s instead of 2 to
- * 10 minutes. Limits and shares are as published.
+ * The published timings would take millions of requests. Here the node measures over 2 s instead of
+ * 60 s, requests a split after 2 s above the threshold instead of 120 s, and splits in 2 to 4 s
+ * instead of 2 to 10 minutes. Limits and thresholds are as published.
  */
-const hurried = {
+const acceleratedSettings = {
   consumptionWindow: 2,
   splitAfter: seconds(2),
   splitAtLeast: seconds(2),
@@ -77,10 +84,10 @@ const hurried = {
   splitWatch: seconds(0.5),
 };
 
-const orders = (sorted: boolean, changes: Partial<FleetOptions> = {}) =>
+const createSystem = (sorted: boolean, changes: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 1, sorted }],
-    ...hurried,
+    ...acceleratedSettings,
     ...changes,
   });
 
@@ -89,42 +96,50 @@ const admitted = (tenant: string, low: number, high: number, statement: string) 
     `${tenant}.admittedPerSecond`,
     { atLeast: low, atMost: high },
     statement,
-    "developer guide: 1,000 write units a second of a partition; claim H1",
+    "developer guide: 1,000 WCU per partition; claim H1",
   );
 
 const limited = admitted(
   "before",
   950,
   1_060,
-  "Of 1,500 writes a second to one partition about 1,000 are admitted.",
+  "Of 1,500 writes per second to one partition, about 1,000 are admitted.",
 );
-const limitedStill = admitted("after", 950, 1_060, "It stays at about 1,000 a second.");
-const limitedAllAlong = within(
+const stillLimited = admitted(
+  "after",
+  950,
+  1_060,
+  "Throughput stays at about 1,000 writes per second.",
+);
+const limitedThroughout = within(
   "front.admittedPerSecond",
   { atLeast: 950, atMost: 1_100 },
-  "Of 1,500 writes a second to one partition about 1,000 are admitted, from beginning to end.",
-  "developer guide: 1,000 write units a second of a partition; claim H1",
+  "Of 1,500 writes per second to one partition, about 1,000 are admitted throughout the run.",
+  "developer guide: 1,000 WCU per partition; claim H1",
 );
-const noSplit = atMost("split-begun", 0, "Nothing is split.");
+const noSplit = atMost("split-begun", 0, "No partition splits.");
 const spread = uniformKeys({ keys: 20_000 });
-/** 1,350 writes a second of one item, 150 of the others. */
-const hotItem = tenants(hotSpot({ share: 0.9, of: ["key-of-the-day"], others: spread }), undefined);
+/** 1,350 writes per second go to one item and 150 to the others. */
+const hotItem = createPhaseTenants(
+  hotSpot({ share: 0.9, of: ["key-of-the-day"], others: spread }),
+  undefined,
+);
 const isolated = within(
   "after.admittedPerSecond",
   { atLeast: 1_100, atMost: 1_200 },
-  "With a partition of its own the hot item has 1,000 a second, and its neighbours all 150.",
+  "In its own partition, the hot item gets 1,000 writes per second and the other items get all of their 150.",
   "developer guide, burst and adaptive capacity; ATC '22, §4.4 does not split for one item",
 );
 
-/** Who is refused is told at once; who is admitted must not notice the others. */
+/** Throttled requests fail immediately, and admitted requests must be unaffected by them. */
 export default scenario({
   name: "hot-partition",
   topic: "throttling",
   question:
-    "Half as much again as a partition's limit: what is served, how fast, and does it help to split?",
+    "What happens when a hot partition or hot key exceeds its write limit, and does splitting help?",
   answer: ({ figure }) => [
-    `A split lifts it from ${figure("before.admittedPerSecond", "many keys")} to ${figure("after.admittedPerSecond", "many keys")} writes a second, at the usual latency; one hot item is not helped.`,
-    "Each half of a partition has a limit of its own, and one item cannot be halved.",
+    `A split raised throughput from ${figure("before.admittedPerSecond", "many keys")} to ${figure("after.admittedPerSecond", "many keys")} writes per second at normal latency. Splitting did not raise the limit for a single hot key.`,
+    "Each half of a split partition has its own limit, but a single item cannot be split.",
   ],
   source: "DynamoDB's paper (ATC '22), §4.2, §4.4; developer guide (partition limits, throttling)",
   claims: ["H1", "H5"],
@@ -149,14 +164,14 @@ export default scenario({
   cases: [
     {
       name: "quiet",
-      system: orders(false),
-      tenants: tenants(spread, undefined, perSecond / 5),
+      system: createSystem(false),
+      tenants: createPhaseTenants(spread, undefined, perSecond / 5),
       expect: [holds(acknowledgedWritesSurvive), holds(noSplit)],
     },
     {
       name: "many keys",
-      system: orders(false),
-      tenants: tenants(spread, undefined),
+      system: createSystem(false),
+      tenants: createPhaseTenants(spread, undefined),
       expect: [
         holds(limited),
         holds(
@@ -164,7 +179,7 @@ export default scenario({
             "quiet",
             "before.writeLatencyP99",
             { atMost: 1.1 },
-            "The p99 of admitted writes stays within 10 % of what it is on a quiet partition.",
+            "The p99 latency of admitted writes stays within 10% of that on a lightly loaded partition.",
             "claim H1",
           ),
         ),
@@ -177,44 +192,45 @@ export default scenario({
       ],
     },
     {
-      // All of one partition key: the range has a middle, but the traffic is at one end of it.
+      // All items share one partition key, so the traffic is concentrated at one point of the
+      // partition's range.
       name: "one item collection",
-      system: orders(true),
-      tenants: tenants(uniformKeys({ keys: 1 }), drawnSorts({ of: 20_000 })),
+      system: createSystem(true),
+      tenants: createPhaseTenants(uniformKeys({ keys: 1 }), drawnSorts({ of: 20_000 })),
       expect: [holds(limited), reached("split-applied", 3), holds(splitsHelp)],
     },
     {
       name: "splitting off",
-      system: orders(false, { splitting: false }),
-      tenants: tenants(spread, undefined),
+      system: createSystem(false, { splitting: false }),
+      tenants: createPhaseTenants(spread, undefined),
       expect: [
         holds(limited),
-        holds(limitedStill),
-        breaks(splitsHelp, "one partition admits no more than its limit, however long it lasts"),
+        holds(stillLimited),
+        breaks(splitsHelp, "a single partition never admits more than its limit"),
       ],
     },
     {
       name: "one hot item",
-      system: orders(false, { splitAtMost: seconds(2.5) }),
+      system: createSystem(false, { splitAtMost: seconds(2.5) }),
       tenants: hotItem,
       expect: [holds(limited), reached("split-wanted-for-hot-item"), holds(isolated)],
     },
     {
       name: "one hot item, not isolated",
-      system: orders(false, { isolateHotItems: false }),
+      system: createSystem(false, { isolateHotItems: false }),
       tenants: hotItem,
       expect: [
         holds(limited),
         reached("split-refused-one-hot-key"),
         holds(noSplit),
-        breaks(isolated, "the item takes the place of its neighbours for as long as it is hot"),
+        breaks(isolated, "the hot item uses up the capacity of the other items in its partition"),
       ],
     },
     {
       name: "moving front",
-      system: orders(true),
-      tenants: [front],
-      expect: [holds(limitedAllAlong), reached("split-refused-moving-front"), holds(noSplit)],
+      system: createSystem(true),
+      tenants: [sequentialWriter],
+      expect: [holds(limitedThroughout), reached("split-refused-moving-front"), holds(noSplit)],
     },
   ],
 });

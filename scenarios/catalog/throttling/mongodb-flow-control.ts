@@ -10,19 +10,19 @@ import { region } from "../../../sim/parts/region.ts";
 import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-const spell = { from: seconds(3), until: seconds(28) };
+const faultPeriod = { from: seconds(3), until: seconds(28) };
 
 /**
- * One secondary is down, and the disk of the other one needs some ten seconds for each write. Clients wait for
- * neither of them: their write concern is w:1.
+ * One secondary is down, and the other one's disk takes about ten seconds per write. Clients use
+ * write concern w:1, so they do not wait for either secondary.
  */
 export default scenario({
   name: "mongodb-flow-control",
   topic: "throttling",
-  question: "Clients wait for MongoDB's primary alone: can a slow secondary slow them down?",
+  question: "Can a slow MongoDB secondary slow down writes that wait only for the primary?",
   answer: ({ figure }) => [
-    `Yes, by flow control: ${figure("acknowledged", "flow control")} writes are acknowledged in place of ${figure("acknowledged", "no flow control")}.`,
-    "The primary takes no more writes than a majority of its members can follow.",
+    `Yes. With flow control, ${figure("acknowledged", "flow control")} writes were acknowledged, compared with ${figure("acknowledged", "no flow control")} without it.`,
+    "Flow control limits the primary to the write rate that a majority of members can replicate.",
   ],
   source: "MongoDB's manual, flow control, flowControlTargetLagSeconds",
   claims: [],
@@ -40,8 +40,8 @@ export default scenario({
     keys: uniformKeys({ keys: 1_000 }),
   }),
   faults: [
-    crash({ machine: "storage-c-1", ...spell }),
-    slowDisk({ machine: "storage-b-1", factor: 100_000, ...spell }),
+    crash({ machine: "storage-c-1", ...faultPeriod }),
+    slowDisk({ machine: "storage-b-1", factor: 100_000, ...faultPeriod }),
   ],
   duration: seconds(30),
   seeds: { first: 1, count: 200 },
@@ -61,7 +61,7 @@ export default scenario({
             "no flow control",
             "acknowledged",
             { atMost: 0.7 },
-            "A primary takes as many writes as a majority can follow.",
+            "The primary accepts writes only as fast as a majority can replicate them.",
             "MongoDB's manual, flow control",
           ),
         ),

@@ -11,8 +11,8 @@ const source =
   "ATC '22, §4.2 (partition buckets, so that one application cannot take most of a node)";
 const zones = { a: 2, b: 2, c: 2 };
 
-/** Two thousand requests a second, a quarter of them writes, once the hot tenant has been at it. */
-const neighbour: Tenant = {
+/** Sends 2,000 requests per second, a quarter of them writes, starting after the hot tenant. */
+const neighbor: Tenant = {
   name: "neighbour",
   workload: openLoop({
     arrivals: poisson({ perSecond: 2_000 }),
@@ -26,7 +26,7 @@ const neighbour: Tenant = {
   from: ms(300),
 };
 
-/** Twelve times what one partition takes. */
+/** Sends twelve times the write limit of one partition. */
 const hot: Tenant = {
   name: "hot",
   workload: openLoop({
@@ -41,10 +41,10 @@ const hot: Tenant = {
 };
 
 /**
- * A node that can write 10,000 units a second, and 50,000 reads. The first and the last table have their
- * leaders on one node, those of the table between them are elsewhere.
+ * A node that can handle 10,000 writes or 50,000 reads per second. The first and last tables have
+ * their leaders on the same node, and the middle table's leaders are elsewhere.
  */
-const shared = (more: Partial<FleetOptions> = {}) =>
+const createSystem = (overrides: Partial<FleetOptions> = {}) =>
   fleet({
     tables: [
       {
@@ -57,41 +57,42 @@ const shared = (more: Partial<FleetOptions> = {}) =>
     ],
     tableQuota: 80_000,
     nodeWriteService: us(100),
-    ...more,
+    ...overrides,
   });
 
-const noFaster = (what: "write" | "read") =>
+const noFaster = (operation: "write" | "read") =>
   timesThatOf(
     "beside a hot tenant",
-    `neighbour.${what}LatencyP99`,
+    `neighbour.${operation}LatencyP99`,
     { atLeast: 0.87 },
-    "Alone the neighbour is hardly faster than beside the hot tenant.",
+    "The neighbor is barely faster alone than next to the hot tenant.",
     source,
   );
 
-const asFast = (what: "write" | "read") =>
+const asFast = (operation: "write" | "read") =>
   timesThatOf(
     "alone",
-    `neighbour.${what}LatencyP99`,
+    `neighbour.${operation}LatencyP99`,
     { atMost: 1.15 },
-    "The neighbour is as fast as without the hot tenant.",
+    "The neighbor is as fast as it is without the hot tenant.",
     source,
   );
 
 const available = within(
   "neighbour.served",
   { atLeast: 1 },
-  "Every request of the neighbour is answered.",
+  "Every request from the neighbor succeeds.",
   "ATC '22, §6.3 (availability)",
 );
 
 export default scenario({
   name: "noisy-neighbours",
   topic: "throttling",
-  question: "One tenant asks for twelve times its partition's limit: do its neighbours notice?",
+  question:
+    "Does a noisy neighbor that sends twelve times its partition limit slow down other tenants?",
   answer: ({ figure }) => [
-    `No: the p99 of their writes is ${figure("neighbour.writeLatencyP99")} beside it, and ${figure("neighbour.writeLatencyP99", "alone")} alone; without a partition's limit, ${figure("neighbour.writeLatencyP99", "beside a hot tenant, no limit of a partition")}.`,
-    "What exceeds the partition's limit is refused before it takes the node's time.",
+    `No. The other tenant's p99 write latency was ${figure("neighbour.writeLatencyP99")} next to it and ${figure("neighbour.writeLatencyP99", "alone")} alone. Without partition limits, it rose to ${figure("neighbour.writeLatencyP99", "beside a hot tenant, no limit of a partition")}.`,
+    "Requests above the partition limit are throttled before they consume the node's resources.",
   ],
   source,
   claims: ["H2"],
@@ -117,23 +118,23 @@ export default scenario({
   cases: [
     {
       name: "beside a hot tenant",
-      system: shared(),
-      tenants: [neighbour, hot],
+      system: createSystem(),
+      tenants: [neighbor, hot],
       expect: [holds(available), reached("throttled-by-partition", 5_000)],
     },
     {
       name: "alone",
-      system: shared(),
-      tenants: [neighbour],
+      system: createSystem(),
+      tenants: [neighbor],
       expect: [holds(noFaster("write")), holds(noFaster("read")), holds(available)],
     },
     {
       name: "beside a hot tenant, no limit of a partition",
-      system: shared({ partitionReadLimit: 1_000_000, partitionWriteLimit: 1_000_000 }),
-      tenants: [neighbour, hot],
+      system: createSystem({ partitionReadLimit: 1_000_000, partitionWriteLimit: 1_000_000 }),
+      tenants: [neighbor, hot],
       expect: [
-        breaks(asFast("write"), "12,000 writes a second wait for a node that does 10,000"),
-        breaks(asFast("read"), "reads stand in the same queue"),
+        breaks(asFast("write"), "12,000 writes per second queue at a node that can handle 10,000"),
+        breaks(asFast("read"), "reads wait in the same queue as writes"),
       ],
     },
   ],

@@ -10,10 +10,10 @@ import { fleet } from "../../systems/dynamodb.ts";
 
 const source = "developer guide, on-demand capacity mode; ATC '22, §4.5";
 
-/** The table's highest load so far, units a second. */
+/** The table's previous peak, in units per second. */
 const peak = 50;
 
-const asks = (name: string, perSecond: number, from: number, until: number): Tenant => ({
+const createTenant = (name: string, perSecond: number, from: number, until: number): Tenant => ({
   name,
   workload: openLoop({
     arrivals: poisson({ perSecond }),
@@ -27,31 +27,32 @@ const asks = (name: string, perSecond: number, from: number, until: number): Ten
   until: seconds(until),
 });
 
-const twice = within(
+const servesTwicePeak = within(
   "twice.served",
   { atLeast: 0.99 },
-  "Nearly twice the previous peak is served at once.",
+  "Nearly twice the previous peak is served immediately.",
   source,
 );
-const beyond = within(
+const cappedAtTwicePeak = within(
   "beyond.writesAdmitted",
   { atLeast: 1.9 * peak, atMost: 2.1 * peak },
-  "Of four times the peak, twice the peak is served.",
+  "At four times the previous peak, the table serves twice the peak.",
   source,
 );
-const later = within(
+const servedAfterScaling = within(
   "later.served",
   { atLeast: 0.99 },
-  "Once the table has grown, nearly four times its old peak is served.",
+  "After the table has scaled up, it serves nearly four times its old peak.",
   source,
 );
 
 /**
- * In 40 s what takes 40 minutes: 30 minutes are 25 s here, and the minute whose mean is the peak is 5 s.
- * The mean passes the old peak of 50 in the first seconds. 25 s later the highest mean since then, the
- * 100 that twice the peak let through, is the new peak: 200 a second.
+ * Compresses 40 minutes into 40 s. The 30-minute scaling delay becomes 25 s, and the one-minute
+ * window for measuring the peak becomes 5 s. The mean passes the old peak of 50 in the first
+ * seconds. 25 s later, the highest mean since then (100, or twice the old peak) becomes the new
+ * peak, which allows 200 per second.
  */
-const growing = (onDemandDoubling: Duration) =>
+const createSystem = (onDemandDoubling: Duration) =>
   fleet({
     tables: [
       {
@@ -68,10 +69,11 @@ const growing = (onDemandDoubling: Duration) =>
 export default scenario({
   name: "on-demand-doubling",
   topic: "throttling",
-  question: "A table on demand gets four times its previous peak: what is served, and when?",
+  question:
+    "Why is an on-demand table throttled when traffic jumps to four times its previous peak?",
   answer: ({ figure }) => [
-    `Half of it at once, ${figure("beyond.admittedPerSecond")} writes a second, and ${figure("later.served")} when the table has grown.`,
-    "A table on demand takes up to twice its previous peak, and learns of a new peak after half an hour.",
+    `At first the table served only half of the traffic (${figure("beyond.admittedPerSecond")} writes per second). After it scaled up, it served ${figure("later.served")}.`,
+    "An on-demand table immediately allows twice its previous peak and takes about half an hour to adapt to a new peak.",
   ],
   source,
   claims: [],
@@ -81,11 +83,12 @@ export default scenario({
     ...region,
   },
   tenants: [
-    asks("twice", 1.8 * peak, 0, 14),
-    // Tokens are good for 4 s: so much twice the peak is at hand, and is gone after 4 s of this.
-    asks("rising", 4 * peak, 14, 19),
-    asks("beyond", 4 * peak, 19, 27),
-    asks("later", 3.8 * peak, 33, 40),
+    createTenant("twice", 1.8 * peak, 0, 14),
+    // Tokens are valid for 4 s, so 4 s of twice the peak are buffered. This phase uses them up in 4
+    // s.
+    createTenant("rising", 4 * peak, 14, 19),
+    createTenant("beyond", 4 * peak, 19, 27),
+    createTenant("later", 3.8 * peak, 33, 40),
   ],
   faults: [],
   duration: seconds(40),
@@ -95,10 +98,10 @@ export default scenario({
   cases: [
     {
       name: "growth after 25 s",
-      system: growing(seconds(25)),
+      system: createSystem(seconds(25)),
       expect: [
-        holds(twice),
-        holds(beyond),
+        holds(servesTwicePeak),
+        holds(cappedAtTwicePeak),
         holds(
           refusedByName({
             exception: "ThrottlingException",
@@ -106,16 +109,19 @@ export default scenario({
             within: ms(10),
           }),
         ),
-        holds(later),
+        holds(servedAfterScaling),
       ],
     },
     {
       name: "growth after 30 minutes",
-      system: growing(minutes(30)),
+      system: createSystem(minutes(30)),
       expect: [
-        holds(twice),
-        holds(beyond),
-        breaks(later, "until then the old peak counts, and half of this is refused"),
+        holds(servesTwicePeak),
+        holds(cappedAtTwicePeak),
+        breaks(
+          servedAfterScaling,
+          "the old peak still applies, so half of the traffic is throttled",
+        ),
       ],
     },
   ],

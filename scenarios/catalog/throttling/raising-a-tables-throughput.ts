@@ -12,15 +12,16 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 const source = "ATC '22, §4: throughput dilution; §4.2";
 
-/** Writes a second to one item; next to nothing to others. */
-const hot = 85;
-const others = 8;
+/** Writes per second to the hot item. The other items get very few. */
+const hotItemRate = 85;
+const otherItemsRate = 8;
 
 /**
- * The paper's table at a tenth: partitions of at most 100 writes a second, 4 of 90 each for 360. Raised
- * to 600 it takes 6, so all are split, and 8 have 75 each. Lowered to 500 they have 62.5.
+ * The paper's example at a tenth of the scale, with a partition limit of 100 writes per second. At
+ * 360 WCU, 4 partitions get 90 each. Raising it to 600 needs 6 partitions, so all split, and 8 get
+ * 75 each. Lowering it to 500 leaves 62.5 each.
  */
-const table = (
+const createSystem = (
   admission: NonNullable<FleetOptions["admission"]>,
   changes: Partial<FleetOptions> = {},
 ) =>
@@ -35,7 +36,7 @@ const table = (
     admission,
     partitionWriteLimit: 100,
     burstSeconds: 0,
-    // Published minutes would be hundreds of thousands of requests.
+    // The published timings would take hundreds of thousands of requests.
     tableUpdate: seconds(2),
     splitWatch: seconds(1),
     splitAtLeast: seconds(1),
@@ -43,13 +44,13 @@ const table = (
     ...changes,
   });
 
-const asked = (name: string, from: number, until: number): Tenant => ({
+const createTenant = (name: string, from: number, until: number): Tenant => ({
   name,
   workload: openLoop({
-    arrivals: poisson({ perSecond: hot + others }),
+    arrivals: poisson({ perSecond: hotItemRate + otherItemsRate }),
     writes: 1,
     keys: hotSpot({
-      share: hot / (hot + others),
+      share: hotItemRate / (hotItemRate + otherItemsRate),
       of: ["the-one"],
       others: uniformKeys({ keys: 1_000 }),
     }),
@@ -61,7 +62,10 @@ const asked = (name: string, from: number, until: number): Tenant => ({
   until: seconds(until),
 });
 
-/** Seconds. What partitions have at hand when they become too small lasts until "raised" begins. */
+/**
+ * Phases of the run, in seconds. The tokens that partitions hold when their share shrinks last
+ * until "raised" begins.
+ */
 const intervals = {
   before: [0, 5],
   changing: [5, 18],
@@ -76,30 +80,31 @@ const end = 38;
  * one seed; `baselines/across-seeds.test.ts` bounds the mean.
  */
 const admitted = (interval: "raised" | "lowered", share: number) => {
-  const expected = share + (others * 7) / 8;
+  const expected = share + (otherItemsRate * 7) / 8;
   return within(
     `${interval}.admittedPerSecond`,
     { atLeast: expected * 0.88, atMost: expected * 1.12 },
-    `The item's partition serves ${share} writes a second once the table is ${interval}.`,
+    `The hot item's partition serves ${share} writes per second after the table's throughput is ${interval}.`,
     source,
   );
 };
 
-const nearlyAll = (interval: keyof typeof intervals) =>
+const nearlyAllServed = (interval: keyof typeof intervals) =>
   within(
     `${interval}.served`,
     { atLeast: 0.98 },
-    `All that is asked is served (${interval}): a sixth of what was bought.`,
+    `Nearly all requests in the "${interval}" phase succeed. They use only a fraction of the provisioned throughput.`,
     source,
   );
 
 export default scenario({
   name: "raising-a-tables-throughput",
   topic: "throttling",
-  question: "A table with one hot item is raised: does the item get more, or less?",
+  question:
+    "Can raising a table's provisioned throughput reduce what a hot key gets (throughput dilution)?",
   answer: ({ figure }) => [
-    `It keeps what it had, ${figure("raised.served")} of its writes; under static division it gets less, and ${figure("raised.served", "static division")} are served.`,
-    "To raise a table splits its partitions, and an even share of more of them is smaller.",
+    `Not with global admission control, which served ${figure("raised.served")} of writes after the increase. With capacity divided evenly among partitions, only ${figure("raised.served", "static division")} were served.`,
+    "Raising throughput splits partitions, so an even division gives each partition a smaller share.",
   ],
   source,
   claims: ["H4"],
@@ -109,7 +114,9 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1 })),
     ...region,
   },
-  tenants: Object.entries(intervals).map(([name, [from, until]]) => asked(name, from, until)),
+  tenants: Object.entries(intervals).map(([name, [from, until]]) =>
+    createTenant(name, from, until),
+  ),
   faults: [],
   duration: seconds(end),
   settle: seconds(3),
@@ -118,11 +125,11 @@ export default scenario({
   cases: [
     {
       name: "global admission control",
-      system: table("gac"),
+      system: createSystem("gac"),
       expect: [
-        holds(nearlyAll("before")),
-        holds(nearlyAll("raised")),
-        holds(nearlyAll("lowered")),
+        holds(nearlyAllServed("before")),
+        holds(nearlyAllServed("raised")),
+        holds(nearlyAllServed("lowered")),
         reached("split-applied", 12),
         holds(acknowledgedWritesSurvive),
         holds(groupsAreWhole),
@@ -131,14 +138,17 @@ export default scenario({
     },
     {
       name: "static division",
-      system: table("static"),
+      system: createSystem("static"),
       expect: [
-        holds(nearlyAll("before")),
+        holds(nearlyAllServed("before")),
         breaks(
-          nearlyAll("raised"),
-          "the item's partition has an eighth of 600, and had a quarter of 360",
+          nearlyAllServed("raised"),
+          "the hot item's partition gets an eighth of 600 WCU, down from a quarter of 360",
         ),
-        breaks(nearlyAll("lowered"), "partitions never merge: an eighth of 500 is less still"),
+        breaks(
+          nearlyAllServed("lowered"),
+          "partitions never merge, and an eighth of 500 WCU is even less",
+        ),
         holds(admitted("raised", 75)),
         holds(admitted("lowered", 62.5)),
         reached("split-applied", 12),
@@ -146,8 +156,8 @@ export default scenario({
     },
     {
       name: "static division, nothing is split",
-      system: table("static", { splitting: false }),
-      expect: [holds(nearlyAll("raised")), holds(nearlyAll("lowered"))],
+      system: createSystem("static", { splitting: false }),
+      expect: [holds(nearlyAllServed("raised")), holds(nearlyAllServed("lowered"))],
     },
   ],
 });

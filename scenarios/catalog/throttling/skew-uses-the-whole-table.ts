@@ -10,7 +10,7 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 const source =
   "ATC '22, §4 (even division), §4.1.2 (adaptive capacity), §4.2 (global admission control)";
 
-const table = (
+const createSystem = (
   admission: NonNullable<FleetOptions["admission"]>,
   changes: Partial<FleetOptions> = {},
 ) =>
@@ -22,7 +22,7 @@ const table = (
     ...changes,
   });
 
-/** One load throughout, in intervals to be told apart. */
+/** One continuous workload, split into phases that are measured separately. */
 const skewed = (name: string, from: number, until: number): Tenant => ({
   name,
   workload: openLoop({
@@ -37,55 +37,56 @@ const skewed = (name: string, from: number, until: number): Tenant => ({
   until: seconds(until),
 });
 
-const nearlyAll = within(
+const nearlyAllServed = within(
   "requestsServed",
   { atLeast: 0.98 },
-  "A load below what the table has is served, however it is spread.",
+  "A workload below the table's capacity is served regardless of its skew.",
   `${source}; claim H4`,
 );
 
 /**
- * By the hash of their keys, two of the eight partitions are asked for 219 and 132 writes a second, and
- * an even share is 100: 79.0 % of the load fits. In 6 s both have a second's worth on top, 200 of 4,320
- * writes: 83.6 %. None comes near the 1,000 that a partition could serve. Their writes are drawn, some 2,100
- * give or take 46, so a seed comes to within 1.1 % of it, and a thousand seeds to within five times that.
+ * Hashing sends 219 and 132 writes per second to two of the eight partitions, whose even share is
+ * 100, so 79.0% of the workload fits. Both also start with one second of tokens, which adds 200 of
+ * the 4,320 writes in 6 s and gives 83.6%. No partition comes near its limit of 1,000. The two
+ * partitions receive about 2,100 ± 46 writes, so one seed is typically within 1.1% of this value,
+ * and a thousand seeds stay within five times that.
  */
 const asSharesAllow = within(
   "requestsServed",
   { atLeast: 0.78, atMost: 0.89 },
-  "Even shares admit what fits into each partition's own.",
-  "ATC '22, §4; the sum is in the scenario",
+  "With even division, each partition admits only its own share.",
+  "ATC '22, §4; the calculation is in the scenario's source",
 );
 
 /**
- * Adaptive capacity looks every 4 s here, not every 30. Before it has looked it is static division:
- * what was at hand is gone after a second, and 82 % of the rest fits. Each look takes half of what is
- * still refused off it: after four looks 9 of 720 are left, and what a boost of a moment before is
- * short of in the next.
+ * Adaptive capacity runs every 4 s here instead of every 30 s. Until its first run it behaves like
+ * static division: the initial tokens are gone after a second, and 82% of the rest fits. Each run
+ * halves the remaining throttling. After four runs, 9 of 720 writes per second are still throttled,
+ * plus any shortfall from a boost that lags the traffic.
  */
-const lookingEvery4s = { adaptiveInterval: seconds(4) };
+const adjustEvery4s = { adaptiveInterval: seconds(4) };
 
 const atFirstAsStatic = within(
   "soon.served",
   { atLeast: 0.76, atMost: 0.895 },
-  "Before anybody has looked, adaptive capacity admits what even shares allow.",
+  "Before its first adjustment, adaptive capacity admits only what even division allows.",
   "ATC '22, §4.1.2: reactive",
 );
 
 const nearlyAllLater = within(
   "later.served",
   { atLeast: 0.95 },
-  "After some looks partitions that throttled have what the others leave.",
+  "After a few adjustments, throttled partitions receive the capacity that the others leave unused.",
   "ATC '22, §4.1.2",
 );
 
 export default scenario({
   name: "skew-uses-the-whole-table",
   topic: "throttling",
-  question: "A few keys get most of the load: how much of the table's capacity can it use?",
+  question: "Can a skewed workload with a few hot keys use all of a table's capacity?",
   answer: ({ figure }) => [
-    `All of it: ${figure("requestsServed")} of requests are served; with an even share for each partition, ${figure("requestsServed", "static division")}.`,
-    "The limit is the table's, and goes to whichever partition needs it.",
+    `Yes. The table served ${figure("requestsServed")} of requests. With capacity divided evenly among partitions, it served ${figure("requestsServed", "static division")}.`,
+    "Capacity is enforced at the table level and goes to whichever partition needs it.",
   ],
   source,
   claims: ["H4"],
@@ -102,18 +103,25 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   cases: [
-    { name: "global admission control", system: table("gac"), expect: [holds(nearlyAll)] },
+    {
+      name: "global admission control",
+      system: createSystem("gac"),
+      expect: [holds(nearlyAllServed)],
+    },
     {
       name: "static division",
-      system: table("static"),
+      system: createSystem("static"),
       expect: [
-        breaks(nearlyAll, "two partitions are asked for more than an eighth of the table"),
+        breaks(
+          nearlyAllServed,
+          "two partitions each receive more than an eighth of the table's capacity",
+        ),
         holds(asSharesAllow),
       ],
     },
     {
       name: "adaptive capacity",
-      system: table("adaptive", lookingEvery4s),
+      system: createSystem("adaptive", adjustEvery4s),
       tenants: [
         skewed("first", 0, 1),
         skewed("soon", 1, 4),
@@ -122,7 +130,10 @@ export default scenario({
       ],
       duration: seconds(22),
       expect: [
-        breaks(nearlyAll, "it reacts to what has been refused, and only at intervals"),
+        breaks(
+          nearlyAllServed,
+          "adaptive capacity reacts only after throttling, and only periodically",
+        ),
         holds(atFirstAsStatic),
         holds(nearlyAllLater),
         reached("allocations-set", 3),

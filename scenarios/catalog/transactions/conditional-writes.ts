@@ -9,8 +9,11 @@ import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Each of 12 clients reads one of 4 counters, puts one more, waits 50 ms, and begins anew. */
-const load = (mix: { increment: number } | { conditionalIncrement: number }) =>
+/**
+ * Each of 12 clients repeatedly reads one of 4 counters, writes back the value plus one, and waits
+ * 50 ms on average.
+ */
+const createWorkload = (mix: { increment: number } | { conditionalIncrement: number }) =>
   closedLoop({
     mix,
     keys: uniformKeys({ keys: 4 }),
@@ -22,10 +25,10 @@ export default scenario({
   name: "conditional-writes",
   topic: "transactions",
   question:
-    "Many clients count on the same counters: is an increment lost, with a condition or without?",
+    "Do conditional writes prevent lost updates when many clients increment the same counters?",
   answer: ({ figure, counted }) => [
-    `Without a condition ${counted("lostIncrements", "increment", "put whatever came between")} are lost, and with one ${figure("lostIncrements", "put if it is as it was read")}.`,
-    "A put replaces whatever has come since the read, unless its condition forbids it.",
+    `Yes. Unconditional puts lost ${counted("lostIncrements", "increment", "put whatever came between")}, and conditional puts lost ${figure("lostIncrements", "put if it is as it was read")}.`,
+    "A put overwrites any change made since the client's read, unless a condition rejects it.",
   ],
   source: "developer guide, condition expressions (optimistic locking); Berenson et al. 1995, P4",
   claims: ["U2"],
@@ -47,7 +50,7 @@ export default scenario({
     {
       name: "put if it is as it was read",
       system: dynamodb({ firstLeader: "a" }),
-      workload: load({ conditionalIncrement: 1 }),
+      workload: createWorkload({ conditionalIncrement: 1 }),
       expect: [
         holds(noLostUpdates),
         holds(replicasConverge),
@@ -58,9 +61,9 @@ export default scenario({
     {
       name: "put whatever came between",
       system: dynamodb({ firstLeader: "a" }),
-      workload: load({ increment: 1 }),
+      workload: createWorkload({ increment: 1 }),
       expect: [
-        breaks(noLostUpdates, "the last writer wins, and had not seen the one before"),
+        breaks(noLostUpdates, "the last writer overwrites an increment that it never read"),
         reached("write-acknowledged", 500),
       ],
     },

@@ -10,8 +10,11 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "github.com/ept/hermitage, predicate-many-preceders for write predicates (PMP)";
 
-/** Each night all rows become a day older, and those that are 4 days old are deleted. A night comes every 500 ms. */
-const system = (isolation: string, options: Options = {}) =>
+/**
+ * Two nightly jobs run every 500 ms. One increments the age of every row, and the other deletes the
+ * rows that are 4 days old.
+ */
+const createSystem = (isolation: string, options: Options = {}) =>
   relational({
     jobs: [
       { every: ms(500), adds: 1 },
@@ -20,18 +23,20 @@ const system = (isolation: string, options: Options = {}) =>
     ...options,
   });
 
-const deleted = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("rowsDeletedByJobs", bounds, why, source));
+const expectDeletedRows = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("rowsDeletedByJobs", bounds, statement, source));
 
-/** There always are rows that are 4 days old, before the other job and after it, but never the same ones. */
+/** Some rows are 4 days old both before and after the update, but they are never the same rows. */
 export default scenario({
   name: "delete-during-update",
   topic: "transactions",
   question:
-    "DELETE ... WHERE age = 4 runs while all rows become a day older: which ones does it delete?",
+    "Which rows does DELETE ... WHERE age = 4 remove while a concurrent UPDATE increments every age?",
   answer: ({ figure }) => [
-    `PostgreSQL deletes ${figure("rowsDeletedByJobs", "PostgreSQL, read committed")} of them at READ COMMITTED and ${figure("rowsDeletedByJobs", "PostgreSQL, repeatable read")} at REPEATABLE READ, MySQL ${figure("rowsDeletedByJobs", "MySQL, repeatable read")}.`,
-    "PostgreSQL chooses rows as they were when the statement began, and passes over those that have changed since; MySQL waits, and takes them as they are.",
+    `PostgreSQL deleted ${figure("rowsDeletedByJobs", "PostgreSQL, read committed")} of the rows at READ COMMITTED and ${figure("rowsDeletedByJobs", "PostgreSQL, repeatable read")} at REPEATABLE READ. MySQL deleted ${figure("rowsDeletedByJobs", "MySQL, repeatable read")}.`,
+    "At READ COMMITTED, PostgreSQL selects rows from the statement's snapshot and skips those that no longer match. MySQL waits for the locks and reads the current values.",
   ],
   source,
   claims: [],
@@ -41,7 +46,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
     ...region,
   },
-  // New rows, all 1 day old.
+  // Inserts new rows that are 1 day old.
   workload: openLoop({
     arrivals: poisson({ perSecond: 50 }),
     mix: { update: 1 },
@@ -55,26 +60,35 @@ export default scenario({
   cases: [
     {
       name: "PostgreSQL, read committed",
-      system: system("read-committed"),
+      system: createSystem("read-committed"),
       expect: [
-        deleted({ atMost: 0 }, "It found the rows of yesterday, and they are 5 days old by now."),
+        expectDeletedRows(
+          { atMost: 0 },
+          "The DELETE removes nothing, because the rows that it selected are 5 days old when it locks them.",
+        ),
         reached("job-done", 15),
         reached("lock-waited-for", 5),
       ],
     },
     {
       name: "PostgreSQL, repeatable read",
-      system: system("repeatable-read"),
+      system: createSystem("repeatable-read"),
       expect: [
-        deleted({ atLeast: 50 }, "It fails instead, and is run again."),
+        expectDeletedRows(
+          { atLeast: 50 },
+          "The DELETE fails with a serialization error and succeeds on retry.",
+        ),
         reached("job-run-again", 5),
       ],
     },
     {
       name: "MySQL, repeatable read",
-      system: system("repeatable-read", { engine: "mysql" }),
+      system: createSystem("repeatable-read", { engine: "mysql" }),
       expect: [
-        deleted({ atLeast: 50 }, "It waits for all rows, and looks at them then."),
+        expectDeletedRows(
+          { atLeast: 50 },
+          "The DELETE waits for each row's lock and then evaluates the current value.",
+        ),
         reached("lock-waited-for", 5),
       ],
     },

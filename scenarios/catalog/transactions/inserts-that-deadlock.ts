@@ -9,7 +9,10 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "MySQL manual, InnoDB locking, gap locks and insert intention locks";
 
-/** SELECT ... FOR UPDATE, and then INSERT or UPDATE, of one of so many rows that hardly two want the same. */
+/**
+ * Runs SELECT ... FOR UPDATE followed by INSERT or UPDATE. There are enough keys that two
+ * transactions rarely use the same row.
+ */
 const upserts = (isolation: string) =>
   openLoop({
     arrivals: poisson({ perSecond: 100 }),
@@ -18,16 +21,18 @@ const upserts = (isolation: string) =>
     transactions: { items: 1, writes: "upsert", isolation, locks: true, think: [ms(10), ms(40)] },
   });
 
-const deadlocks = (bounds: { readonly atLeast?: number; readonly atMost?: number }, why: string) =>
-  holds(within("deadlocks", bounds, why, source));
+const expectDeadlocks = (
+  bounds: { readonly atLeast?: number; readonly atMost?: number },
+  statement: string,
+) => holds(within("deadlocks", bounds, statement, source));
 
 export default scenario({
   name: "inserts-that-deadlock",
   topic: "transactions",
-  question: "Two transactions insert different rows: why does MySQL undo one of them?",
+  question: "Why do MySQL transactions deadlock when they insert different rows?",
   answer: ({ figure }) => [
-    `Each keeps the other from inserting: at REPEATABLE READ it undoes ${figure("deadlocks", "MySQL, repeatable read")} for that, at READ COMMITTED ${figure("deadlocks", "MySQL, read committed")}.`,
-    "To lock a row that is not there locks the gap around it, and two may do so.",
+    `Their gap locks block each other's inserts. MySQL aborted ${figure("deadlocks", "MySQL, repeatable read")} transactions for deadlocks at REPEATABLE READ and ${figure("deadlocks", "MySQL, read committed")} at READ COMMITTED.`,
+    "Locking a row that does not exist locks the gap around it, and two transactions can hold the same gap lock.",
   ],
   source,
   claims: [],
@@ -48,7 +53,10 @@ export default scenario({
       system: relational({ engine: "mysql" }),
       workload: upserts("repeatable-read"),
       expect: [
-        deadlocks({ atLeast: 10 }, "Both have locked the gap into which the other one inserts."),
+        expectDeadlocks(
+          { atLeast: 10 },
+          "Each transaction holds a lock on the gap into which the other inserts.",
+        ),
         reached("lock-waited-for", 20),
       ],
     },
@@ -57,8 +65,18 @@ export default scenario({
       system: relational({ engine: "mysql" }),
       workload: upserts("read-committed"),
       expect: [
-        deadlocks({ atMost: 0 }, "Gaps are not locked."),
-        holds(within("transactionsPerSecond", { atLeast: 75 }, "Nearly all get through.", source)),
+        expectDeadlocks(
+          { atMost: 0 },
+          "READ COMMITTED takes no gap locks, so there are no deadlocks.",
+        ),
+        holds(
+          within(
+            "transactionsPerSecond",
+            { atLeast: 75 },
+            "Nearly all transactions commit.",
+            source,
+          ),
+        ),
       ],
     },
     {
@@ -66,8 +84,18 @@ export default scenario({
       system: relational(),
       workload: upserts("repeatable-read"),
       expect: [
-        deadlocks({ atMost: 0 }, "It locks rows alone."),
-        holds(within("transactionsPerSecond", { atLeast: 75 }, "Nearly all get through.", source)),
+        expectDeadlocks(
+          { atMost: 0 },
+          "PostgreSQL locks only existing rows, so there are no deadlocks.",
+        ),
+        holds(
+          within(
+            "transactionsPerSecond",
+            { atLeast: 75 },
+            "Nearly all transactions commit.",
+            source,
+          ),
+        ),
       ],
     },
   ],

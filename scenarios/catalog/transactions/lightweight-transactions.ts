@@ -13,8 +13,11 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 
-/** Each of 12 clients reads one of 100 counters, puts one more, waits 50 ms, and begins anew. */
-const load = (mix: Pick<Partial<Mix>, "increment" | "conditionalIncrement" | "update">) =>
+/**
+ * Each of 12 clients reads one of 100 counters, writes the value plus one, waits 50 ms, and
+ * repeats.
+ */
+const createWorkload = (mix: Pick<Partial<Mix>, "increment" | "conditionalIncrement" | "update">) =>
   closedLoop({
     mix,
     keys: uniformKeys({ keys: 100 }),
@@ -22,24 +25,24 @@ const load = (mix: Pick<Partial<Mix>, "increment" | "conditionalIncrement" | "up
     valueBytes: 100,
   });
 
-const source = "Cassandra's manual, lightweight transactions; cassandra.yaml, paxos_variant";
+const source = "Cassandra manual, lightweight transactions; cassandra.yaml, paxos_variant";
 
-/** By how much clocks that stamp writes may be wrong, either way. */
+/** Maximum error, in either direction, of the clocks that timestamp writes. */
 const clockError = ms(50);
 
-const slower = (atLeast: number, atMost: number, why: string) =>
+const writeLatencyRatio = (atLeast: number, atMost: number, why: string) =>
   timesThatOf("QUORUM", "writeLatencyP50", { atLeast, atMost }, why, source);
 
-const anomaly = "Berenson et al. 1995, P4; claim U2";
+const anomalySource = "Berenson et al. 1995, P4; claim U2";
 
 export default scenario({
   name: "lightweight-transactions",
   topic: "transactions",
   question:
-    "Clients count in Cassandra, by clocks up to 50 ms wrong: how many increments are lost, and what does it cost to lose none?",
+    "With up to 50 ms of clock skew, how many increments does Cassandra lose, and what does it cost to prevent lost updates with lightweight transactions?",
   answer: ({ figure, counted }) => [
-    `Plain writes lose ${counted("lostIncrements", "increment", "QUORUM")}, and lightweight transactions ${figure("lostIncrements", "lightweight transactions")}, for ${figure("writeLatencyP50", "lightweight transactions")} a write in place of ${figure("writeLatencyP50", "QUORUM")}.`,
-    "By clocks that are wrong the later write may have the earlier stamp; to agree on an order takes more rounds.",
+    `Plain writes lost ${counted("lostIncrements", "increment", "QUORUM")} and lightweight transactions lost ${figure("lostIncrements", "lightweight transactions")}, but median write latency rose from ${figure("writeLatencyP50", "QUORUM")} to ${figure("writeLatencyP50", "lightweight transactions")}.`,
+    "With clock skew, a later write can get an earlier timestamp, and agreeing on an order takes extra round trips.",
   ],
   source,
   claims: ["U2"],
@@ -57,27 +60,31 @@ export default scenario({
     {
       name: "QUORUM",
       system: cassandra({ clockError }),
-      workload: load({ increment: 1 }),
+      workload: createWorkload({ increment: 1 }),
       expect: [
-        breaks(
-          noLostUpdates,
-          "a write stamped by a clock that is behind is lost to an earlier one",
+        breaks(noLostUpdates, "a write timestamped by a slow clock loses to an earlier write"),
+        holds(
+          within(
+            "lostIncrements",
+            { atLeast: 12 },
+            "Most lost increments are caused by clock skew.",
+            anomalySource,
+          ),
         ),
-        holds(within("lostIncrements", { atLeast: 12 }, "Most are lost to the clocks.", anomaly)),
       ],
     },
     {
       name: "QUORUM, exact clocks",
       system: cassandra({ clockError: ms(0) }),
-      workload: load({ increment: 1 }),
+      workload: createWorkload({ increment: 1 }),
       expect: [
         holds(
           timesThatOf(
             "QUORUM",
             "lostIncrements",
             { atMost: 0.7 },
-            "With exact clocks only increments within a millisecond are lost.",
-            anomaly,
+            "With exact clocks, only increments within the same millisecond are lost.",
+            anomalySource,
           ),
         ),
         holds(cassandraReplicasConverge),
@@ -87,58 +94,70 @@ export default scenario({
     {
       name: "lightweight transactions",
       system: cassandra({ clockError }),
-      workload: load({ conditionalIncrement: 1 }),
+      workload: createWorkload({ conditionalIncrement: 1 }),
       expect: [
         holds(noLostUpdates),
         holds(cassandraReplicasConverge),
-        holds(slower(2, 4, "Four round trips take the place of one.")),
+        holds(writeLatencyRatio(2, 4, "A write takes four round trips instead of one.")),
         reached("paxos-agreed", 800),
       ],
     },
     {
       name: "lightweight transactions, v2",
       system: cassandra({ clockError, paxosVariant: "v2" }),
-      workload: load({ conditionalIncrement: 1 }),
+      workload: createWorkload({ conditionalIncrement: 1 }),
       expect: [
         holds(noLostUpdates),
-        holds(slower(1.5, 3, "Three round trips take the place of one.")),
+        holds(writeLatencyRatio(1.5, 3, "A write takes three round trips instead of one.")),
         reached("paxos-agreed", 800),
       ],
     },
     {
       name: "conditions for every other write",
       system: cassandra({ clockError }),
-      workload: load({ increment: 1, conditionalIncrement: 1 }),
+      workload: createWorkload({ increment: 1, conditionalIncrement: 1 }),
       expect: [
-        breaks(noLostUpdates, "who writes without a condition overwrites what was agreed on"),
+        breaks(noLostUpdates, "an unconditional write overwrites the value that Paxos agreed on"),
       ],
     },
     {
       name: "counters",
       system: cassandra({ clockError }),
-      workload: load({ update: 1 }),
+      workload: createWorkload({ update: 1 }),
       expect: [
         holds(noLostUpdates),
         holds(incrementsCountOnce),
-        holds(slower(0.5, 2, "Whoever leads an increment is one way more.")),
+        holds(
+          writeLatencyRatio(
+            0.5,
+            2,
+            "Forwarding an increment to its leader replica adds one network hop.",
+          ),
+        ),
       ],
     },
     {
       name: "counters, answers lost",
       system: cassandra({ clockError }),
-      workload: load({ update: 1 }),
+      workload: createWorkload({ update: 1 }),
       faults: [packetLoss({ share: 0.02, from: seconds(0), until: seconds(5) })],
       expect: [
         holds(noLostUpdates),
-        breaks(incrementsCountOnce, "nothing tells what is tried again from a new increment"),
+        breaks(incrementsCountOnce, "a retry cannot be distinguished from a new increment"),
       ],
     },
     {
       system: dynamodb(),
-      workload: load({ conditionalIncrement: 1 }),
+      workload: createWorkload({ conditionalIncrement: 1 }),
       expect: [
         holds(noLostUpdates),
-        holds(slower(0.5, 1.5, "The leader looks at the item and writes it in one round trip.")),
+        holds(
+          writeLatencyRatio(
+            0.5,
+            1.5,
+            "The leader checks the condition and writes the item in one round trip.",
+          ),
+        ),
       ],
     },
   ],

@@ -11,33 +11,36 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "MySQL manual, InnoDB locking and deadlocks; ATC '23, §3 (one request)";
 
-/** 20 people a second, each of whom moves money between two of 40 accounts. */
-const load = {
+/** 20 users arrive per second, and each transfers money between two of 40 accounts. */
+const baseWorkload = {
   arrivals: poisson({ perSecond: 20 }),
   keys: uniformKeys({ keys: 1 }),
   valueBytes: 100,
 };
 const writes = { accounts: 40, opening: 1_000, amount: 1 };
 
-/** They read both accounts, write both and commit, and think before each of these five steps. */
-const thinking = (time: Duration) =>
+/**
+ * A user reads both accounts, writes both and commits, with think time before each of these five
+ * steps.
+ */
+const workloadWithThinkTime = (time: Duration) =>
   openLoop({
-    ...load,
+    ...baseWorkload,
     mix: { transaction: 1 },
     transactions: { items: 2, writes, isolation: "serializable", think: [time, time] },
   });
 
-const locking = relational({ engine: "mysql", idleTimeout: seconds(60) });
+const lockingSystem = relational({ engine: "mysql", idleTimeout: seconds(60) });
 
-const longest = "1 s before each step";
-const shortest = "1 ms";
+const longestCase = "1 s before each step";
+const shortestCase = "1 ms";
 
-const gainsFrom = (other: string, atLeast: number) =>
+const throughputExceeds = (other: string, atLeast: number) =>
   timesThatOf(
     other,
     "transactionsPerSecond",
     { atLeast },
-    "The shorter people think while they hold locks, the more gets done.",
+    "The shorter the think time while locks are held, the higher the throughput.",
     source,
   );
 const waitsLessThan = (other: string, atMost: number) =>
@@ -45,35 +48,34 @@ const waitsLessThan = (other: string, atMost: number) =>
     other,
     "lockWaitP50",
     { atMost },
-    "Who needs a lock waits for as long as its holder thinks.",
+    "A lock wait lasts as long as the lock holder's think time.",
     source,
   );
 
-/** Often enough nobody waits at all, and then there is no median. */
-const seldomWaited = timesThatOf(
+/** Compares the number of waits, because many runs have no waits and therefore no median. */
+const fewLockWaits = timesThatOf(
   "100 ms",
   "lockWaits",
   { atMost: 0.5 },
-  "Who thinks for 1 ms is seldom in anybody's way.",
+  "With 1 ms of think time, transactions rarely block each other.",
   source,
 );
 
-const hardlyAnybody = within(
+const lowThroughput = within(
   "transactionsPerSecond",
   { atMost: 3 },
-  "Of 20 people a second hardly anybody gets through.",
+  "Few of the 20 transactions started per second complete.",
   source,
 );
 
-/** What each asks for stays the same; only how long it takes them to ask changes. */
+/** The transactions are the same in every case. Only the think time changes. */
 export default scenario({
   name: "long-running-transactions",
   topic: "transactions",
-  question:
-    "People think while their transaction is open: who waits for them, and how much gets done?",
+  question: "How do long-running transactions affect lock waits and throughput?",
   answer: ({ figure }) => [
-    `Whoever needs the same rows: of transactions with 1 s before each step ${figure("transactionsPerSecond", "1 s before each step")} a second are done, and with 1 ms ${figure("transactionsPerSecond", "1 ms")}.`,
-    "Each holds its locks for as long as its user thinks.",
+    `Throughput was ${figure("transactionsPerSecond", "1 s before each step")} transactions per second with 1 s of think time before each step, and ${figure("transactionsPerSecond", "1 ms")} with 1 ms.`,
+    "A transaction holds its locks during the user's think time, which blocks other transactions on the same rows.",
   ],
   source,
   claims: ["T4"],
@@ -93,30 +95,30 @@ export default scenario({
 
   cases: [
     {
-      name: longest,
-      system: locking,
-      workload: thinking(seconds(1)),
-      expect: [holds(transactionsSerializable), holds(hardlyAnybody), reached("deadlock", 20)],
+      name: longestCase,
+      system: lockingSystem,
+      workload: workloadWithThinkTime(seconds(1)),
+      expect: [holds(transactionsSerializable), holds(lowThroughput), reached("deadlock", 20)],
     },
     {
       name: "100 ms",
-      system: locking,
-      workload: thinking(ms(100)),
+      system: lockingSystem,
+      workload: workloadWithThinkTime(ms(100)),
       expect: [
         holds(transactionsSerializable),
-        holds(gainsFrom(longest, 4)),
-        holds(waitsLessThan(longest, 0.2)),
+        holds(throughputExceeds(longestCase, 4)),
+        holds(waitsLessThan(longestCase, 0.2)),
         reached("deadlock", 20),
       ],
     },
     {
-      name: shortest,
-      system: locking,
-      workload: thinking(ms(1)),
+      name: shortestCase,
+      system: lockingSystem,
+      workload: workloadWithThinkTime(ms(1)),
       expect: [
         holds(transactionsSerializable),
-        holds(gainsFrom("100 ms", 1.2)),
-        holds(seldomWaited),
+        holds(throughputExceeds("100 ms", 1.2)),
+        holds(fewLockWaits),
       ],
     },
     {
@@ -126,20 +128,23 @@ export default scenario({
         transactions: true,
       }),
       workload: openLoop({
-        ...load,
+        ...baseWorkload,
         mix: { transactWrite: 1 },
         table: "bank",
         transactions: { items: 2, writes },
       }),
       expect: [
         holds(transactionsSerializable),
-        breaks(hardlyAnybody, "its users think before they ask, and hold nothing meanwhile"),
+        breaks(
+          lowThroughput,
+          "users think before sending the request, so they hold no locks during that time",
+        ),
         holds(
           timesThatOf(
-            shortest,
+            shortestCase,
             "transactionsPerSecond",
             { atLeast: 0.9 },
-            "A transaction of one request gets as much done, however long its user has thought.",
+            "A single-request transaction has the same throughput regardless of think time.",
             source,
           ),
         ),

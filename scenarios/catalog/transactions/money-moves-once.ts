@@ -22,13 +22,16 @@ const system = fleet({ tables: [bank], transactions: true, balancerRest: ms(300)
 
 const accounts = 12;
 
-interface Way {
+interface TransferOptions {
   readonly token?: boolean;
   readonly checked?: boolean;
 }
 
-/** 25 transfers a second between 12 accounts. */
-const load = (mix: Partial<Mix>, { token = true, checked = true }: Way = {}) =>
+/** 25 transfers per second between 12 accounts. */
+const createWorkload = (
+  mix: Partial<Mix>,
+  { token = true, checked = true }: TransferOptions = {},
+) =>
   openLoop({
     arrivals: poisson({ perSecond: 25 }),
     mix,
@@ -45,8 +48,8 @@ const load = (mix: Partial<Mix>, { token = true, checked = true }: Way = {}) =>
 const zones = ["a", "b", "c"];
 
 /**
- * Answers get lost, so that clients ask again for what is already done; a leader and, one after the
- * other, all coordinators die.
+ * Responses are lost, so clients retry requests that already succeeded. A leader crashes, and each
+ * coordinator crashes in turn.
  */
 const schedule = [
   ...zones.map((zone) =>
@@ -67,20 +70,21 @@ const schedule = [
   ),
 ];
 
-const byConditions: Case = {
+const conditionalWritesCase: Case = {
   name: "by conditions",
   system,
-  workload: load({ move: 1 }),
+  workload: createWorkload({ move: 1 }),
   expect: [holds(moneyMovesOnce), holds(sumsAreConstant), holds(linearizable)],
 };
 
 export default scenario({
   name: "money-moves-once",
   topic: "transactions",
-  question: "A transfer is sent again because its answer was lost: does the money move once?",
+  question:
+    "If a transfer is retried because its response was lost, does the money move exactly once?",
   answer: ({ figure, counted }) => [
-    `In a transaction, yes: ${counted("transactWritesDone", "transfer")} are done once each, though ${figure("retries")} requests were sent again; without its token some are done twice.`,
-    "By the token a request that comes again is told from a new transfer.",
+    `Yes, in a transaction with an idempotency token: ${counted("transactWritesDone", "transfer")} completed exactly once despite ${figure("retries")} retries.`,
+    "The token distinguishes a retry from a new transfer, and without it some transfers are applied twice.",
   ],
   source,
   claims: ["U3"],
@@ -96,13 +100,13 @@ export default scenario({
   settle: seconds(30),
   seeds: { first: 1, count: 20 },
 
-  // More databases know conditions than transactions.
-  compared: byConditions,
+  // More databases support conditional writes than transactions.
+  compared: conditionalWritesCase,
   cases: [
     {
       name: "by a transaction",
       system,
-      workload: load({ transactWrite: 0.8, transactGet: 0.2 }),
+      workload: createWorkload({ transactWrite: 0.8, transactGet: 0.2 }),
       expect: [
         holds(moneyMovesOnce),
         holds(sumsAreConstant),
@@ -111,19 +115,24 @@ export default scenario({
         reached("transaction-committed", 50),
       ],
     },
-    byConditions,
+    conditionalWritesCase,
     {
       name: "by unconditional writes",
       system,
-      workload: load({ move: 1 }, { checked: false }),
-      expect: [breaks(sumsAreConstant, "a put of what was read undoes whatever came between")],
+      workload: createWorkload({ move: 1 }, { checked: false }),
+      expect: [
+        breaks(
+          sumsAreConstant,
+          "a read-modify-write without a condition overwrites concurrent changes",
+        ),
+      ],
     },
     {
       name: "by a transaction, sent again without a token",
       system,
-      workload: load({ transactWrite: 1 }, { token: false }),
+      workload: createWorkload({ transactWrite: 1 }, { token: false }),
       expect: [
-        breaks(moneyMovesOnce, "nothing tells the second attempt from a second transfer"),
+        breaks(moneyMovesOnce, "a retry cannot be distinguished from a second transfer"),
         holds(sumsAreConstant),
       ],
     },

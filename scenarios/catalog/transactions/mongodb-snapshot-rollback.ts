@@ -12,22 +12,23 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
-const source = "Jepsen, MongoDB 4.2.6; MongoDB's manual, transactions and read concern";
+const source = "Jepsen, MongoDB 4.2.6; MongoDB manual, transactions and read concern";
 
 const accounts = 6;
 
 /**
- * The primary is cut off for longer than its successor takes to be elected, even in a second round. Answers get
- * lost, too, so that clients send transfers again that are done.
+ * The primary is partitioned away for longer than it takes to elect a successor, even if the
+ * election needs a second round. Responses are also lost, so clients retry transfers that already
+ * succeeded.
  */
 export default scenario({
   name: "mongodb-snapshot-rollback",
   topic: "transactions",
   question:
-    "MongoDB's transactions read a snapshot: is it true if commits wait for the primary alone?",
+    "Can a MongoDB transaction read a snapshot that is later rolled back if commits wait only for the primary?",
   answer: ({ counted }) => [
-    `Not always: a fail-over undoes ${counted("acknowledgedRolledBack", "acknowledged write", "commits wait for the primary alone")}, and others had read them.`,
-    "What a primary commits alone is gone when the others elect one that never had it.",
+    `Yes. A failover rolled back ${counted("acknowledgedRolledBack", "acknowledged write", "commits wait for the primary alone")} that other clients could already read.`,
+    "Writes committed only on the primary are lost when the other replicas elect a new primary that never received them.",
   ],
   source,
   claims: [],
@@ -71,16 +72,16 @@ export default scenario({
       name: "commits wait for the primary alone",
       system: mongodb({ writes: "w:1" }),
       expect: [
-        breaks(linearizable, "what the primary showed while it was cut off never came to be"),
+        breaks(linearizable, "data that the partitioned primary returned was later rolled back"),
         holds(
           within(
             "acknowledgedRolledBack",
             { atLeast: 5 },
-            "Transfers that were acknowledged are undone.",
+            "Acknowledged transfers are rolled back.",
             source,
           ),
         ),
-        // Each look is at one instant all the same, be it of a history that ends.
+        // Each read still sees a consistent snapshot, even if that snapshot is later rolled back.
         holds(sumsAreConstant),
       ],
     },

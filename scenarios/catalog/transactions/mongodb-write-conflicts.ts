@@ -10,8 +10,11 @@ import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 import { relational } from "../../systems/relational.ts";
 
-/** Each moves money between two of eight accounts, and thinks for up to 5 ms before each step. */
-const transfers = (isolation: string) =>
+/**
+ * Each client transfers money between two of eight accounts, with up to 5 ms of think time before
+ * each step.
+ */
+const createTransferWorkload = (isolation: string) =>
   closedLoop({
     mix: { transaction: 1 },
     keys: uniformKeys({ keys: 1 }),
@@ -24,16 +27,20 @@ const transfers = (isolation: string) =>
     think: constant(ms(80)),
   });
 
-/** A transaction of MongoDB reads a snapshot, and all that these read they also write: no order is missing. */
+/**
+ * MongoDB transactions use snapshot isolation. These transactions write every document that they
+ * read, so they are also serializable.
+ */
 export default scenario({
   name: "mongodb-write-conflicts",
   topic: "transactions",
-  question: "Two open transactions write one document: does MongoDB let the second one wait?",
+  question:
+    "When two open MongoDB transactions write the same document, does the second one wait or fail?",
   answer: ({ figure, counted }) => [
-    `No: ${counted("refusedWriteConflict", "attempt")} fail with a write conflict; a relational database lets them wait, and undoes ${figure("deadlocks", "the second waits for a lock")} for deadlocks.`,
-    "MongoDB has no queue for a document that an open transaction has written.",
+    `It fails. In MongoDB, ${counted("refusedWriteConflict", "attempt")} failed with a write conflict, while a relational database made transactions wait and aborted ${figure("deadlocks", "the second waits for a lock")} because of deadlocks.`,
+    "MongoDB does not queue transactions for a document that an open transaction has written.",
   ],
-  source: "MongoDB's manual, transactions in production; Jepsen, MongoDB 4.2.6",
+  source: "MongoDB manual, transactions in production; Jepsen, MongoDB 4.2.6",
   claims: [],
   figures: { "–": ["transactionsPerSecond", "refusedWriteConflict", "deadlocks"] },
 
@@ -41,7 +48,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),
     ...region,
   },
-  workload: transfers("snapshot"),
+  workload: createTransferWorkload("snapshot"),
   faults: [],
   duration: seconds(5),
   seeds: { first: 1, count: 200 },
@@ -59,7 +66,7 @@ export default scenario({
     {
       name: "the second waits for a lock",
       system: relational({ engine: "mysql" }),
-      workload: transfers("serializable"),
+      workload: createTransferWorkload("serializable"),
       expect: [holds(sumsAreConstant), reached("lock-waited-for", 20)],
     },
     {
@@ -70,7 +77,7 @@ export default scenario({
       expect: [
         breaks(
           transactionsSerializable,
-          "what the primary commits meanwhile is undone, and was read",
+          "transactions that the partitioned primary committed are read and then rolled back",
         ),
         reached("rolled-back"),
       ],

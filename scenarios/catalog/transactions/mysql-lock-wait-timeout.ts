@@ -11,18 +11,18 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "MySQL manual, InnoDB error handling, innodb_rollback_on_timeout";
 
-/** Waits for locks end after 100 ms in place of 50 s, so that a short run has many of them. */
+/** The lock wait timeout is 100 ms instead of 50 s, so that a short run has many timeouts. */
 const system = (changes: Options) => relational({ lockTimeout: ms(100), ...changes });
 
-/** Its application writes down that a statement has failed, and goes on. */
+/** The application logs a failed statement and continues the transaction. */
 export default scenario({
   name: "mysql-lock-wait-timeout",
   topic: "transactions",
   question:
-    "The second write of a transfer waits too long for a lock, and the application commits: where is the money?",
+    "Is money lost if the second write of a transfer hits a lock wait timeout and the application still commits?",
   answer: ({ counted }) => [
-    `In MySQL some of it is gone: ${counted("lockTimeouts", "statement", "MySQL")} time out, and the rest of their transactions is committed; PostgreSQL keeps it.`,
-    "By default MySQL undoes the statement that waited, and not its transaction.",
+    `Yes, in MySQL: ${counted("lockTimeouts", "statement", "MySQL")} timed out and the remaining statements were committed. PostgreSQL lost no money.`,
+    "By default, MySQL rolls back only the statement that timed out, not the whole transaction.",
   ],
   source,
   claims: [],
@@ -54,7 +54,7 @@ export default scenario({
       name: "MySQL",
       system: system({ engine: "mysql" }),
       expect: [
-        breaks(sumsAreConstant, "only the statement that waited is undone"),
+        breaks(sumsAreConstant, "only the statement that timed out is rolled back"),
         reached("lock-time-out", 5),
       ],
     },
@@ -68,7 +68,7 @@ export default scenario({
       system: system({}),
       expect: [
         holds(sumsAreConstant),
-        holds(within("lockWaits", { atLeast: 5 }, "It waits for locks as well.", source)),
+        holds(within("lockWaits", { atLeast: 5 }, "PostgreSQL also has lock waits.", source)),
       ],
     },
   ],

@@ -8,8 +8,8 @@ import { region } from "../../../sim/parts/region.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
 
-/** Each reads two of eight accounts, works out their new balances, and writes both. */
-const transfers = (more: Partial<TransactionChoice> = {}) =>
+/** Each client reads two of eight accounts, computes the new balances, and writes both. */
+const createTransferWorkload = (overrides: Partial<TransactionChoice> = {}) =>
   closedLoop({
     mix: { transaction: 1 },
     keys: uniformKeys({ keys: 1 }),
@@ -18,7 +18,7 @@ const transfers = (more: Partial<TransactionChoice> = {}) =>
       writes: { accounts: 8, opening: 100, amount: 1 },
       isolation: "repeatable-read",
       think: [ms(0), ms(5)],
-      ...more,
+      ...overrides,
     },
     think: constant(ms(20)),
   });
@@ -27,10 +27,10 @@ export default scenario({
   name: "repeatable-reads-and-lost-updates",
   topic: "transactions",
   question:
-    "Two transfers read a balance and write it back, both at REPEATABLE READ: which database loses one?",
+    "Which database allows a lost update when two transfers read and write the same balance at REPEATABLE READ?",
   answer: ({ counted }) => [
-    `MySQL does; PostgreSQL undoes ${counted("serializationFailures", "attempt", "PostgreSQL")} instead.`,
-    "MySQL writes over a balance that has changed since it was read, and PostgreSQL refuses to.",
+    `MySQL lost updates. PostgreSQL aborted ${counted("serializationFailures", "attempt", "PostgreSQL")} instead.`,
+    "MySQL overwrites a balance that has changed since it was read, while PostgreSQL rejects the write.",
   ],
   source: "github.com/ept/hermitage, lost update (P4); MySQL manual, locking reads",
   claims: [],
@@ -42,7 +42,7 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),
     ...region,
   },
-  // PostgreSQL looks for deadlocks after a second.
+  // PostgreSQL checks for deadlocks after one second.
   client: { timeout: seconds(3) },
   faults: [],
   duration: seconds(5),
@@ -53,22 +53,22 @@ export default scenario({
     {
       name: "PostgreSQL",
       system: relational(),
-      workload: transfers(),
+      workload: createTransferWorkload(),
       expect: [holds(sumsAreConstant), reached("not-serializable", 20)],
     },
     {
       name: "MySQL",
       system: relational({ engine: "mysql" }),
-      workload: transfers(),
+      workload: createTransferWorkload(),
       expect: [
-        breaks(sumsAreConstant, "it writes over a balance that has changed since it was read"),
+        breaks(sumsAreConstant, "MySQL overwrites a balance that has changed since it was read"),
         reached("lock-waited-for", 20),
       ],
     },
     {
       name: "MySQL, SELECT ... FOR UPDATE",
       system: relational({ engine: "mysql" }),
-      workload: transfers({ locks: true }),
+      workload: createTransferWorkload({ locks: true }),
       expect: [holds(sumsAreConstant), reached("deadlock")],
     },
   ],

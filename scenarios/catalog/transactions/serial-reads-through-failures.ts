@@ -12,8 +12,11 @@ import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { cassandra, judgedAsLinearizable } from "../../systems/cassandra.ts";
 
-/** Writes with a condition, and reads at this level. */
-const asking = (reads: "SERIAL" | "LOCAL_SERIAL", zones: Tenant["zones"]): readonly Tenant[] => [
+/** Creates a tenant that sends conditional writes, and reads at the given consistency level. */
+const createTenants = (
+  reads: "SERIAL" | "LOCAL_SERIAL",
+  zones: Tenant["zones"],
+): readonly Tenant[] => [
   {
     name: "app",
     workload: openLoop({
@@ -26,36 +29,36 @@ const asking = (reads: "SERIAL" | "LOCAL_SERIAL", zones: Tenant["zones"]): reado
   },
 ];
 
-const everywhere = asking("SERIAL", { a: 2, b: 2, c: 2 });
+const tenantsInAllZones = createTenants("SERIAL", { a: 2, b: 2, c: 2 });
 
 const nodes = ["a", "b", "c"].flatMap((zone) =>
   [1, 2, 3].map((machine) => `storage-${zone}-${machine}`),
 );
 
-/** Whoever is down is known to be so within seconds, as the run is short. */
+/** Gossip is frequent, so that failures are detected within seconds in this short run. */
 const system = (changes: Partial<Config> = {}) =>
   cassandra({ gossipEvery: ms(200), clockError: ms(50), ...changes });
 
-/** Each zone is a data centre with copies of its own, and agrees by itself. */
-const apart = judgedAsLinearizable(
+/** Each zone is a data center with its own replicas and runs Paxos independently. */
+const localSerialSystem = judgedAsLinearizable(
   system({ zonesAre: "data-centres", serialWrites: "LOCAL_SERIAL", writes: "LOCAL_QUORUM" }),
   "LOCAL_SERIAL",
 );
 
 /**
- * Every fault is drawn except disk loss, which Cassandra's Paxos does not tolerate: an operator must replace a
- * replica that has lost its promises.
+ * The random faults include every kind except disk loss, which Cassandra's Paxos does not tolerate:
+ * an operator must replace a replica that has lost its promises.
  */
 export default scenario({
   name: "serial-reads-through-failures",
   topic: "transactions",
   question:
-    "Machines crash, the network fails, and a node joins: do reads at SERIAL always see Cassandra's lightweight transactions?",
+    "Do SERIAL reads in Cassandra always see lightweight transactions during crashes, network failures and node joins?",
   answer: ({ figure }) => [
-    `Yes, all ${figure("acknowledged", "SERIAL")} that were acknowledged; at LOCAL_SERIAL in three data centres they do not.`,
-    "Two majorities of all replicas share one, and majorities of two data centres do not.",
+    `Yes. SERIAL reads were consistent with all ${figure("acknowledged", "SERIAL")} acknowledged writes, but LOCAL_SERIAL reads in three data centers were not.`,
+    "Any two majorities of all replicas overlap, but majorities in different data centers do not.",
   ],
-  source: "Cassandra's manual, lightweight transactions; Paxos.md; CASSANDRA-12126",
+  source: "Cassandra manual, lightweight transactions; Paxos.md; CASSANDRA-12126",
   claims: [],
   figures: { "–": ["acknowledged", "longestOutage"] },
 
@@ -63,9 +66,9 @@ export default scenario({
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 3, clients: 0 })),
     ...region,
   },
-  // Longer than coordinators try, so that clients are told.
+  // Longer than the coordinator timeout, so that clients receive the coordinator's error.
   client: { timeout: seconds(3) },
-  // Enough for some coordinators to hear of no majority in time.
+  // Enough packet loss for some coordinators to time out before a majority responds.
   faults: [
     packetLoss({ share: 0.25, between: [nodes, nodes], from: seconds(2), until: seconds(12) }),
   ],
@@ -80,13 +83,13 @@ export default scenario({
     {
       name: "SERIAL",
       system: system(),
-      tenants: everywhere,
+      tenants: tenantsInAllZones,
       expect: [
         holds(linearizable),
         holds(serialReadsSettle),
         breaks(
           timedOutWritesDoNothing,
-          "replicas may have agreed though their coordinator timed out",
+          "replicas may have agreed on a write even though its coordinator timed out",
         ),
         reached("paxos-agreed", 20),
       ],
@@ -94,7 +97,7 @@ export default scenario({
     {
       name: "SERIAL, v2",
       system: system({ paxosVariant: "v2" }),
-      tenants: everywhere,
+      tenants: tenantsInAllZones,
       expect: [holds(linearizable), holds(serialReadsSettle), reached("paxos-agreed", 20)],
     },
     {
@@ -105,22 +108,22 @@ export default scenario({
         ringDelay: seconds(2),
         leaveAfter: seconds(10),
       }),
-      tenants: everywhere,
+      tenants: tenantsInAllZones,
       expect: [holds(linearizable), reached("node-joining")],
     },
     {
       name: "LOCAL_SERIAL in one data centre",
-      system: apart,
-      tenants: asking("LOCAL_SERIAL", { a: 6 }),
+      system: localSerialSystem,
+      tenants: createTenants("LOCAL_SERIAL", { a: 6 }),
       expect: [holds(linearizable), reached("paxos-agreed", 20)],
     },
     {
       name: "LOCAL_SERIAL in three data centres",
-      system: apart,
-      tenants: asking("LOCAL_SERIAL", { a: 2, b: 2, c: 2 }),
-      expect: [breaks(linearizable, "each data centre agrees by itself")],
+      system: localSerialSystem,
+      tenants: createTenants("LOCAL_SERIAL", { a: 2, b: 2, c: 2 }),
+      expect: [breaks(linearizable, "each data center runs Paxos independently")],
       breaksInvariants: {
-        "cassandra-agreed-writes-are-seen": "majorities of two data centres do not overlap",
+        "cassandra-agreed-writes-are-seen": "majorities in different data centers do not overlap",
       },
     },
   ],

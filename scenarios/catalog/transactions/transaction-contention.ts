@@ -10,7 +10,7 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 const source = "Idziorek et al., USENIX ATC '23, §5.4 (Fig. 9 to 11)";
 
-const relaxed = "Idziorek et al., USENIX ATC '23, §4; the figures are ours";
+const optimizationsSource = "Idziorek et al., USENIX ATC '23, §4; the numbers are Quorate's own";
 
 const table = { name: "orders", capacity: { mode: "on-demand" }, partitions: 6 } as const;
 
@@ -18,11 +18,11 @@ const system = (changes: Partial<FleetOptions> = {}) =>
   fleet({ tables: [table], transactions: true, ...changes });
 
 /**
- * One item of every transaction is one of four hot ones, where the paper has one of ten and 1,000:
- * 200 transactions a second are 50 for each hot item, as 50,000 are there. Single requests all go
- * to hot items. Nobody tries again.
+ * Every transaction includes one of four hot items (in the paper, one of its ten items comes from
+ * 1,000 hot items). 200 transactions per second is 50 per hot item, the same as 50,000 per second
+ * in the paper. All single-item requests go to hot items. Clients do not retry.
  */
-const load = (perSecond: number, mix: Partial<Mix>) =>
+const createWorkload = (perSecond: number, mix: Partial<Mix>) =>
   openLoop({
     arrivals: poisson({ perSecond }),
     mix,
@@ -33,89 +33,91 @@ const load = (perSecond: number, mix: Partial<Mix>) =>
     retries: false,
   });
 
-const slow = 50;
-const fast = 200;
+const lowRate = 50;
+const highRate = 200;
 
 const mixA = { transactWrite: 1 };
 const mixB = { transactWrite: 0.5, transactGet: 0.5 };
 const mixC = { transactWrite: 0.25, transactGet: 0.25, update: 0.25, get: 0.25 };
 
 /**
- * Each hot item is a server that turns away who comes while it is busy: with L write transactions a
- * second and h = 4 ms from prepare to commit, a share of Lh / (1 + Lh): 17 % at 50 a second, 5 % at
- * 12.5. Half the write transactions make half of that, and 0.55 of it at the higher load.
+ * Each hot item behaves like a server that rejects arrivals while it is busy. With L write
+ * transactions per second and h = 4 ms from prepare to commit, the rejected fraction is Lh / (1 +
+ * Lh): 17% at 50 per second and 5% at 12.5. Half as many write transactions give half that
+ * fraction, or 0.55 of it at the higher load.
  */
 const growsWithLoad = (name: string) =>
   timesThatOf(
     name,
     "cancelledShare",
     { atLeast: 1.5 },
-    "The more there is to do, the more is cancelled.",
+    "The cancellation rate rises with the request rate.",
     source,
   );
 const aboutHalf = timesThatOf(
   "writes alone (A)",
   "cancelledShare",
   { atLeast: 0.35, atMost: 0.75 },
-  "Half reads, half writes are cancelled about half as often as writes alone.",
+  "A workload of half reads and half writes has about half the cancellation rate of a write-only workload.",
   source,
 );
-const lowest = timesThatOf(
+const lowestCancellationRate = timesThatOf(
   "half reads (B)",
   "cancelledShare",
   { atMost: 0.9 },
-  "With single requests among them the fewest are cancelled.",
+  "The workload that includes single-item requests has the lowest cancellation rate.",
   source,
 );
-const readsPass = within(
+const singleReadsNeverCanceled = within(
   "singleReadsCancelledShare",
   { atMost: 0 },
-  "A single read is never cancelled.",
+  "A single-item read is never canceled.",
   source,
 );
-const writesAlike = within(
+const singleWritesCanceledEqually = within(
   "singleToTransactWritesCancelled",
   { atLeast: 0.5, atMost: 2 },
-  "A single write is cancelled about as often as a write transaction.",
+  "A single-item write is canceled about as often as a write transaction.",
   source,
 );
 /**
- * Writes are refused by what waits for a transaction. A read transaction is refused by that, by a
- * single write on its way to the disks, and by whatever was written between its two rounds.
+ * A write is rejected if a transaction has prepared the item. A read transaction is rejected for
+ * the same reason, and also by a single-item write that is still being replicated or by any write
+ * between its two rounds.
  */
-const readsMost = within(
+const readTransactionsCanceledMost = within(
   "transactGetsToWritesCancelled",
   { atLeast: 1 },
-  "Of all requests read transactions are cancelled most often.",
+  "Read transactions have the highest cancellation rate of all request types.",
   source,
 );
 
 /**
- * What one round would save readers, writers would pay: a write transaction takes its timestamp, goes to
- * the ledger, and finds its items read by somebody with a later one.
+ * One-round reads help readers at the expense of writers. A write transaction gets its timestamp,
+ * writes to the ledger, and then finds that its items were read with a later timestamp.
  */
-const fewerReads = timesThatOf(
+const fewerReadsCanceled = timesThatOf(
   "half reads (B)",
   "transactGetsCancelledShare",
   { atMost: 1 },
-  "Read transactions of one round are cancelled less often than those of two.",
-  relaxed,
+  "One-round read transactions are canceled less often than two-round read transactions.",
+  optimizationsSource,
 );
-const moreWrites = timesThatOf(
+const moreWritesCanceled = timesThatOf(
   "half reads (B)",
   "transactWritesCancelledShare",
   { atLeast: 1 },
-  "The write transactions that meet them are cancelled more often.",
-  relaxed,
+  "Write transactions are canceled more often when read transactions use one round.",
+  optimizationsSource,
 );
 
 export default scenario({
   name: "transaction-contention",
   topic: "transactions",
-  question: "How often is a transaction cancelled because others want the same items?",
+  question: "How often is a transaction canceled because of contention on hot items?",
   answer: ({ figure }) => [
-    `Here ${figure("cancelledShare", "writes alone (A)")} of them if all write, ${figure("cancelledShare", "half reads (B)")} if half of them read, and ${figure("cancelledShare", "single requests too (C)")} with single requests among them.`,
-    "While one transaction prepares an item, others that want it are turned away.",
+    `The cancellation rate was ${figure("cancelledShare", "writes alone (A)")} with only write transactions, ${figure("cancelledShare", "half reads (B)")} when half were read transactions, and ${figure("cancelledShare", "single requests too (C)")} with single-item requests mixed in.`,
+    "While one transaction has an item prepared, conflicting requests for that item are rejected.",
   ],
   source,
   claims: ["T3"],
@@ -143,34 +145,39 @@ export default scenario({
     {
       name: "writes alone, slow (A)",
       system: system(),
-      workload: load(slow, mixA),
+      workload: createWorkload(lowRate, mixA),
       expect: [reached("transaction-committed", 200)],
     },
     {
       name: "writes alone (A)",
       system: system(),
-      workload: load(fast, mixA),
+      workload: createWorkload(highRate, mixA),
       expect: [holds(growsWithLoad("writes alone, slow (A)")), reached("transaction-canceled", 50)],
     },
     {
       name: "half reads (B)",
       system: system(),
-      workload: load(fast, mixB),
+      workload: createWorkload(highRate, mixB),
       expect: [holds(aboutHalf)],
     },
     {
       name: "half reads, in one round",
       system: system({ readsInOneRound: true }),
-      workload: load(fast, mixB),
-      expect: [holds(fewerReads), holds(moreWrites)],
+      workload: createWorkload(highRate, mixB),
+      expect: [holds(fewerReadsCanceled), holds(moreWritesCanceled)],
     },
     {
       name: "single requests too (C)",
-      // Only a quarter are write transactions.
+      // Runs longer, because only a quarter of the requests are write transactions.
       duration: seconds(16),
       system: system(),
-      workload: load(fast, mixC),
-      expect: [holds(lowest), holds(readsPass), holds(writesAlike), holds(readsMost)],
+      workload: createWorkload(highRate, mixC),
+      expect: [
+        holds(lowestCancellationRate),
+        holds(singleReadsNeverCanceled),
+        holds(singleWritesCanceledEqually),
+        holds(readTransactionsCanceledMost),
+      ],
     },
   ],
 });

@@ -11,12 +11,12 @@ import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 
 const source = "Idziorek et al., USENIX ATC '23, §5.3 (Fig. 7, Fig. 8)";
 
-const relaxed = "Idziorek et al., USENIX ATC '23, §4";
+const optimizationsSource = "Idziorek et al., USENIX ATC '23, §4";
 
 const table = { name: "orders", capacity: { mode: "on-demand" }, partitions: 6 } as const;
 
-/** Nobody is in anybody's way: 80 requests a second over 100,000 items. */
-const load = (mix: Partial<Mix>, token = true) =>
+/** A workload without contention: 80 requests per second over 100,000 items. */
+const createWorkload = (mix: Partial<Mix>, token = true) =>
   openLoop({
     arrivals: poisson({ perSecond: 80 }),
     mix,
@@ -29,45 +29,51 @@ const load = (mix: Partial<Mix>, token = true) =>
 const system = (changes: Partial<FleetOptions> = {}) =>
   fleet({ tables: [table], transactions: true, ...changes });
 
-/** Entry in the ledger, prepare, decision, commit: four writes to a quorum, one after the other. */
+/**
+ * A write transaction makes four sequential quorum writes: ledger entry, prepare, decision and
+ * commit.
+ */
 const fourWrites = within(
   "transactWriteToWrite",
   { atLeast: 3.5, atMost: 4.5 },
   "A write transaction of one item takes about four times as long as a put.",
   source,
 );
-/** Two rounds, and the way to the coordinator; client and router meet once. */
+/**
+ * Two read rounds plus the hop to the coordinator. The trip between client and router happens only
+ * once.
+ */
 const twoReads = within(
   "transactGetToGet",
   { atLeast: 1.7, atMost: 2 },
-  "A read transaction of one item takes slightly less than two strong reads.",
+  "A read transaction of one item takes slightly less time than two strongly consistent reads.",
   source,
 );
 
 /**
- * What the rounds cost: both are relaxations that the paper describes, without saying whether they are in
- * use. What is left above a single request is the way to the coordinator.
+ * These two checks show the cost of the extra rounds. The paper describes both optimizations
+ * without saying whether they are in use. The remaining overhead is the hop to the coordinator.
  */
 const oneWrite = within(
   "transactWriteToWrite",
   { atMost: 1.4 },
-  "Where one leader can do all of it at once, a write transaction takes little longer than a put.",
-  relaxed,
+  "If one leader executes the whole transaction in one step, a write transaction is only slightly slower than a put.",
+  optimizationsSource,
 );
 const oneRead = within(
   "transactGetToGet",
   { atMost: 1.4 },
-  "Where items remember who has read them, a read transaction takes little longer than a get.",
-  relaxed,
+  "If items store a read timestamp, a read transaction is only slightly slower than a get.",
+  optimizationsSource,
 );
 
 export default scenario({
   name: "transaction-cost",
   topic: "transactions",
-  question: "How much longer does a transaction of one item take than a put or a get of it?",
+  question: "How much slower is a single-item transaction than a put or a get?",
   answer: ({ figure }) => [
-    `A write takes ${figure("transactWriteToWrite", "writes")} times as long as a put, and a read ${figure("transactGetToGet", "reads")} times as long as a get.`,
-    "One is four writes, one after the other, and the other one two rounds of reads.",
+    `A write transaction took ${figure("transactWriteToWrite", "writes")} times as long as a put, and a read transaction took ${figure("transactGetToGet", "reads")} times as long as a get.`,
+    "A write transaction needs four sequential writes, and a read transaction needs two rounds of reads.",
   ],
   source,
   claims: ["T2"],
@@ -95,25 +101,25 @@ export default scenario({
     {
       name: "writes",
       system: system(),
-      workload: load({ put: 0.5, transactWrite: 0.5 }),
+      workload: createWorkload({ put: 0.5, transactWrite: 0.5 }),
       expect: [holds(allServed), holds(fourWrites)],
     },
     {
       name: "reads",
       system: system(),
-      workload: load({ get: 0.45, transactGet: 0.45, put: 0.1 }),
+      workload: createWorkload({ get: 0.45, transactGet: 0.45, put: 0.1 }),
       expect: [holds(allServed), holds(twoReads)],
     },
     {
       name: "writes in one round",
       system: system({ onePartitionAtOnce: true }),
-      workload: load({ put: 0.5, transactWrite: 0.5 }, false),
+      workload: createWorkload({ put: 0.5, transactWrite: 0.5 }, false),
       expect: [holds(allServed), holds(oneWrite)],
     },
     {
       name: "reads in one round",
       system: system({ readsInOneRound: true }),
-      workload: load({ get: 0.45, transactGet: 0.45, put: 0.1 }),
+      workload: createWorkload({ get: 0.45, transactGet: 0.45, put: 0.1 }),
       expect: [holds(allServed), holds(oneRead)],
     },
   ],

@@ -22,8 +22,8 @@ const orders = { name: "orders", capacity: { mode: "on-demand" }, partitions: 3 
 const system = (changes: Partial<FleetOptions> = {}) =>
   fleet({ tables: [bank, orders], transactions: true, balancerRest: ms(300), ...changes });
 
-/** Money moves between ten accounts, and somebody looks at all of them at once. */
-const moving = openLoop({
+/** Transfers between ten accounts, and read transactions over all ten. */
+const transferWorkload = openLoop({
   arrivals: poisson({ perSecond: 30 }),
   mix: { transactWrite: 0.7, transactGet: 0.3 },
   keys: uniformKeys({ keys: 10 }),
@@ -31,8 +31,8 @@ const moving = openLoop({
   transactions: { items: 10, writes: { accounts: 10, opening: 100, amount: 1 } },
 });
 
-/** Transactions over three of forty items, and single requests among them. */
-const ordering = openLoop({
+/** Transactions over three of 40 items, mixed with single-item requests. */
+const orderWorkload = openLoop({
   arrivals: poisson({ perSecond: 50 }),
   mix: { transactWrite: 0.4, transactGet: 0.2, put: 0.2, get: 0.2 },
   reads: "strong",
@@ -44,11 +44,11 @@ const ordering = openLoop({
 const zones = ["a", "b", "c"];
 
 /**
- * Each coordinator dies every 450 ms, at whatever step its transactions are, for 80 ms: 48 times in
- * all. A transaction takes 10 ms, and 40 a second are begun: 0.13 of them on each coordinator, so
- * that some six die half done.
+ * Each coordinator crashes for 80 ms every 450 ms, regardless of the state of its transactions: 48
+ * crashes in total. A transaction takes 10 ms and 40 start per second, so each coordinator has 0.13
+ * in flight on average, and about six are interrupted.
  */
-const dying = zones.flatMap((zone, index) =>
+const coordinatorCrashes = zones.flatMap((zone, index) =>
   Array.from({ length: 16 }, (_, time) => {
     const from = ms(1_000 + 150 * index + 450 * time);
     const until = (from + ms(80)) as Duration;
@@ -57,10 +57,11 @@ const dying = zones.flatMap((zone, index) =>
 );
 
 /**
- * One coordinator reaches the leaders of one zone late. What it has written elsewhere shows for so
- * long: by itself the gap is too short for both rounds of a look to fall into it.
+ * Delays one coordinator's messages to the leaders in one zone, so that a partial commit stays
+ * visible for that long. Without the delay, the window is too short for both rounds of a read
+ * transaction.
  */
-const late = slowLink({
+const slowCoordinatorLink = slowLink({
   delay: ms(50),
   between: [["coordinator-a-1"], ["storage-b-1", "storage-b-2"]],
   from: seconds(1),
@@ -70,10 +71,10 @@ const late = slowLink({
 export default scenario({
   name: "transactions-with-dying-coordinators",
   topic: "transactions",
-  question: "Coordinators die in the middle of transactions: is one ever half done?",
+  question: "Is a transaction ever partially applied when its coordinator crashes?",
   answer: ({ counted }) => [
-    `Never: ${counted("transactWritesDone", "transaction")} are done, and each as a whole.`,
-    "What was decided stands in a ledger, and others finish by it what a dead coordinator has left.",
+    `No. The run completed ${counted("transactWritesDone", "transaction")}, all of them atomically.`,
+    "The commit decision is stored in a ledger, which other coordinators use to finish the transactions of a crashed coordinator.",
   ],
   source,
   claims: ["T1"],
@@ -86,12 +87,12 @@ export default scenario({
     ...region,
   },
   tenants: [
-    { name: "bank", workload: moving, zones: { a: 1, b: 1, c: 1 } },
-    { name: "shop", workload: ordering, zones: { a: 1, b: 1, c: 1 } },
+    { name: "bank", workload: transferWorkload, zones: { a: 1, b: 1, c: 1 } },
+    { name: "shop", workload: orderWorkload, zones: { a: 1, b: 1, c: 1 } },
   ],
-  faults: dying,
+  faults: coordinatorCrashes,
   duration: seconds(9),
-  // Recovery takes a stalled transaction's 5 s, and a scan of the ledger every 10 s.
+  // Recovery waits until a transaction has stalled for 5 s, and the ledger is scanned every 10 s.
   settle: seconds(20),
   seeds: { first: 1, count: 20 },
 
@@ -112,15 +113,15 @@ export default scenario({
     },
     {
       name: "commit without prepare",
-      faults: [...dying, late],
+      faults: [...coordinatorCrashes, slowCoordinatorLink],
       system: system({ bugs: ["commit-without-prepare"] }),
       breaksInvariants: {
-        "stamps-rise": "what is recovered late writes over whatever has come since",
+        "stamps-rise": "a transaction that is recovered late overwrites newer writes",
       },
       expect: [
         breaks(
           sumsAreConstant,
-          "nothing tells a reader that one account is written and the other not yet",
+          "a reader cannot detect that only one of the two accounts has been written",
         ),
       ],
     },
@@ -130,7 +131,7 @@ export default scenario({
       expect: [
         breaks(
           noItemIsPreparedForever,
-          "what a dead coordinator had prepared waits for a decision that nobody takes",
+          "items prepared by a crashed coordinator wait for a decision that is never made",
         ),
       ],
     },

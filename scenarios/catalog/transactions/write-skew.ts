@@ -10,8 +10,11 @@ import { relational } from "../../systems/relational.ts";
 
 const source = "Berenson et al., SIGMOD 1995 (A5B); Ports and Grittner, VLDB 2012";
 
-/** Each reads two of six rows and changes one of them, as a doctor goes off call if another one stays. */
-const load = (isolation: string) =>
+/**
+ * Each transaction reads two of six rows and updates one, like a doctor who goes off call after
+ * checking that another doctor is still on call.
+ */
+const createWorkload = (isolation: string) =>
   openLoop({
     arrivals: poisson({ perSecond: 60 }),
     mix: { transaction: 0.9, update: 0.1 },
@@ -19,17 +22,20 @@ const load = (isolation: string) =>
     transactions: { items: 2, writes: "update", isolation, think: [ms(1), ms(10)] },
   });
 
-const skewed = "two read what the other one changes, and both commit";
+const writeSkewReason =
+  "two transactions each read the row that the other updates, and both commit";
 
-/** Nobody is stopped for nothing: a level that lets it happen has fewer transactions to undo. */
+/**
+ * Preventing write skew has a cost: an isolation level that allows it aborts fewer transactions.
+ */
 export default scenario({
   name: "write-skew",
   topic: "transactions",
   question:
-    "Two transactions each rely on the row that the other one changes: which level of isolation stops them?",
+    "Which isolation level prevents write skew, where two transactions each read the row that the other one updates?",
   answer: ({ figure, counted }) => [
-    `SERIALIZABLE does: PostgreSQL undoes ${counted("serializationFailures", "transaction", "PostgreSQL, serializable")} for it, and MySQL ${figure("deadlocks", "MySQL, serializable")}.`,
-    "At REPEATABLE READ nobody looks at whether what was read has changed.",
+    `Only SERIALIZABLE prevented write skew. PostgreSQL aborted ${counted("serializationFailures", "transaction", "PostgreSQL, serializable")} and MySQL aborted ${figure("deadlocks", "MySQL, serializable")}.`,
+    "REPEATABLE READ does not check whether the rows that a transaction read have changed.",
   ],
   source,
   claims: [],
@@ -50,29 +56,33 @@ export default scenario({
     {
       name: "PostgreSQL, repeatable read",
       system: relational(),
-      workload: load("repeatable-read"),
-      expect: [breaks(transactionsSerializable, skewed), reached("not-serializable")],
+      workload: createWorkload("repeatable-read"),
+      expect: [breaks(transactionsSerializable, writeSkewReason), reached("not-serializable")],
     },
     {
       name: "PostgreSQL, serializable",
       system: relational(),
-      workload: load("serializable"),
+      workload: createWorkload("serializable"),
       expect: [
         holds(transactionsSerializable),
         reached("not-serializable", 10),
-        holds(within("deadlocks", { atMost: 0 }, "Its reads wait for nobody.", source)),
+        holds(
+          within("deadlocks", { atMost: 0 }, "Reads in PostgreSQL never wait for locks.", source),
+        ),
       ],
     },
     {
       name: "MySQL, repeatable read",
       system: relational({ engine: "mysql" }),
-      workload: load("repeatable-read"),
-      expect: [breaks(transactionsSerializable, "here even updates of one row get lost")],
+      workload: createWorkload("repeatable-read"),
+      expect: [
+        breaks(transactionsSerializable, "MySQL at this level even loses updates to a single row"),
+      ],
     },
     {
       name: "MySQL, serializable",
       system: relational({ engine: "mysql" }),
-      workload: load("serializable"),
+      workload: createWorkload("serializable"),
       expect: [holds(transactionsSerializable), reached("deadlock", 10)],
     },
   ],

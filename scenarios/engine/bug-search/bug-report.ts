@@ -1,42 +1,51 @@
 import type { Scenario } from "../scenario.ts";
 import { shrink } from "../shrinking/shrink.ts";
-import { inEveryOrder, type ModelChecked } from "./every-order.ts";
-import { guidedByCoverage } from "./guided-search.ts";
-import { type InjectedBug, reproductionOf, withBug } from "./injected-bug.ts";
+import { type ModelCheckCost, modelCheckBug } from "./exhaustive-search.ts";
+import { createGuidedRunner } from "./guided-search.ts";
+import { buildReproduction, type InjectedBug, withBug } from "./injected-bug.ts";
 import { type BugRun, runReproduction } from "./run-reproduction.ts";
-import { searches, seedBySeed } from "./search.ts";
+import { createIndependentRunner, runSearches } from "./search.ts";
 
-/** How soon each kind of search finds one bug. Plain data; events are what a search costs. */
+/**
+ * How quickly each search strategy finds one injected bug. The cost of a search is measured in
+ * simulated events.
+ */
 export interface BugReport {
   readonly caughtBy: string;
-  /** In its reproduction scenario; `seeds` is null if it was not found within the budget. */
-  readonly reproduction: Effort;
-  /** Under random faults, if it is searched for there: until any check breaks. */
-  readonly randomFaults: GeneralEffort | null;
-  /** The same, with servers in an order of urgency that changes twice. */
-  readonly priorities: GeneralEffort | null;
-  /** Under faults made from those of runs with new coverage. */
-  readonly guided: GeneralEffort | null;
-  /** Every order of events in a small group; null: not tried. */
-  readonly everyOrder: ModelChecked | null;
-  /** Other checks that broke beside the one that must. */
+  /**
+   * The search in the bug's reproduction scenario. `seeds` is null if the bug was not found within
+   * the budget.
+   */
+  readonly reproduction: SearchCost;
+  /** The search under random faults, until any check fails. Null if this search was not run. */
+  readonly randomFaults: GeneralSearchCost | null;
+  /** The same search, with random scheduling priorities that change twice. */
+  readonly priorities: GeneralSearchCost | null;
+  /** The coverage-guided search, which mutates the faults of runs that reached new coverage. */
+  readonly guided: GeneralSearchCost | null;
+  /** The exhaustive search of a small replica group. Null if it was not run. */
+  readonly everyOrder: ModelCheckCost | null;
+  /** Checks that failed in addition to `caughtBy`. */
   readonly alsoBroken: readonly string[];
-  /** What breaks in the same scenario, with the same seed, without the bug: must be empty. */
+  /** Checks that fail in the same scenario and seed without the bug. Must be empty. */
   readonly falseAlarms: readonly string[];
-  /** The smallest run that still breaks the check; null: not found, or not shrunk. */
+  /**
+   * The smallest run that still fails the check. Null if the bug was not found or the run was not
+   * shrunk.
+   */
   readonly shrunk: ShrunkRun | null;
 }
 
-/** Medians of several searches. */
-export interface Effort {
+/** The median cost of several searches. */
+export interface SearchCost {
   readonly seeds: number | null;
   readonly events: number | null;
-  /** The first seed that found it. */
+  /** The first seed that found the bug. */
   readonly seed: number | null;
 }
 
-/** Of a search that was not made for the bug. */
-export interface GeneralEffort extends Effort {
+/** The cost of a search in a scenario that was not written for the bug. */
+export interface GeneralSearchCost extends SearchCost {
   readonly broken: readonly string[];
 }
 
@@ -44,71 +53,83 @@ export interface ShrunkRun {
   readonly operations: number;
   readonly faults: number;
   readonly events: number;
-  /** µs */
+  /** Duration in µs. */
   readonly length: number;
 }
 
 export interface SearchOptions {
-  /** Seeds of one search. */
+  /** Maximum number of seeds per search. */
   readonly most: number;
   readonly searches: number;
-  /** Events of shrinking; 0: none. */
+  /** Event budget for shrinking. 0 disables shrinking. */
   readonly shrinkBudget: number;
-  /** Also under random faults, and guided. */
+  /** Also runs the random-fault and coverage-guided searches. */
   readonly randomFaults: boolean;
-  /** Also in every order of events, where a small group can show it. */
+  /** Also runs the model checker, if the bug has a small group. */
   readonly everyOrder: boolean;
 }
 
-/** Orders of urgency in a run: few bugs take more than three things to come in a certain order. */
-const depth = 3;
+/**
+ * Number of priority orders in a run (the PCT depth). Few bugs need more than three events in a
+ * specific order.
+ */
+const priorityDepth = 3;
 
 /** Searches for one bug in every way that its system offers, checks for false alarms, and shrinks it. */
-export function reportOn(bug: InjectedBug, options: SearchOptions): BugReport {
+export function buildBugReport(bug: InjectedBug, options: SearchOptions): BugReport {
   const caughtBy = bug.caughtBy.name;
-  const effort = { count: options.searches, most: options.most };
-  const wrong = reproductionOf(bug, true);
-  const found = searches(() => seedBySeed(wrong, caughtBy), effort);
+  const limits = { count: options.searches, most: options.most };
+  const buggyScenario = buildReproduction(bug, true);
+  const found = runSearches(() => createIndependentRunner(buggyScenario, caughtBy), limits);
   const general = options.randomFaults ? bug.underRandomFaults?.() : undefined;
-  const generally = (begin: typeof seedBySeed, more: Partial<Scenario> = {}) => {
+  const runGeneralSearch = (
+    createRunner: typeof createIndependentRunner,
+    overrides: Partial<Scenario> = {},
+  ) => {
     if (general === undefined) return null;
-    const scenario = { ...withBug(bug, general), ...more };
+    const scenario = { ...withBug(bug, general), ...overrides };
     const isFound = ({ broken }: BugRun) => broken.length > 0;
-    const all = searches(() => begin(scenario, caughtBy), effort, isFound);
-    return { ...effortOf(all), broken: all.broken };
+    const results = runSearches(() => createRunner(scenario, caughtBy), limits, isFound);
+    return { ...toSearchCost(results), broken: results.broken };
   };
   const group = options.everyOrder ? bug.smallGroup?.() : undefined;
-  const sound = reproductionOf(bug, false);
+  const correctScenario = buildReproduction(bug, false);
   return {
     caughtBy,
-    reproduction: effortOf(found),
-    randomFaults: generally(seedBySeed),
-    priorities: generally(seedBySeed, { priorities: depth }),
-    guided: generally(guidedByCoverage),
-    everyOrder: group === undefined ? null : inEveryOrder(group, bug.name),
+    reproduction: toSearchCost(found),
+    randomFaults: runGeneralSearch(createIndependentRunner),
+    priorities: runGeneralSearch(createIndependentRunner, { priorities: priorityDepth }),
+    guided: runGeneralSearch(createGuidedRunner),
+    everyOrder: group === undefined ? null : modelCheckBug(group, bug.name),
     alsoBroken: found.broken.filter((name) => name !== caughtBy),
-    falseAlarms: runReproduction(sound, caughtBy, found.found?.seed ?? 1).broken,
-    shrunk: shrunkOf(wrong, sound, caughtBy, found.found, options.shrinkBudget),
+    falseAlarms: runReproduction(correctScenario, caughtBy, found.found?.seed ?? 1).broken,
+    shrunk: shrinkReproduction(
+      buggyScenario,
+      correctScenario,
+      caughtBy,
+      found.found,
+      options.shrinkBudget,
+    ),
   };
 }
 
-const effortOf = ({ seeds, events, found }: ReturnType<typeof searches>): Effort => ({
+const toSearchCost = ({ seeds, events, found }: ReturnType<typeof runSearches>): SearchCost => ({
   seeds: seeds ?? null,
   events: events ?? null,
   seed: found?.seed ?? null,
 });
 
-function shrunkOf(
+function shrinkReproduction(
   scenario: Scenario,
-  sound: Scenario,
+  correctScenario: Scenario,
   property: string,
-  found: ReturnType<typeof searches>["found"],
+  found: ReturnType<typeof runSearches>["found"],
   budget: number,
 ): ShrunkRun | null {
   if (found === undefined || budget === 0) return null;
   const target = { scenario, chosen: scenario.cases[0]!, property, seed: found.seed, changes: {} };
   const shrunk = shrink(
-    { ...target, correctSystem: sound.cases[0]!.system },
+    { ...target, correctSystem: correctScenario.cases[0]!.system },
     found.at ?? scenario.duration,
     budget,
   );

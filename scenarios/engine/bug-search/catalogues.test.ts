@@ -1,13 +1,14 @@
 /**
- * Every system's catalogue has every bug that its protocol has on a switch, and names the check that
- * the switch names. All bugs but DynamoDB's are caught here; those have tables and tests of their own.
+ * Each system's bug catalog must list every bug that its protocol can inject, with the same check
+ * as the bug's switch. This file also catches every bug except DynamoDB's, which have their own
+ * tables and tests.
  */
 
 import { existsSync, readdirSync } from "node:fs";
 import test from "ava";
-import { type BugCatalogue, reproductionOf } from "./injected-bug.ts";
+import { type BugCatalog, buildReproduction } from "./injected-bug.ts";
 import { runReproduction } from "./run-reproduction.ts";
-import { searches, seedBySeed } from "./search.ts";
+import { createIndependentRunner, runSearches } from "./search.ts";
 
 type Switches = Readonly<Record<string, { readonly mistake: string; readonly caughtBy: string }>>;
 
@@ -17,11 +18,11 @@ const systems = readdirSync(protocols).filter((name) =>
   existsSync(new URL(`${name}/bugs.ts`, protocols)),
 );
 
-const catalogueOf = async (system: string): Promise<BugCatalogue> =>
+const catalogueOf = async (system: string): Promise<BugCatalog> =>
   (await import(new URL(`${system}/bugs.ts`, catalogues).href)).default;
 
 for (const system of systems) {
-  test(`the catalogue of ${system} has a bug for every switch`, async (t) => {
+  test(`the catalog of ${system} lists every injectable bug`, async (t) => {
     const { bugs } = await import(new URL(`${system}/bugs.ts`, protocols).href);
     const catalogue = await catalogueOf(system);
     const listed = catalogue.map(({ name, statement, caughtBy }) => [
@@ -35,28 +36,34 @@ for (const system of systems) {
   if (system === "dynamodb") continue;
 
   const tag = ["cassandra", "mongodb", "relational"].includes(system) ? " [long]" : "";
-  test(`every bug of ${system} is caught within 20 seeds, and nothing breaks without it${tag}`, async (t) => {
+  test(`every bug of ${system} is caught within 20 seeds, and no check fails without the bug${tag}`, async (t) => {
     const [canary, ...others] = await catalogueOf(system);
     for (const bug of [canary, ...others]) {
       const caughtBy = bug.caughtBy.name;
       const most = bug === canary ? 1 : 20;
-      const run = () => seedBySeed(reproductionOf(bug, true), caughtBy);
-      const { found } = searches(run, { count: 1, most });
+      const run = () => createIndependentRunner(buildReproduction(bug, true), caughtBy);
+      const { found } = runSearches(run, { count: 1, most });
       t.true(found?.caught, `${bug.name} is not caught by ${caughtBy}`);
-      const sound = runReproduction(reproductionOf(bug, false), caughtBy, found?.seed ?? 1);
+      const sound = runReproduction(buildReproduction(bug, false), caughtBy, found?.seed ?? 1);
       t.deepEqual(sound.broken, [], bug.name);
     }
   });
 }
 
-test("searches from several places give medians; one that finds nothing ends them", async (t) => {
+test("repeated searches report medians, and stop if the first finds nothing", async (t) => {
   const [canary] = await catalogueOf("single-copy");
   const caughtBy = canary.caughtBy.name;
   const effort = { count: 3, most: 2 };
-  const found = searches(() => seedBySeed(reproductionOf(canary, true), caughtBy), effort);
+  const found = runSearches(
+    () => createIndependentRunner(buildReproduction(canary, true), caughtBy),
+    effort,
+  );
   t.is(found.seeds, 1);
   t.is(found.found?.seed, 1);
   t.deepEqual(found.broken, [caughtBy]);
-  const nothing = searches(() => seedBySeed(reproductionOf(canary, false), caughtBy), effort);
+  const nothing = runSearches(
+    () => createIndependentRunner(buildReproduction(canary, false), caughtBy),
+    effort,
+  );
   t.deepEqual(nothing, { seeds: undefined, events: undefined, found: undefined, broken: [] });
 });

@@ -1,23 +1,23 @@
 import test from "ava";
-import { bugsOfAGroup } from "../../systems/dynamodb/bugs/group.ts";
-import { guidedByCoverage } from "./guided-search.ts";
+import { groupBugCatalog } from "../../systems/dynamodb/bugs/group.ts";
+import { createGuidedRunner } from "./guided-search.ts";
 import { withBug } from "./injected-bug.ts";
-import { type SeedRunner, seedBySeed } from "./search.ts";
+import { createIndependentRunner, type SeedRunner } from "./search.ts";
 
 // Not on all seeds: over many searches it takes half as many runs (docs/injected-bugs.md).
 const seeds = Array.from({ length: 12 }, (_, index) => 100_001 + index);
 const findsIn = (run: SeedRunner): boolean => seeds.some((seed) => run(seed).broken.length > 0);
 
-test("a guided search finds what random faults of the same seeds do not show [long]", (t) => {
-  const bug = bugsOfAGroup.find(({ name }) => name === "elect-without-catching-up")!;
+test("a guided search finds a bug that random faults miss on the same seeds [long]", (t) => {
+  const bug = groupBugCatalog.find(({ name }) => name === "elect-without-catching-up")!;
   const scenario = withBug(bug, bug.underRandomFaults!());
-  t.false(findsIn(seedBySeed(scenario, bug.caughtBy.name)));
-  t.true(findsIn(guidedByCoverage(scenario, bug.caughtBy.name)));
+  t.false(findsIn(createIndependentRunner(scenario, bug.caughtBy.name)));
+  t.true(findsIn(createGuidedRunner(scenario, bug.caughtBy.name)));
 });
 
-test("a guided search catches the canary bug, and nothing without it", (t) => {
-  const bug = bugsOfAGroup[0]!;
+test("a guided search catches the canary bug and reports nothing without it", (t) => {
+  const bug = groupBugCatalog[0]!;
   const scenario = bug.underRandomFaults!();
-  t.true(findsIn(guidedByCoverage(withBug(bug, scenario), bug.caughtBy.name)));
-  t.deepEqual(guidedByCoverage(scenario, bug.caughtBy.name)(1).broken, []);
+  t.true(findsIn(createGuidedRunner(withBug(bug, scenario), bug.caughtBy.name)));
+  t.deepEqual(createGuidedRunner(scenario, bug.caughtBy.name)(1).broken, []);
 });

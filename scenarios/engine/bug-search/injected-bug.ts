@@ -1,58 +1,64 @@
 /**
- * The contract between a system and the bug search. `scenarios/systems/<name>/bugs.ts` exports the
- * system's catalogue by default: every bug that its protocol has on a switch, with the check that must
- * catch it.
+ * The contract between a system and the bug search. The default export of
+ * `scenarios/systems/<name>/bugs.ts` is the system's catalog: every bug that can be injected into
+ * its protocol, with the check that must catch it.
  */
 
 import type { Property } from "../../../properties/property.ts";
 import { holds, type Scenario } from "../scenario.ts";
 
 export interface InjectedBug {
-  /** Its switch: `--set bug=<name>`. */
+  /** The name that enables the bug: `--set bug=<name>`. */
   readonly name: string;
-  /** What the protocol does wrong, in a sentence. */
+  /** One sentence that describes what the protocol does wrong. */
   readonly statement: string;
   /** The check that must catch it. */
   readonly caughtBy: Property;
   /**
-   * The smallest scenario that shows it. Only its first case counts. The search switches the bug on and
-   * adds `caughtBy` to what is expected; without the bug nothing may break.
+   * The smallest scenario that exposes the bug. Only its first case is used. The search injects the
+   * bug and adds `caughtBy` to the expectations. Without the bug, no check may fail.
    */
   reproduction(): Scenario;
   /**
-   * Of a bug in the replication protocol itself: a scenario that was not made for it, under random
-   * faults of all kinds. Absent: it is searched for in its reproduction alone.
+   * For bugs in the replication protocol: a general scenario with random faults of all kinds. If
+   * omitted, only the reproduction is searched.
    */
   underRandomFaults?(): Scenario;
-  /** A scenario whose small group the model checker can search for it. Absent: none can show it. */
+  /**
+   * A scenario whose small group the model checker can search for the bug. Omitted if no small
+   * group exposes it.
+   */
   smallGroup?(): Scenario;
-  /** The part of the system that it is in, where its bugs are listed by part. */
+  /** The component that contains the bug, for systems that group their bugs by component. */
   readonly part?: string;
 }
 
 /**
- * A system's bugs. The first one is its canary: it breaks its check on every seed, and a search that
- * misses it proves that the checks do not work.
+ * A system's bugs. The first is the canary, which fails its check on every seed, so a search that
+ * misses it shows that the checks do not work.
  */
-export type BugCatalogue = readonly [InjectedBug, ...InjectedBug[]];
+export type BugCatalog = readonly [InjectedBug, ...InjectedBug[]];
 
-/** The bug's reproduction scenario with the bug switched on, or the same without it. */
-export const reproductionOf = (bug: InjectedBug, isOn: boolean): Scenario =>
-  isOn ? withBug(bug, bug.reproduction()) : expecting(bug, bug.reproduction());
+/** Returns the bug's reproduction scenario, with or without the bug injected. */
+export const buildReproduction = (bug: InjectedBug, injectBug: boolean): Scenario =>
+  injectBug ? withBug(bug, bug.reproduction()) : withBugCheck(bug, bug.reproduction());
 
-/** The first case of the scenario, with the bug switched on. */
+/** Returns the scenario with only its first case, and with the bug injected. */
 export function withBug(bug: InjectedBug, scenario: Scenario): Scenario {
-  const { cases, ...rest } = expecting(bug, scenario);
+  const { cases, ...rest } = withBugCheck(bug, scenario);
   return {
     ...rest,
     cases: cases.map((each) => ({ ...each, system: each.system.with({ bug: bug.name }) })),
   };
 }
 
-/** Invariants watch every run; any other check has to be asked for. */
-function expecting({ caughtBy }: InjectedBug, scenario: Scenario): Scenario {
+/**
+ * Adds the bug's check to the first case. Invariants run automatically, but other checks must be
+ * listed.
+ */
+function withBugCheck({ caughtBy }: InjectedBug, scenario: Scenario): Scenario {
   const [first] = scenario.cases;
-  if (first === undefined) throw new RangeError(`${scenario.name} has no case`);
+  if (first === undefined) throw new RangeError(`scenario ${scenario.name} has no cases`);
   const isExpected = first.expect.some(({ property }) => property.name === caughtBy.name);
   const expect =
     isExpected || caughtBy.kind === "invariant" ? first.expect : [...first.expect, holds(caughtBy)];

@@ -2,10 +2,10 @@ import type { BugReport } from "./bug-report.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 
 /**
- * A report under the names that version 0.1.0 gave its fields: what `quorate bugs --json` prints, and
- * what programs read.
+ * Converts a bug report to the field names of version 0.1.0, which `quorate bugs --json` prints and
+ * other programs depend on.
  */
-export const releasedReport = (
+export const toPublicBugReport = (
   name: string,
   system: string,
   { part, statement }: InjectedBug,

@@ -1,32 +1,35 @@
-/** How long it takes to find a bug: seed after seed, from several places, until a check breaks. */
+/**
+ * Measures how long it takes to find a bug by running consecutive seeds, from several starting
+ * seeds, until a check fails.
+ */
 
 import { quantile } from "../../../properties/metrics/quantile.ts";
 import type { Scenario } from "../scenario.ts";
 import { type BugRun, runReproduction } from "./run-reproduction.ts";
 
-export interface Search {
-  /** How many seeds it took; undefined: more than allowed. */
+export interface SeedSearchResult {
+  /** Number of seeds tried. Undefined if the limit was reached without finding the bug. */
   readonly seeds: number | undefined;
-  /** In all of its runs. */
+  /** Total events over all runs of the search. */
   readonly events: number;
-  /** The seed that found it, with what broke there. */
+  /** The seed that found the bug, and the result of its run. */
   readonly found: (BugRun & { readonly seed: number }) | undefined;
 }
 
-/** Runs one seed. It may have learned from those before. */
+/** Runs one seed. A runner may use what it learned from earlier seeds. */
 export type SeedRunner = (seed: number) => BugRun;
 
-/** Runs the same scenario with each seed; one tells nothing about the next. */
-export const seedBySeed = (scenario: Scenario, caughtBy: string): SeedRunner => {
+/** Creates a runner that runs each seed independently on the same scenario. */
+export const createIndependentRunner = (scenario: Scenario, caughtBy: string): SeedRunner => {
   return (seed) => runReproduction(scenario, caughtBy, seed);
 };
 
-/** One search: from `first` on, `most` seeds at most. */
-function search(
+/** Tries up to `most` consecutive seeds, starting at `first`. */
+function searchSeeds(
   run: SeedRunner,
   { first, most }: { readonly first: number; readonly most: number },
   isFound: (run: BugRun) => boolean,
-): Search {
+): SeedSearchResult {
   let events = 0;
   for (let tried = 1; tried <= most; tried += 1) {
     const seed = first + tried - 1;
@@ -37,51 +40,53 @@ function search(
   return { seeds: undefined, events, found: undefined };
 }
 
-/** What several searches say together. */
-export interface Searches {
-  /** The median; undefined: most of them found nothing. */
+/** The combined result of several searches. */
+export interface SearchSummary {
+  /** Median number of seeds. Undefined if most searches found nothing. */
   readonly seeds: number | undefined;
-  /** The median, of those that found something. */
+  /** Median number of events among the searches that found the bug. */
   readonly events: number | undefined;
-  /** The first that was found. */
-  readonly found: Search["found"];
-  /** All checks that broke, in any of them. */
+  /** The first run that found the bug. */
+  readonly found: SeedSearchResult["found"];
+  /** Every check that failed in any of the searches. */
   readonly broken: readonly string[];
 }
 
-/** So far from one another that no two searches meet. */
-const apart = 100_000;
+/** Distance between starting seeds, large enough that no two searches overlap. */
+const seedSpacing = 100_000;
 
 /**
- * `count` searches, from seeds far apart. When the first finds nothing the others are left out: what is
- * not found in `most` seeds once is no easy catch. `begin` makes a runner for each,
- * which has learned nothing yet. `isFound`: by default, the check that must catch the bug broke.
+ * Runs `count` searches from widely spaced seeds. If the first finds nothing in `most` seeds, the
+ * bug is hard to find and the remaining searches are skipped.
+ *
+ * @param createRunner creates a new runner for each search
+ * @param isFound defaults to whether the check that must catch the bug failed
  */
-export function searches(
-  begin: () => SeedRunner,
+export function runSearches(
+  createRunner: () => SeedRunner,
   { count, most }: { readonly count: number; readonly most: number },
   isFound: (run: BugRun) => boolean = ({ caught }) => caught,
-): Searches {
-  const done: Search[] = [];
+): SearchSummary {
+  const results: SeedSearchResult[] = [];
   for (let index = 0; index < count; index += 1) {
-    const one = search(begin(), { first: 1 + index * apart, most }, isFound);
-    done.push(one);
+    const one = searchSeeds(createRunner(), { first: 1 + index * seedSpacing, most }, isFound);
+    results.push(one);
     if (index === 0 && one.found === undefined) break;
   }
-  const found = done.flatMap((one) => (one.found === undefined ? [] : [one.found]));
-  const cost = done.filter((one) => one.found !== undefined).map(({ events }) => events);
+  const found = results.flatMap((one) => (one.found === undefined ? [] : [one.found]));
+  const cost = results.filter((one) => one.found !== undefined).map(({ events }) => events);
   return {
-    seeds: known(median(done.map(({ seeds }) => seeds ?? Number.POSITIVE_INFINITY))),
+    seeds: finiteOrUndefined(median(results.map(({ seeds }) => seeds ?? Number.POSITIVE_INFINITY))),
     events: cost.length === 0 ? undefined : median(cost),
     found: found[0],
     broken: [...new Set(found.flatMap(({ broken }) => broken))],
   };
 }
 
-const known = (count: number): number | undefined =>
+const finiteOrUndefined = (count: number): number | undefined =>
   count < Number.POSITIVE_INFINITY ? count : undefined;
 
-/** The lower one of the two in the middle, where there are two. */
+/** Returns the lower of the two middle values if the count is even. */
 function median(values: readonly number[]): number {
   const sorted = values.toSorted((one, other) => one - other);
   return quantile(sorted, 0.5);

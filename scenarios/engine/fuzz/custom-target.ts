@@ -1,13 +1,13 @@
 /** Fuzzing for a user's own protocol, scenario or generator. */
 
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { recoversAfterHealing } from "../../../properties/histories/recovers-after-healing.ts";
-import { checksOf, systemTiming } from "../../../properties/system-checks.ts";
+import { getSystemChecks, getSystemTiming } from "../../../properties/system-checks.ts";
 import { type OpenArrivals, poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
-import { mixOf } from "../../../sim/client/workload/mix.ts";
+import { createMix } from "../../../sim/client/workload/mix.ts";
 import { isRecorded, openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -53,7 +53,7 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
   return (random) => {
     const chosen = pick(random, cases);
     const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
-    const duration = (systemTiming(system).failover * wholeFrom(random, 2, 8)) as Duration;
+    const duration = (getSystemTiming(system).failover * drawInteger(random, 2, 8)) as Duration;
     const workloads = tenants.length + (workload === undefined ? 0 : 1);
     const arrivals = drawArrivals(pick(random, [100, 200, 400]) / workloads, duration, random);
     const mayRestart = swarm?.kinds?.includes("restart") !== false && oneIn(random, 3);
@@ -108,7 +108,7 @@ function withDefaultChecks({
   system,
   expect,
 }: Pick<Case, "system" | "expect">): readonly Expectation[] {
-  if (checksOf(system).guarantees !== undefined) return expect;
+  if (getSystemChecks(system).guarantees !== undefined) return expect;
   const own = expect.length > 0 ? expect : [holds(linearizable), holds(acknowledgedWritesSurvive)];
   return [
     ...own.filter(({ property }) => property !== recoversAfterHealing),
@@ -142,7 +142,7 @@ function restartDuringBursts(
   const { machines } = system.deploy({ zones, clients: 1 });
   return rates.flatMap(({ from, perSecond }, index) => {
     if (perSecond === 0 || oneIn(random, 3)) return [];
-    const during = wholeFrom(random, from + 1, rates[index + 1]!.from) as Duration;
+    const during = drawInteger(random, from + 1, rates[index + 1]!.from) as Duration;
     return [restart({ machine: pick(random, machines).name, from: during })];
   });
 }
@@ -159,10 +159,10 @@ function concentrate(workload: Workload, arrivals: OpenArrivals, random: RandomS
   return {
     ...workload,
     arrivals,
-    mix: mixOf(Object.fromEntries(weights)),
+    mix: createMix(Object.fromEntries(weights)),
     // A lost write to a busy key is soon overwritten, so some runs spread out.
     keys: needsOwnKeys
       ? workload.keys
-      : uniformKeys({ keys: oneIn(random, 4) ? 24 : wholeFrom(random, 2, 4) }),
+      : uniformKeys({ keys: oneIn(random, 4) ? 24 : drawInteger(random, 2, 4) }),
   };
 }

@@ -1,4 +1,4 @@
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
@@ -11,8 +11,9 @@ import { type Duration, ms, toMs } from "../../../sim/kernel/time.ts";
 import type { Topology } from "../scenario.ts";
 
 /**
- * Extra faults for leaderless stores whose machines are named `storage-<zone>-<n>`. Lasting message loss keeps replicas
- * apart, and quick restarts beside slow disks make responses outlive their coordinator.
+ * Draws extra faults for leaderless stores whose machines are named `storage-<zone>-<n>`. Sustained
+ * message loss keeps replicas out of sync, and quick restarts combined with slow disks make
+ * responses arrive after their coordinator has restarted.
  */
 export function drawAimedFaults(
   random: RandomStream,
@@ -34,15 +35,15 @@ export function drawAimedFaults(
     }
     const machine = pick(random, machines);
     let from = random.below(toMs(duration) / 2);
-    for (let left = wholeFrom(random, 2, 8); left > 0; left -= 1) {
-      from += wholeFrom(random, 5, 50);
+    for (let remaining = drawInteger(random, 2, 8); remaining > 0; remaining -= 1) {
+      from += drawInteger(random, 5, 50);
       faults.push(crash({ machine, from: ms(from), until: ms(from + 1) }));
     }
   }
   if (oneIn(random, 3)) {
     // Long enough for a failure detector to notice.
     const machine = pick(random, machines);
-    const during = { from: ms(wholeFrom(random, 200, 400)), until: duration };
+    const during = { from: ms(drawInteger(random, 200, 400)), until: duration };
     const others = machines.filter((other) => other !== machine);
     faults.push(
       oneIn(random, 2)

@@ -1,4 +1,4 @@
-import { oneIn, pick, shuffled, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick, shuffled } from "../../../properties/generators/draw.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
@@ -32,10 +32,10 @@ export function drawElectionChurn(
     ),
   ].filter(() => oneIn(random, 2));
   if (zones.length < 3 || oneIn(random, 4)) return faults;
-  for (let from = wholeFrom(random, 100, 400); from < lengthMs; ) {
-    const until = Math.min(lengthMs, from + wholeFrom(random, timeoutMs, 2 * timeoutMs));
+  for (let from = drawInteger(random, 100, 400); from < lengthMs; ) {
+    const until = Math.min(lengthMs, from + drawInteger(random, timeoutMs, 2 * timeoutMs));
     const order = shuffled(random, zones);
-    const minority = wholeFrom(random, 1, Math.floor((zones.length - 1) / 2));
+    const minority = drawInteger(random, 1, Math.floor((zones.length - 1) / 2));
     faults.push(
       cut({
         groups: [order.slice(0, minority), order.slice(minority)],

@@ -3,7 +3,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";
 import { type Load, openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
-import type { Spell } from "../../../sim/faults/spell.ts";
+import type { FaultInterval } from "../../../sim/faults/fault-interval.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type RunOptions, runScenario } from "../run.ts";
@@ -55,7 +55,7 @@ export const createWorkload = (
 ): Workload =>
   openLoop({ arrivals: poisson({ perSecond }), mix, keys: uniformKeys({ keys: 4 }), ...load });
 
-export const between = (from: number, until: number): Spell => ({
+export const between = (from: number, until: number): FaultInterval => ({
   from: ms(from),
   until: ms(until),
 });

@@ -1,8 +1,8 @@
 /** Turns a generator of short runs into a scenario that `sweep`, `run` and `shrink` accept. */
 
-import { oneIn, wholeFrom } from "../../../properties/generators/draw.ts";
-import { systemTiming } from "../../../properties/system-checks.ts";
-import { type RandomStream, streamsOf } from "../../../sim/kernel/random/random.ts";
+import { drawInteger, oneIn } from "../../../properties/generators/draw.ts";
+import { getSystemTiming } from "../../../properties/system-checks.ts";
+import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { modifyCase } from "../overrides/modified-case.ts";
 import { prepare } from "../runner/prepare.ts";
@@ -19,7 +19,9 @@ export interface FuzzRun
   readonly swarm?: Partial<NonNullable<Scenario["swarm"]>>;
 }
 
-/** Draws a run from the stream alone, so it cannot depend on which bug is injected. */
+/**
+ * Generates a run from the random stream alone, so the run cannot depend on which bug is injected.
+ */
 export type FuzzGenerator = (random: RandomStream) => FuzzRun;
 
 /** How many runs a seed may draw to find one that accepts the user's settings. */
@@ -27,7 +29,7 @@ const maxDraws = 50;
 
 export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario {
   const generate: NonNullable<Scenario["generate"]> = (seed, { bug: _, ...changes }) => {
-    const random = streamsOf(seed)("fuzz");
+    const random = createStreams(seed)("fuzz");
     for (let draws = 1; ; draws += 1) {
       const drawn = toScenario(target, generator(random), random);
       try {
@@ -35,7 +37,7 @@ export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario
         const { system } = prepare(drawn, { seed, changes })[0]!.assembled;
         return {
           ...drawn,
-          settle: Math.max(drawn.settle!, systemTiming(system).recovery) as Duration,
+          settle: Math.max(drawn.settle!, getSystemTiming(system).recovery) as Duration,
         };
       } catch (error) {
         if (!(error instanceof RangeError) || draws === maxDraws) throw error;
@@ -50,7 +52,7 @@ function toScenario(
   { system, expect = [], swarm, ...run }: FuzzRun,
   random: RandomStream,
 ): Scenario {
-  const { recovery } = systemTiming(system);
+  const { recovery } = getSystemTiming(system);
   return {
     name: `${fuzzPrefix}${target}`,
     question: `Does ${system.name} keep its guarantees under a random configuration, workload and faults?`,
@@ -61,7 +63,7 @@ function toScenario(
     settle: recovery,
     finalReads: recovery,
     swarm: { intensity: 1, dense: true, ...swarm },
-    ...(oneIn(random, 5) && { priorities: wholeFrom(random, 2, 4) }),
+    ...(oneIn(random, 5) && { priorities: drawInteger(random, 2, 4) }),
     ...run,
     cases: [modifyCase({ system, expect }, "faults")],
   };

@@ -22,17 +22,17 @@ test("a failure comes with a scenario that reproduces it", (t) => {
   t.is(simulate(error.least, { seed: error.seed, changes: error.changes }).verdict, "broken");
 });
 
-test("a search that is cut short does not pass", (t) => {
+test("a search that stops early does not pass", (t) => {
   t.throws(() => fuzz(singleCopy(), { seeds: 1, maxEvents: 50 }), { message: /is unknown/ });
 });
 
-test("wrong names and options are rejected", (t) => {
+test("unknown system names and options are rejected", (t) => {
   t.throws(() => fuzz("casandra"), { message: /did you mean cassandra\?/ });
   t.throws(() => fuzz("dynamo", { time: "1min" } as object), { message: /unknown option "time"/ });
   t.throws(() => fuzz("dynamo", { seeds: 0 }), { message: /at least one seed/ });
 });
 
-test("a seed decides the generated run, and the injected bug does not", (t) => {
+test("the generated run depends on the seed and not on the injected bug", (t) => {
   for (const [name, generator] of fuzzGenerators) {
     const draw = (seed: number, changes = {}) =>
       JSON.stringify(fuzzScenario(name, generator).generate!(seed, changes));

@@ -14,7 +14,7 @@ import { type FuzzGenerator, fuzzScenario } from "./fuzz-scenario.ts";
 export interface FuzzOptions extends SeedOptions {
   /** The number of runs, starting at seed 1, or a list of seeds. Default 100. */
   readonly seeds?: number | readonly number[];
-  /** An injected bug to switch on: short for `changes: { bug }`. */
+  /** A bug to inject. Shorthand for `changes: { bug }`. */
   readonly bug?: string;
 }
 

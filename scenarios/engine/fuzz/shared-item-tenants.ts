@@ -1,6 +1,6 @@
 /** Workloads for databases with interactive transactions: several applications that share the same few items. */
 
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { MixKind } from "../../../sim/client/workload/mix.ts";
@@ -22,7 +22,10 @@ interface TenantOptions {
   readonly perSecond: number;
   /** Called once for each tenant. */
   drawLevels(): Pick<Load, "reads" | "writeConsistency">;
-  /** Called once for each tenant that runs interactive transactions. Undefined: no tenant does. */
+  /**
+   * Called once for each tenant that runs interactive transactions. If undefined, no tenant runs
+   * them.
+   */
   readonly drawIsolation:
     | (() => Pick<TransactionChoice, "isolation" | "locks" | "goesOnAfter">)
     | undefined;
@@ -51,18 +54,18 @@ export function drawSharedItemTenants(
   const kinds = optionalKinds.filter(() => oneIn(random, 2));
   // Transfers are the only transactions whose actions have conditions.
   const transfers = oneIn(random, 5) && {
-    accounts: wholeFrom(random, 2, 4),
+    accounts: drawInteger(random, 2, 4),
     opening: 3,
     amount: 1,
   };
   // Some faults must hit an idle database, where no new write restarts replication.
-  const end = oneIn(random, 5) && { until: ms(wholeFrom(random, 400, 1_000)) };
+  const end = oneIn(random, 5) && { until: ms(drawInteger(random, 400, 1_000)) };
   const count = drawIsolation === undefined ? 2 : 4;
   return Array.from({ length: count }, (_, index): Tenant => {
     const isInteractive = index >= 2;
     const weights = [pick(random, ["put", "update"]), "get", ...kinds].map((kind) => [
       kind,
-      wholeFrom(random, 1, 3),
+      drawInteger(random, 1, 3),
     ]);
     const writes = isInteractive ? (["update", "upsert"] as const) : (["put", "update"] as const);
     const workload = openLoop({
@@ -75,9 +78,9 @@ export function drawSharedItemTenants(
       valueBytes: 20,
       attributes: [{ name: indexedAttribute, values: uniformKeys({ keys: 2 }), absent: 0.2 }],
       queries: drawQueries(random),
-      scans: { limit: wholeFrom(random, Math.ceil(keys / 2), 2 * keys) },
+      scans: { limit: drawInteger(random, Math.ceil(keys / 2), 2 * keys) },
       transactions: {
-        items: wholeFrom(random, 2, 3),
+        items: drawInteger(random, 2, 3),
         writes: (index > 0 && transfers) || pick(random, writes),
         think: [ms(0), ms(pick(random, [2, 10, 30]))],
         ...(isInteractive && drawIsolation!()),
@@ -87,18 +90,18 @@ export function drawSharedItemTenants(
       ...drawLevels(),
     });
     // Clients in several zones end up on both sides of a network partition.
-    const homes = [zones[index % zones.length]!, pick(random, zones)];
+    const clientZones = [zones[index % zones.length]!, pick(random, zones)];
     return {
       name: `app${index + 1}`,
       workload,
       ...end,
-      zones: Object.fromEntries(homes.map((zone) => [zone, 1])),
+      zones: Object.fromEntries(clientZones.map((zone) => [zone, 1])),
     };
   });
 }
 
 function drawQueries(random: RandomStream): Queries {
-  const paging = { limit: wholeFrom(random, 1, 4), backwards: oneIn(random, 2) };
+  const paging = { limit: drawInteger(random, 1, 4), backwards: oneIn(random, 2) };
   if (oneIn(random, 2)) {
     const index = { name: indexedAttribute, by: indexedAttribute, reads: { strong: 0.5 } };
     return { wants: { kind: "all" }, index, ...paging };

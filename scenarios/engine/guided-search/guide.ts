@@ -1,39 +1,41 @@
 /**
- * Guided search: faults like those of runs that came to something new, rather than fresh ones each
- * time. A run's faults follow from its seed and what has been learned before it, so that a search
- * takes the same course each time. (The idea is that of fuzzers such as AFL, with moves of roles in the
- * place of branches of a program.) Sixteen runs are chosen at a time, from all that came before them:
- * otherwise the search would depend on which worker finished first.
+ * Coverage-guided fault search. Instead of drawing new faults for every run, it mutates the faults
+ * of runs that reached new coverage. This is the approach of fuzzers such as AFL, with role
+ * transitions in place of program branches.
+ *
+ * A run's faults depend only on its seed and on the earlier results, so a search is reproducible.
+ * Runs are chosen in batches of 16, using the results of all earlier batches, so that the search
+ * does not depend on which worker finishes first.
  */
 
 import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import { mutateSchedule } from "../../../properties/generators/mutate-schedule.ts";
-import { systemTiming } from "../../../properties/system-checks.ts";
+import { getSystemTiming } from "../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
-import { randomFaultsOf } from "../runner/random-faults.ts";
+import { drawRandomFaults } from "../runner/random-faults.ts";
 import type { Scenario } from "../scenario.ts";
 
-export interface Guide {
-  /** The faults of the run with this seed, on top of the scenario's own. */
+export interface CoverageGuide {
+  /** Returns the faults to add to the scenario's own for this seed. */
   faultsFor(seed: number): readonly FaultSpec[];
-  /** `fresh`: how much a run under these faults was the first to reach. */
+  /** Records a result. `fresh` is the number of new coverage points that these faults reached. */
   learn(faults: readonly FaultSpec[], fresh: number): void;
 }
 
-interface Entry {
+interface CorpusEntry {
   readonly faults: readonly FaultSpec[];
   readonly fresh: number;
-  /** How often others were made of it. */
+  /** How many times this entry has been mutated. */
   uses: number;
 }
 
-/** One run in so many draws random faults of its own, whatever has been learned. */
-const freshOneIn = 4;
+/** One in this many runs draws new random faults instead of mutating a corpus entry. */
+const newScheduleOneIn = 4;
 
-export function guideOf(asked: Scenario): Guide {
-  const scenario = withRandomFaults(asked);
+export function createCoverageGuide(original: Scenario): CoverageGuide {
+  const scenario = withRandomFaults(original);
   const { zones } = scenario.topology;
   const {
     system,
@@ -42,24 +44,31 @@ export function guideOf(asked: Scenario): Guide {
   } = scenario.cases[0]!;
   const clients = zones.reduce((sum, zone) => sum + (zone.clients ?? 0), 0);
   const { machines } = system.deploy({ zones, clients });
-  const context = { timing: systemTiming(system), planned };
-  const ground = {
+  const context = { timing: getSystemTiming(system), planned };
+  const mutationContext = {
     ...context,
     ...scenario.swarm,
     machines,
     zones: zones.map(({ name }) => name),
     duration,
   };
-  const corpus: Entry[] = [];
+  const corpus: CorpusEntry[] = [];
   return {
     faultsFor(seed) {
-      const random = streamsOf(seed)("guide");
-      if (corpus.length === 0 || oneIn(random, freshOneIn)) {
-        return randomFaultsOf(scenario, { machines }, duration, seed, context);
+      const random = createStreams(seed)("guide");
+      if (corpus.length === 0 || oneIn(random, newScheduleOneIn)) {
+        return drawRandomFaults(scenario, { machines }, duration, seed, context);
       }
-      const parent = corpus.reduce((best, entry) => (worth(entry) > worth(best) ? entry : best));
+      const parent = corpus.reduce((best, entry) =>
+        scoreEntry(entry) > scoreEntry(best) ? entry : best,
+      );
       parent.uses += 1;
-      const mutated = mutateSchedule(parent.faults, pick(random, corpus).faults, ground, random);
+      const mutated = mutateSchedule(
+        parent.faults,
+        pick(random, corpus).faults,
+        mutationContext,
+        random,
+      );
       return mutated.length > 0 ? mutated : parent.faults;
     },
     learn(faults, fresh) {
@@ -68,17 +77,20 @@ export function guideOf(asked: Scenario): Guide {
   };
 }
 
-/** A scenario that draws no faults of its own loses its numeric expectations: see `modifyCase`. */
+/**
+ * Enables random faults if the scenario has none, which drops its numeric expectations (see
+ * `modifyCase`).
+ */
 const withRandomFaults = (scenario: Scenario): Scenario =>
   scenario.swarm === undefined && scenario.priorities === undefined
     ? underRandomFaults(scenario, 1)
     : scenario;
 
-/** Whoever brought much, and has not been tried much, comes first. */
-const worth = ({ fresh, uses }: Entry): number => Math.sqrt(fresh) / (1 + uses);
+/** Favors entries that found a lot of new coverage and have rarely been mutated. */
+const scoreEntry = ({ fresh, uses }: CorpusEntry): number => Math.sqrt(fresh) / (1 + uses);
 
-/** The scenario under these faults, on top of its own, and no others. */
-export function underFaults(scenario: Scenario, faults: readonly FaultSpec[]): Scenario {
+/** Returns the scenario with these faults added to its own, and with random faults turned off. */
+export function withExtraFaults(scenario: Scenario, faults: readonly FaultSpec[]): Scenario {
   const { swarm: _, priorities: __, ...rest } = withRandomFaults(scenario);
   return {
     ...rest,

@@ -3,7 +3,7 @@ import leaderCrash from "../../catalog/failover/leader-crash.ts";
 import healthyFleet from "../../catalog/operations/updating-a-fleet.ts";
 import singleCopyBugs from "../../systems/single-copy/bugs.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
-import { smallGroupOf } from "./small-group.ts";
+import { buildSmallGroup } from "./small-group.ts";
 
 const small: ExploreOptions = {
   operations: 2,
@@ -13,16 +13,16 @@ const small: ExploreOptions = {
 };
 
 const ofThree = (options: Partial<ExploreOptions>, machines = 3): Exploration =>
-  explore(smallGroupOf(leaderCrash, machines, {}), { ...small, ...options });
+  explore(buildSmallGroup(leaderCrash, machines, {}), { ...small, ...options });
 
 type Bounds = Partial<ExploreOptions["bounds"]>;
 
 const calm = { crashes: 0, losses: 0, firings: 0 };
 
 const withBug = (bug: string, bounds: Bounds = {}): Exploration =>
-  explore(smallGroupOf(leaderCrash, 3, { bug }), { ...small, bounds: { ...calm, ...bounds } });
+  explore(buildSmallGroup(leaderCrash, 3, { bug }), { ...small, bounds: { ...calm, ...bounds } });
 
-test("a small group is searched to the end of its bound, with the same count each time", (t) => {
+test("a small group is explored exhaustively, with the same state count each time", (t) => {
   const found = ofThree({});
   t.is(found.broken, undefined);
   t.is(found.stoppedBy, undefined);
@@ -30,20 +30,20 @@ test("a small group is searched to the end of its bound, with the same count eac
   t.deepEqual(ofThree({}), found);
 });
 
-test("an exploration says what it came to", (t) => {
+test("an exploration reports the coverage marks that it reached", (t) => {
   t.true(ofThree({ bounds: calm }).marks.includes("write-acknowledged"));
   t.false(ofThree({ bounds: calm }).marks.includes("election-won"));
   t.false(ofThree({ bounds: calm, operations: 0 }).marks.includes("write-acknowledged"));
 });
 
-test("messages that may overtake one another make more states", (t) => {
+test("allowing message reordering increases the number of states", (t) => {
   const inOrder = ofThree({ operations: 3, bounds: calm });
   const inAny = ofThree({ operations: 3, bounds: calm, order: "any" });
   t.is(inAny.broken, undefined);
   t.true(inAny.states > inOrder.states);
 });
 
-test("more machines, and lost messages, make more states", (t) => {
+test("more machines and message loss increase the number of states", (t) => {
   const two = ofThree({ bounds: calm }, 2);
   const three = ofThree({ bounds: calm });
   const losing = ofThree({ bounds: { ...calm, losses: 1 } });
@@ -51,8 +51,9 @@ test("more machines, and lost messages, make more states", (t) => {
   t.true(two.states < three.states && three.states < losing.states);
 });
 
-// Four steps: the put, its arrival at a follower, that follower's disk, its acknowledgement.
-test("a leader that counts its own copy too early is found in four steps", (t) => {
+// The four steps are the put, its arrival at a follower, that follower's disk write, and its
+// acknowledgment.
+test("a leader that counts its own write too early is found in four steps", (t) => {
   const { broken } = withBug("ack-before-persist");
   t.is(broken?.property, "acknowledged-is-durable");
   t.deepEqual(
@@ -84,17 +85,17 @@ for (const [bug, property, steps, bounds] of shortest) {
   });
 }
 
-test("a scenario of many groups cannot be explored", (t) => {
-  t.throws(() => smallGroupOf(healthyFleet, 3, {}), {
+test("a scenario with several replication groups cannot be explored", (t) => {
+  t.throws(() => buildSmallGroup(healthyFleet, 3, {}), {
     instanceOf: RangeError,
     message: /not of a single replication group/,
   });
 });
 
-test("a system without invariants of its own is judged by its clients' answers", (t) => {
+test("a system without its own invariants is checked through client responses", (t) => {
   const [late, early] = singleCopyBugs;
   const search = (changes: Readonly<Record<string, string>>) =>
-    explore(smallGroupOf(late.smallGroup!(), 3, changes), small);
+    explore(buildSmallGroup(late.smallGroup!(), 3, changes), small);
   const sound = search({});
   t.is(sound.broken, undefined);
   t.true(sound.states > 20);

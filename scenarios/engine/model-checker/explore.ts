@@ -1,6 +1,7 @@
 /**
- * Every run that a small replication group can have, within a bound: its own roles, with two clients
- * in the place of a scenario's load and every order of events in that of a seed.
+ * Explores every run of a small replication group within a bound. It uses the real roles, with two
+ * clients instead of the scenario's workload, and tries every event ordering instead of the one
+ * that a seed picks.
  */
 
 import { RoleSpace } from "../../../sim/kernel/search/role-space.ts";
@@ -11,11 +12,11 @@ import {
   type SearchResult,
   search,
 } from "../../../sim/kernel/search/search.ts";
-import type { LaidOutGroup } from "./small-group.ts";
-import { stepInWords } from "./step-in-words.ts";
+import type { ExplorableGroup } from "./small-group.ts";
+import { formatSearchStep } from "./step-format.ts";
 
 export interface ExploreOptions {
-  /** Puts and strong gets in turns, of one key. */
+  /** Number of operations, which alternate between puts and strongly consistent gets of one key. */
   readonly operations: number;
   /** For a whole deployment: how many of the operations are puts. */
   readonly writes?: number;
@@ -25,35 +26,38 @@ export interface ExploreOptions {
 }
 
 export interface Exploration extends Omit<SearchResult, "counterExample"> {
-  /** Different states that single replicas have been in. */
+  /** Number of distinct states of individual replicas. */
   readonly localStates: number;
-  /** Marks that were left on the way: what a verdict of "holds" is about. */
+  /** Coverage marks that were reached, which show what a "holds" verdict covers. */
   readonly marks: readonly string[];
-  readonly broken: BrokenPromise | undefined;
+  readonly broken: ModelCheckFailure | undefined;
   /** Why the search checked nothing. Without a failure, the verdict is then unknown. */
   readonly unchecked?: string;
 }
 
-export interface BrokenPromise {
+export interface ModelCheckFailure {
   readonly property: string;
   readonly reason: string;
-  /** The shortest way there is to break one: each step with what it caused below it. */
+  /**
+   * The shortest counterexample. Each step is a line for the event followed by lines for its
+   * effects.
+   */
   readonly steps: readonly (readonly string[])[];
 }
 
-/** Searches until the bound is done, a limit is met, or a promise breaks. */
+/** Searches until the bounded state space is exhausted, a limit is reached, or a check fails. */
 export function explore(
-  { players, environment: environmentOf }: LaidOutGroup,
+  { players, environment: createEnvironment }: ExplorableGroup,
   { bounds, order, operations, writes, limit }: ExploreOptions,
   onProgress?: (progress: SearchProgress) => void,
 ): Exploration {
-  const environment = environmentOf(operations, players.length, { writes });
+  const environment = createEnvironment(operations, players.length, { writes });
   const space = new RoleSpace({ players, environment, bounds, order });
-  const atStart =
+  const initialFailure =
     space.failureAtStart === undefined ? undefined : { wrong: space.failureAtStart, choices: [] };
-  const { counterExample = atStart, ...counts } = search(
+  const { counterExample = initialFailure, ...counts } = search(
     space,
-    atStart ? { ...limit, depth: 0 } : limit,
+    initialFailure ? { ...limit, depth: 0 } : limit,
     onProgress,
   );
   const unchecked =
@@ -63,9 +67,9 @@ export function explore(
   const broken =
     counterExample === undefined
       ? undefined
-      : brokenBy(counterExample.wrong, (show) => {
+      : buildFailure(counterExample.wrong, (show) => {
           space.retrace(counterExample.choices, (choice, step) => {
-            show(stepInWords(choice, step, players));
+            show(formatSearchStep(choice, step, players));
           });
         });
   return {
@@ -77,12 +81,15 @@ export function explore(
   };
 }
 
-/** What broke comes as "lease-exclusion: storage-a and …"; a role's own assertion has no name. */
-function brokenBy(
-  wrong: string,
+/**
+ * Parses a failure message such as "lease-exclusion: storage-a and …". An assertion inside a role
+ * has no name prefix.
+ */
+function buildFailure(
+  message: string,
   retrace: (show: (lines: readonly string[]) => void) => void,
-): BrokenPromise {
-  const [, property = "assertion", reason = wrong] = /^([a-z-]+): (.*)$/s.exec(wrong) ?? [];
+): ModelCheckFailure {
+  const [, property = "assertion", reason = message] = /^([a-z-]+): (.*)$/s.exec(message) ?? [];
   const steps: (readonly string[])[] = [];
   retrace((lines) => steps.push(lines));
   return { property, reason, steps };

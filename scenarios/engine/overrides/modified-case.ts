@@ -4,21 +4,23 @@ import type { Case, Expectation } from "../scenario.ts";
  * Prepares a case for faults, a workload or a length other than its own. Numeric expectations and
  * expected failures describe the original run, so they are dropped and reported. All other checks stay on.
  */
-export function modifyCase(chosen: Case, change: "faults" | "workload"): Case {
-  const dropped = chosen.expect
+export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): Case {
+  const dropped = scenarioCase.expect
     .filter((each) => !survivesModification(each))
     .map(({ property: { name }, expected }) => ({
       name,
       reason: `${expected === "broken" ? "an expected failure" : "a numeric expectation"} applies only to the unmodified scenario`,
     }));
   return {
-    ...chosen,
-    expect: chosen.expect.filter(survivesModification),
+    ...scenarioCase,
+    expect: scenarioCase.expect.filter(survivesModification),
     modified: {
-      ...chosen.modified,
+      ...scenarioCase.modified,
       ...(change === "faults" && { faults: true }),
-      ...(chosen.expect.some(({ expected }) => expected === "broken") && { expectedFailure: true }),
-      dropped: [...(chosen.modified?.dropped ?? []), ...dropped],
+      ...(scenarioCase.expect.some(({ expected }) => expected === "broken") && {
+        expectedFailure: true,
+      }),
+      dropped: [...(scenarioCase.modified?.dropped ?? []), ...dropped],
     },
   };
 }

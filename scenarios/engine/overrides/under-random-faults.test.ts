@@ -8,7 +8,7 @@ const faultsOf = (intensity: number, seed: number): number =>
   prepare(underRandomFaults(leaderCrash, intensity), { seed, changes: {} })[0]!.assembled.faults
     .length;
 
-test("random faults come on top of a scenario's own faults, and are the seed's", (t) => {
+test("random faults are added to a scenario's own faults and depend on the seed", (t) => {
   const own = prepare(leaderCrash, { seed: 1, changes: {} })[0]!.assembled.faults.length;
   const found = [1, 2, 3, 4].map((seed) => faultsOf(3, seed));
   t.true(found.every((count) => count >= own));

@@ -3,14 +3,20 @@
 import type { Case, Scenario } from "../scenario.ts";
 import { modifyCase } from "./modified-case.ts";
 
-/** `intensity`: how much worse than usual (1). Control runs with a bug are left out. */
+/**
+ * `intensity` scales the faults, and 1 is the normal level. Control runs with an injected bug are
+ * removed.
+ */
 export const underRandomFaults = (scenario: Scenario, intensity: number): Scenario => ({
   ...withSoundCases(scenario),
   swarm: { ...scenario.swarm, intensity },
 });
 
-/** `depth`: how many orders of urgency a run sees. Control runs with a bug are left out. */
-export const byPriorities = (scenario: Scenario, depth: number): Scenario => ({
+/**
+ * Enables random scheduling priorities. `depth` is the number of priority orders in a run. Control
+ * runs with an injected bug are removed.
+ */
+export const withRandomPriorities = (scenario: Scenario, depth: number): Scenario => ({
   ...withSoundCases(scenario),
   priorities: depth,
 });
@@ -18,16 +24,17 @@ export const byPriorities = (scenario: Scenario, depth: number): Scenario => ({
 const withSoundCases = (scenario: Scenario): Scenario => ({
   ...scenario,
   cases: scenario.cases
-    .filter((chosen) => !isBrokenOnPurpose(chosen))
-    .map((chosen) => modifyCase(chosen, "faults")),
+    .filter((scenarioCase) => !isBrokenOnPurpose(scenarioCase))
+    .map((scenarioCase) => modifyCase(scenarioCase, "faults")),
 });
 
+/** True if the case has no injected bug and expects no invariant to fail. */
 export const isSound = ({ system, breaksInvariants }: Case): boolean =>
   breaksInvariants === undefined && system.settings.every(({ name }) => name !== "bug");
 
 /** A control run that has an injected bug and expects a check to catch it. */
-export const isBrokenOnPurpose = (chosen: Case): boolean =>
-  !isSound(chosen) &&
-  (chosen.breaksInvariants !== undefined ||
-    chosen.modified?.expectedFailure === true ||
-    chosen.expect.some(({ expected }) => expected === "broken"));
+export const isBrokenOnPurpose = (scenarioCase: Case): boolean =>
+  !isSound(scenarioCase) &&
+  (scenarioCase.breaksInvariants !== undefined ||
+    scenarioCase.modified?.expectedFailure === true ||
+    scenarioCase.expect.some(({ expected }) => expected === "broken"));

@@ -1,12 +1,18 @@
-/** Any scenario under a load that somebody tells in figures: so many requests a second, of such items and keys. */
+/**
+ * Applies user-specified workload parameters, such as request rate, item size and key distribution,
+ * to any scenario.
+ */
 
 import type { Consistency } from "../../../sim/client/operation.ts";
 import { poisson, type RateStep } from "../../../sim/client/workload/arrivals.ts";
 import { type KeyChoice, sharded } from "../../../sim/client/workload/keys.ts";
-import { type Mix, type MixKind, mixOf } from "../../../sim/client/workload/mix.ts";
+import { createMix, type Mix, type MixKind } from "../../../sim/client/workload/mix.ts";
 import type { SortChoice } from "../../../sim/client/workload/sort-keys.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
-import { sizeOf, sizesFor } from "../../../sim/client/workload/value-size.ts";
+import {
+  computeKeyAndValueSizes,
+  computeMaxItemSize,
+} from "../../../sim/client/workload/value-size.ts";
 import {
   type DrawnWorkload,
   isRecorded,
@@ -15,82 +21,89 @@ import {
 import type { Zone } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import {
-  refuseIdleConditions,
-  type ToldAttributes,
-  toldOfAttributes,
-} from "../runner/told-attributes.ts";
+  type AttributeOverrides,
+  applyAttributeOverrides,
+  rejectUnusedConditions,
+} from "../runner/attribute-overrides.ts";
 import type { Case, Scenario } from "../scenario.ts";
-import { faultsUntil } from "./cut-short.ts";
-import { underAnotherLoad } from "./under-another-load.ts";
+import { truncateFaults } from "./shorten-scenario.ts";
+import { prepareForOtherWorkload } from "./workload-replacement.ts";
 
-/** What is told of a load; the rest stays as the scenario has it. */
-export interface ToldLoad extends ToldAttributes {
-  /** One after the other. */
-  readonly rate?: readonly RatePart[];
-  /** What they ask for, in place of gets and puts. */
-  readonly requests?: ToldRequests;
-  /** Share of requests that write. */
+/** Workload parameters to override. Omitted fields keep the scenario's values. */
+export interface WorkloadOverrides extends AttributeOverrides {
+  /** Consecutive segments of the request rate. */
+  readonly rate?: readonly RateSegment[];
+  /** The request mix, replacing the default gets and puts. */
+  readonly requests?: RequestOverrides;
+  /** Fraction of requests that are writes. */
   readonly writes?: number;
-  /** The whole item, names and values. */
+  /** Size of the whole item, including attribute names and values. */
   readonly itemBytes?: number;
   readonly keys?: KeyChoice;
-  /** Items that are there when it begins, those that it asks for most. */
+  /** Number of items that exist at the start. They have the most frequently requested keys. */
   readonly items?: number;
-  /** Each partition key is so many. */
+  /** Number of write shards for each partition key. */
   readonly shards?: number;
   readonly sortKeys?: SortChoice;
-  /** Items that are asked for at once; the rate is that of items. */
+  /** Items per batch request. The rate counts items, not batches. */
   readonly batch?: number;
-  /** Queries and scans want one value of this attribute. */
+  /** Queries and scans filter on one value of this attribute. */
   readonly filter?: string;
-  /** Parts that a scan reads at a time. */
+  /** Number of segments in a parallel scan. */
   readonly segments?: number;
-  /** Consistency of reads. */
+  /** Read consistency level. */
   readonly reads?: Consistency;
   readonly clients?: number;
   readonly length?: Duration;
 }
 
-export interface ToldRequests {
+export interface RequestOverrides {
   readonly mix: Partial<Mix>;
-  /** Absent: there are none. */
+  /** Omitted if the mix has no transactions. */
   readonly transactions?: TransactionChoice;
 }
 
-/** Requests a second, all clients together, for some time: even, or rising or falling evenly. */
-export interface RatePart {
+/** A period with a constant or linearly changing rate, in requests per second over all clients. */
+export interface RateSegment {
   readonly from: number;
   readonly to: number;
-  /** Absent: what the other parts leave of the load. */
+  /** Defaults to the time that the other segments leave. */
   readonly length?: Duration;
 }
 
-/** Throws a RangeError, whose message is a sentence, for a load that cannot be told anew. */
-export function underToldLoad(scenario: Scenario, told: ToldLoad): Scenario {
-  const { cases, workload, compared, ...rest } = underAnotherLoad(scenario);
-  if (told.clients === 0) throw new RangeError("expected at least 1 client, got 0");
-  const length = lengthOf(told);
-  // Those of a table that is told share one load.
+/**
+ * @throws RangeError with a user-facing message if the overrides cannot be applied to the
+ * scenario's workload
+ */
+export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOverrides): Scenario {
+  const { cases, workload, compared, ...rest } = prepareForOtherWorkload(scenario);
+  if (overrides.clients === 0) throw new RangeError("expected at least 1 client, got 0");
+  const length = resolveWorkloadLength(overrides);
+  // The tenants of a user-described table share one workload.
   const { tenants = [] } = scenario;
-  const sharing = scenario.about === undefined ? [] : tenants;
-  const others = sharing.length > 0 ? [] : tenants;
-  if (sharing.length > 0 && told.clients !== undefined) {
-    throw new RangeError("expected no --clients beside --all-regions: there are six in each");
+  const sharedTenants = scenario.about === undefined ? [] : tenants;
+  const others = sharedTenants.length > 0 ? [] : tenants;
+  if (sharedTenants.length > 0 && overrides.clients !== undefined) {
+    throw new RangeError(
+      "--clients cannot be combined with --all-regions, which uses six clients in each Region",
+    );
   }
-  const changed = (load: Workload, duration: Duration, of = told): DrawnWorkload =>
-    changedLoad(scenario.name, load, of, duration);
-  const changedCase = (chosen: Case, of = told): Case => {
-    if ((chosen.tenants ?? others).length > 0) {
+  const changed = (load: Workload, duration: Duration, effective = overrides): DrawnWorkload =>
+    overrideWorkload(scenario.name, load, effective, duration);
+  const overrideCase = (scenarioCase: Case, effective = overrides): Case => {
+    if ((scenarioCase.tenants ?? others).length > 0) {
       throw new RangeError(
-        `${scenario.name} has tenants with loads of their own, which no flag changes: expected a scenario such as my-table`,
+        `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as my-table`,
       );
     }
-    const duration = length ?? chosen.duration ?? scenario.duration;
-    const load = chosen.workload ?? workload;
+    const duration = length ?? scenarioCase.duration ?? scenario.duration;
+    const load = scenarioCase.workload ?? workload;
     return {
-      ...chosen,
-      ...(load === undefined ? {} : { workload: changed(load, duration, of) }),
-      ...(chosen.faults === undefined ? {} : { faults: faultsUntil(chosen.faults, duration) }),
+      ...scenarioCase,
+      ...(load === undefined ? {} : { workload: changed(load, duration, effective) }),
+      ...(scenarioCase.faults === undefined
+        ? {}
+        : { faults: truncateFaults(scenarioCase.faults, duration) }),
       duration,
     };
   };
@@ -99,23 +112,25 @@ export function underToldLoad(scenario: Scenario, told: ToldLoad): Scenario {
   return {
     ...rest,
     ...(workload === undefined ? {} : { workload: changed(workload, duration) }),
-    ...(sharing.length === 0
+    ...(sharedTenants.length === 0
       ? {}
       : {
-          tenants: sharing.map((one) => ({
+          tenants: sharedTenants.map((one) => ({
             ...one,
-            workload: changed(one.workload, duration, shareOf(told, sharing.length)),
+            workload: changed(one.workload, duration, divideRate(overrides, sharedTenants.length)),
           })),
         }),
-    faults: faultsUntil(faults, duration),
-    ...(compared === undefined ? {} : { compared: changedCase(compared, ofAnyDatabase(told)) }),
-    topology: { ...topology, zones: withClients(topology.zones, told.clients) },
+    faults: truncateFaults(faults, duration),
+    ...(compared === undefined
+      ? {}
+      : { compared: overrideCase(compared, keepPortableOverrides(overrides)) }),
+    topology: { ...topology, zones: withClients(topology.zones, overrides.clients) },
     duration,
-    cases: cases.map((chosen) => changedCase(chosen)),
+    cases: cases.map((scenarioCase) => overrideCase(scenarioCase)),
   };
 }
 
-const ofTables: ReadonlySet<string> = new Set<keyof ToldLoad>([
+const tableOnlyOverrides: ReadonlySet<string> = new Set<keyof WorkloadOverrides>([
   "requests",
   "sortKeys",
   "attributes",
@@ -127,79 +142,85 @@ const ofTables: ReadonlySet<string> = new Set<keyof ToldLoad>([
   "segments",
 ]);
 
-/** What can be said of a load of databases without such tables. */
-const ofAnyDatabase = (told: ToldLoad): ToldLoad =>
-  Object.fromEntries(Object.entries(told).filter(([name]) => !ofTables.has(name)));
+/** Keeps only the overrides that apply to databases without DynamoDB's table features. */
+const keepPortableOverrides = (overrides: WorkloadOverrides): WorkloadOverrides =>
+  Object.fromEntries(Object.entries(overrides).filter(([name]) => !tableOnlyOverrides.has(name)));
 
-/** The rate is that of all together. */
-const shareOf = ({ rate, ...told }: ToldLoad, among: number): ToldLoad => ({
-  ...told,
+/** Divides the total request rate evenly among the tenants. */
+const divideRate = (
+  { rate, ...overrides }: WorkloadOverrides,
+  among: number,
+): WorkloadOverrides => ({
+  ...overrides,
   ...(rate && {
     rate: rate.map((part) => ({ ...part, from: part.from / among, to: part.to / among })),
   }),
 });
 
-function lengthOf({ rate = [], length }: ToldLoad): Duration | undefined {
-  const told = rate.reduce((sum, part) => sum + (part.length ?? 0), 0) as Duration;
-  if (told === 0) return length;
-  const isOpen = rate.some((part) => part.length === undefined);
-  if (length === undefined && !isOpen) return told;
-  if (length !== undefined && (isOpen ? told < length : told <= length)) return length;
+function resolveWorkloadLength({ rate = [], length }: WorkloadOverrides): Duration | undefined {
+  const total = rate.reduce((sum, part) => sum + (part.length ?? 0), 0) as Duration;
+  if (total === 0) return length;
+  const hasUnsizedSegment = rate.some((part) => part.length === undefined);
+  if (length === undefined && !hasUnsizedSegment) return total;
+  if (length !== undefined && (hasUnsizedSegment ? total < length : total <= length)) return length;
   throw new RangeError(
     length === undefined
-      ? "a part of the rate has no length: expected one for each, or that of the whole load"
-      : "the parts of the rate are longer than the load: expected a longer one",
+      ? "a rate segment has no duration: give a duration for every segment or for the whole workload"
+      : "the rate segments do not fit in the workload's duration: increase the duration or shorten the segments",
   );
 }
 
-function changedLoad(
+function overrideWorkload(
   name: string,
   load: Workload,
-  told: ToldLoad,
+  overrides: WorkloadOverrides,
   duration: Duration,
 ): DrawnWorkload {
   if (isRecorded(load)) {
     throw new RangeError(
-      `${name} replays requests that are written down, which no flag changes: expected a scenario such as my-table`,
+      `${name} replays recorded requests, which flags cannot change: use a scenario such as my-table`,
     );
   }
-  const { rate, writes, itemBytes, reads, sortKeys: sort, attributes } = told;
-  const keys = keysOf(load.keys, told);
-  const { batch = load.batch, requests } = told;
-  const mix = requests === undefined ? load.mix : mixOf(requests.mix);
-  const asked = writes === undefined ? mix : withWrites(mix, writes);
-  refuseIdleConditions(told, asked, batch);
-  const arrivals = rate === undefined ? load.arrivals : arrivalsOf(rate, duration);
-  const sameItems = rate === undefined ? (load.batch ?? 1) : 1;
+  const { rate, writes, itemBytes, reads, sortKeys: sort, attributes } = overrides;
+  const keys = overrideKeys(load.keys, overrides);
+  const { batch = load.batch, requests } = overrides;
+  const mix = requests === undefined ? load.mix : createMix(requests.mix);
+  const finalMix = writes === undefined ? mix : withWrites(mix, writes);
+  rejectUnusedConditions(overrides, finalMix, batch);
+  const arrivals = rate === undefined ? load.arrivals : buildArrivals(rate, duration);
+  const itemsPerArrival = rate === undefined ? (load.batch ?? 1) : 1;
   const items = {
     ...load,
     ...(keys === undefined ? {} : { keys }),
     ...(sort === undefined ? {} : { sort }),
-    ...toldOfAttributes(load, told),
+    ...applyAttributeOverrides(load, overrides),
   };
-  const isResized = [itemBytes, told.shards, sort, attributes].some((each) => each !== undefined);
+  const isResized = [itemBytes, overrides.shards, sort, attributes].some(
+    (each) => each !== undefined,
+  );
   return {
     ...items,
     ...(reads === undefined ? {} : { reads }),
-    ...(told.items === undefined ? {} : { finds: told.items }),
-    ...pagesOf(items, told),
-    arrivals: withRateTimes(sameItems / (batch ?? 1), arrivals),
+    ...(overrides.items === undefined ? {} : { finds: overrides.items }),
+    ...overrideQueriesAndScans(items, overrides),
+    arrivals: scaleArrivals(itemsPerArrival / (batch ?? 1), arrivals),
     ...(batch === undefined ? {} : { batch }),
-    mix: asked,
+    mix: finalMix,
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
-    ...(isResized ? sizesFor(itemBytes ?? sizeOf(load), items) : {}),
+    ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(load), items) : {}),
   };
 }
 
-/** How queries and scans go through a table. */
-function pagesOf(
+/** Applies the filter and segment overrides to queries and scans. */
+function overrideQueriesAndScans(
   { attributes = [], queries, scans }: DrawnWorkload,
-  { filter, segments }: ToldLoad,
+  { filter, segments }: WorkloadOverrides,
 ): Pick<DrawnWorkload, "queries" | "scans"> {
   if (filter === undefined && segments === undefined) return {};
-  const known = attributes.map(({ name }) => name);
-  if (filter !== undefined && !known.includes(filter)) {
-    const expected = known.length === 0 ? "a table with an index" : `one of ${known.join(", ")}`;
+  const attributeNames = attributes.map(({ name }) => name);
+  if (filter !== undefined && !attributeNames.includes(filter)) {
+    const expected =
+      attributeNames.length === 0 ? "a table with an index" : `one of ${attributeNames.join(", ")}`;
     throw new RangeError(`no item has the attribute "${filter}": expected ${expected}`);
   }
   const filtered = filter === undefined ? {} : { filterBy: filter };
@@ -209,20 +230,23 @@ function pagesOf(
   };
 }
 
-function keysOf(own: KeyChoice, { keys, shards }: ToldLoad): KeyChoice | undefined {
-  return shards === undefined ? keys : sharded({ into: shards, keys: keys ?? own });
+function overrideKeys(
+  scenarioKeys: KeyChoice,
+  { keys, shards }: WorkloadOverrides,
+): KeyChoice | undefined {
+  return shards === undefined ? keys : sharded({ into: shards, keys: keys ?? scenarioKeys });
 }
 
-/** A ramp has so many steps, or one a second where it is shorter. */
-const mostSteps = 100;
+/** Maximum number of steps in a ramp. A shorter ramp has one step per second. */
+const maxRampSteps = 100;
 
-function arrivalsOf(parts: readonly RatePart[], duration: Duration) {
+function buildArrivals(parts: readonly RateSegment[], duration: Duration) {
   const steps: RateStep[] = [];
-  const told = parts.reduce((sum, { length = 0 }) => sum + length, 0);
-  const open = parts.filter(({ length }) => length === undefined).length;
+  const sizedLength = parts.reduce((sum, { length = 0 }) => sum + length, 0);
+  const unsizedCount = parts.filter(({ length }) => length === undefined).length;
   let at = 0;
-  for (const { from, to, length = (duration - told) / open } of parts) {
-    const count = from === to ? 1 : Math.max(2, Math.min(mostSteps, Math.round(length / 1e6)));
+  for (const { from, to, length = (duration - sizedLength) / unsizedCount } of parts) {
+    const count = from === to ? 1 : Math.max(2, Math.min(maxRampSteps, Math.round(length / 1e6)));
     for (let step = 0; step < count; step += 1) {
       steps.push({
         from: Math.round(at + (step * length) / count) as Duration,
@@ -231,46 +255,52 @@ function arrivalsOf(parts: readonly RatePart[], duration: Duration) {
     }
     at += length;
   }
-  const most = Math.max(...steps.map(({ perSecond }) => perSecond));
-  if (most === 0) throw new RangeError("expected a rate above 0 at some time, got none");
-  return poisson({ perSecond: most, ...(steps.length === 1 ? {} : { rates: steps }) });
+  const peakRate = Math.max(...steps.map(({ perSecond }) => perSecond));
+  if (peakRate === 0)
+    throw new RangeError(
+      "the request rate is always 0: expected a rate above 0 for part of the workload",
+    );
+  return poisson({ perSecond: peakRate, ...(steps.length === 1 ? {} : { rates: steps }) });
 }
 
-function withRateTimes(factor: number, arrivals: DrawnWorkload["arrivals"]) {
+function scaleArrivals(factor: number, arrivals: DrawnWorkload["arrivals"]) {
   if (factor === 1 || arrivals.kind === "closed") return arrivals;
   const { perSecond, rates } = arrivals;
   const scaled = rates?.map((step) => ({ ...step, perSecond: step.perSecond * factor }));
   return { ...arrivals, perSecond: perSecond * factor, ...(scaled && { rates: scaled }) };
 }
 
-const reading: ReadonlySet<string> = new Set<MixKind>(["get", "query", "scan", "transactGet"]);
+const readKinds: ReadonlySet<string> = new Set<MixKind>(["get", "query", "scan", "transactGet"]);
 
-/** Kinds of reads, and of writes, stay in proportion to one another. */
+/**
+ * Sets the fraction of writes, keeping the proportions among the kinds of reads and among the kinds
+ * of writes.
+ */
 function withWrites(mix: Mix, writes: number): Mix {
   const entries = Object.entries(mix) as [MixKind, number][];
-  const sumOf = (reads: boolean): number =>
-    entries.reduce((sum, [kind, weight]) => sum + (reading.has(kind) === reads ? weight : 0), 0);
-  const [reads, written] = [sumOf(true), sumOf(false)];
+  const sumWeights = (reads: boolean): number =>
+    entries.reduce((sum, [kind, weight]) => sum + (readKinds.has(kind) === reads ? weight : 0), 0);
+  const [reads, written] = [sumWeights(true), sumWeights(false)];
   const changed = entries.map(([kind, weight]) => {
-    const share = reading.has(kind) ? 1 - writes : writes;
-    const sum = reading.has(kind) ? reads : written;
+    const share = readKinds.has(kind) ? 1 - writes : writes;
+    const sum = readKinds.has(kind) ? reads : written;
     if (sum > 0) return [kind, (share * weight) / sum];
     return [kind, kind === "get" || kind === "put" ? share : 0];
   });
   return Object.fromEntries(changed) as unknown as Mix;
 }
 
-/** Spread over the zones that have clients, or over all where none has. */
+/** Spreads the clients over the zones that have clients, or over all zones if none has any. */
 function withClients(zones: readonly Zone[], clients: number | undefined): readonly Zone[] {
   if (clients === undefined) return zones;
-  const having = zones.filter((zone) => (zone.clients ?? 0) > 0);
-  const among = having.length > 0 ? having : zones;
+  const zonesWithClients = zones.filter((zone) => (zone.clients ?? 0) > 0);
+  const among = zonesWithClients.length > 0 ? zonesWithClients : zones;
   return zones.map((zone) => {
-    const place = among.indexOf(zone);
-    if (place === -1) return zone;
+    const index = among.indexOf(zone);
+    if (index === -1) return zone;
     return {
       ...zone,
-      clients: Math.floor(clients / among.length) + (place < clients % among.length ? 1 : 0),
+      clients: Math.floor(clients / among.length) + (index < clients % among.length ? 1 : 0),
     };
   });
 }

@@ -1,10 +1,10 @@
 import test from "ava";
 import { scenarioFiles } from "../../baselines/scenario-names.test-helper.ts";
 import type { Scenario } from "../scenario.ts";
-import { answerOf } from "./answer.ts";
+import { buildAnswer } from "./answer.ts";
 
 for (const [name, file] of scenarioFiles) {
-  test(`${name} answers its question, with no figure but what is measured`, async (t) => {
+  test(`${name} answers its question using only measured numbers`, async (t) => {
     const { default: scenario }: { default: Scenario } = await import(file.href);
     const known = new Set(scenario.cases.map(({ name = "", system }) => name || system.name));
     let asked = 0;
@@ -18,7 +18,7 @@ for (const [name, file] of scenarioFiles) {
       counted: (_, noun, caseName) => `${measured(caseName)} ${noun}s`,
     });
     t.true(asked > 0, "a measured figure");
-    // What the question or a case says is no figure.
+    // Numbers from the question or a case name are allowed.
     const told = [scenario.question, ...known, "p99 w:1"].join(" ");
     const others = said!.join(" ").replaceAll(/(?<=\d),(?=\d{3})/g, "");
     const own = others.match(/\d[\d.]*/g) ?? [];
@@ -44,8 +44,8 @@ const cases = [
   { name: "dynamodb, without", system: "dynamodb", measures: { lost: count(1), hits: count(100) } },
 ];
 
-test("figures stand in an answer as people say them", (t) => {
-  const said = answerOf(
+test("metrics in an answer are formatted as natural text", (t) => {
+  const said = buildAnswer(
     {
       answer: ({ figure, counted }) => [
         `${figure("lost")}, ${counted("lost", "write")}, ${counted("lost", "write", "without")}`,
@@ -57,11 +57,11 @@ test("figures stand in an answer as people say them", (t) => {
   t.deepEqual(said, ["none, no writes, 1 write", "1,009, 0.5, 100"]);
 });
 
-test("without one of its cases or figures a run has no answer", (t) => {
+test("a run has no answer if a case or metric that the answer uses is missing", (t) => {
   const about = (name: string, caseName?: string) =>
-    answerOf({ answer: ({ figure }) => [figure(name, caseName), ""] }, cases);
+    buildAnswer({ answer: ({ figure }) => [figure(name, caseName), ""] }, cases);
   t.truthy(about("lost", "without"));
   t.is(about("lost", "a case that was left out"), undefined);
   t.is(about("hits"), undefined);
-  t.is(answerOf({}, cases), undefined);
+  t.is(buildAnswer({}, cases), undefined);
 });

@@ -1,12 +1,18 @@
-/** From a scenario's words to a simulation: machines, placements, clients, faults. */
+/**
+ * Turns a scenario into the inputs of a simulation: machines, role placements, clients and faults.
+ */
 
 import type { Property } from "../../../properties/property.ts";
-import { driverOf, systemTiming } from "../../../properties/system-checks.ts";
-import { storedBefore } from "../../../sim/client/request-log/recorded-before.ts";
+import { getSystemDriver, getSystemTiming } from "../../../properties/system-checks.ts";
+import { listPreloadedItems } from "../../../sim/client/request-log/initial-table-state.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
-import { isRecorded, ofTable, type Workload } from "../../../sim/client/workload/workload.ts";
-import { type FaultSpec, faultOf } from "../../../sim/faults/schedule.ts";
-import { refuseUnknownTargets } from "../../../sim/faults/unknown-targets.ts";
+import {
+  isRecorded,
+  type Workload,
+  withDefaultTable,
+} from "../../../sim/client/workload/workload.ts";
+import { createFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
+import { validateFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
@@ -20,18 +26,23 @@ import {
   type Tenant,
   type Topology,
 } from "../scenario.ts";
-import { type ClientGroup, clientGroupsOf, clientPlacements, machinesOf } from "./client-places.ts";
+import {
+  buildClientGroups,
+  type ClientGroup,
+  createClientMachines,
+  placeClients,
+} from "./client-placement.ts";
 import type { Phases } from "./phases.ts";
-import { randomFaultsOf } from "./random-faults.ts";
-import { refuseUnknownConsistency } from "./unknown-consistency.ts";
+import { drawRandomFaults } from "./random-faults.ts";
+import { validateWorkloadSupport } from "./workload-support.ts";
 
-/** Throws a RangeError if a case expects something that nobody can judge: a sentence with the nearest kind. */
-export function refuseUnknownPromises(expect: readonly Expectation[]): void {
+/** @throws RangeError if an expectation has no check, or has a check of an unknown kind */
+export function validateExpectations(expect: readonly Expectation[]): void {
   for (const [index, expectation] of expect.entries()) {
     const property: Partial<Property> | undefined = expectation?.property;
     if (property === undefined) {
       throw new RangeError(
-        `Expectation ${index + 1} has no property; expected one made by holds(…) or breaks(…).`,
+        `Expectation ${index + 1} has no property. Create expectations with holds(…) or breaks(…).`,
       );
     }
     const { kind, name } = property;
@@ -50,13 +61,16 @@ const kinds: Readonly<Record<Property["kind"], true>> = {
   sometimes: true,
 };
 
-/** Everything that decides a run, but for the seed and the mode. */
+/** Everything that determines a run, except the seed and the mode. */
 export interface Assembled {
   readonly system: System;
   readonly clientSettings: ClientSettings;
-  /** Everybody who asks, with their loads. */
+  /** All clients, grouped by workload. */
   readonly clientGroups: readonly ClientGroup[];
-  /** It and the placements hold what tables begin with, until `forgetBeginning`. */
+  /**
+   * The deployment and the placements hold the initial table contents until `releaseInitialState`
+   * is called.
+   */
   deployment: Deployment;
   placements: readonly Placement[];
   readonly network: NetworkSpec;
@@ -68,96 +82,121 @@ export interface Assembled {
   readonly phases: Phases;
 }
 
-/** The final reads take a few ms each; a system that does not answer is given up after this. */
-const finalReadsLast = seconds(5);
+/**
+ * Time limit for the final reads. Each takes a few ms, so only an unresponsive system reaches it.
+ */
+const defaultFinalReadsTimeout = seconds(5);
 
-export interface Changes {
+export interface AssemblyOptions {
   readonly seed: number;
   readonly system: System;
   readonly clientSettings: ClientSettings;
   readonly workload: Workload | undefined;
 }
 
-/** Throws a RangeError, whose message is a sentence, for loads that do not go together. */
-export function assemble(scenario: Scenario, chosen: Case, changes: Changes): Assembled {
+/** @throws RangeError with a user-facing message if the workloads are incompatible */
+export function assemble(
+  scenario: Scenario,
+  scenarioCase: Case,
+  changes: AssemblyOptions,
+): Assembled {
   const { topology } = scenario;
   const { zones } = topology;
-  const own = chosen.workload ?? scenario.workload;
-  // Neither logs nor presets name a table: they ask for the one that the scenario's own load does.
-  const workload = changes.workload === undefined ? own : ofTable(changes.workload, own?.table);
-  const tenants = chosen.tenants ?? scenario.tenants ?? [];
-  refuseReplacement(scenario, changes, tenants);
+  const scenarioWorkload = scenarioCase.workload ?? scenario.workload;
+  // Request logs and presets do not name a table, so they use the table of the scenario's workload.
+  const workload =
+    changes.workload === undefined
+      ? scenarioWorkload
+      : withDefaultTable(changes.workload, scenarioWorkload?.table);
+  const tenants = scenarioCase.tenants ?? scenario.tenants ?? [];
+  rejectReplacementWithTenants(scenario, changes, tenants);
   const duration =
     workload !== undefined && isRecorded(workload) && workload.arrivals.log.calls === undefined
-      ? lengthOf(workload)
-      : (chosen.duration ?? scenario.duration);
+      ? computeRecordedLength(workload)
+      : (scenarioCase.duration ?? scenario.duration);
   const { clientSettings: settings, system } = changes;
-  const timing = systemTiming(system);
+  const timing = getSystemTiming(system);
   const wantsRandomFaults =
     (scenario.swarm ?? scenario.priorities ?? scenario.guidedFaults) !== undefined;
   // The scenario's settle time was chosen for its own faults. Others may need the full recovery time.
-  const minSettle = wantsRandomFaults && chosen.modified?.faults ? timing.recovery : 0;
+  const minSettle = wantsRandomFaults && scenarioCase.modified?.faults ? timing.recovery : 0;
   const auditAt = (duration + Math.max(scenario.settle ?? defaultSettle, minSettle)) as Duration;
-  const end = (auditAt + (scenario.finalReads ?? finalReadsLast)) as Duration;
+  const end = (auditAt + (scenario.finalReads ?? defaultFinalReadsTimeout)) as Duration;
   const phases = { loadEnds: duration, auditAt, end };
-  const { retries } = driverOf(system);
-  const asking = { zones, workload, tenants, settings, retries, loadEnds: duration };
-  const clientGroups = clientGroupsOf(asking);
+  const { retries } = getSystemDriver(system);
+  const clientOptions = { zones, workload, tenants, settings, retries, loadEnds: duration };
+  const clientGroups = buildClientGroups(clientOptions);
   for (const group of clientGroups) {
-    refuseUnknownConsistency(system.name, driverOf(system), group.workload);
+    validateWorkloadSupport(system.name, getSystemDriver(system), group.workload);
   }
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
-  const stored = [workload, ...tenants.map((tenant) => tenant.workload)].flatMap(storedBefore);
-  const bare = system.deploy({ zones, clients, stored });
-  const deployment = { ...bare, machines: [...bare.machines, ...machinesOf(clientGroups)] };
-  const planned = chosen.faults ?? scenario.faults;
+  const stored = [workload, ...tenants.map((tenant) => tenant.workload)].flatMap(
+    listPreloadedItems,
+  );
+  const serverDeployment = system.deploy({ zones, clients, stored });
+  const deployment = {
+    ...serverDeployment,
+    machines: [...serverDeployment.machines, ...createClientMachines(clientGroups)],
+  };
+  const planned = scenarioCase.faults ?? scenario.faults;
   // A scenario that combines planned and random faults itself gets every fault that is drawn.
-  const context = chosen.modified === undefined ? { timing } : { timing, planned };
-  const drawn = randomFaultsOf(scenario, bare, duration, changes.seed, context);
+  const context = scenarioCase.modified === undefined ? { timing } : { timing, planned };
+  const drawn = drawRandomFaults(scenario, serverDeployment, duration, changes.seed, context);
   const schedule = [...planned, ...drawn];
   const zoneNames = zones.map(({ name }) => name);
-  refuseUnknownPromises(chosen.expect);
-  refuseUnknownTargets(schedule, { machines: names(deployment), zones: zoneNames });
+  validateExpectations(scenarioCase.expect);
+  validateFaultTargets(schedule, { machines: listMachineNames(deployment), zones: zoneNames });
   return {
     system,
     clientSettings: settings,
     clientGroups,
     deployment,
     placements: [
-      ...bare.placements,
-      ...clientPlacements(clientGroups, bare, phases, driverOf(system)),
+      ...serverDeployment.placements,
+      ...placeClients(clientGroups, serverDeployment, phases, getSystemDriver(system)),
     ],
-    network: networkOf(topology),
+    network: buildNetworkSpec(topology),
     draws: scenario.draws,
     schedule,
     ...(wantsRandomFaults && { randomFaults: drawn.length + (scenario.guidedFaults ?? 0) }),
-    faults: schedule.map(faultOf),
+    faults: schedule.map(createFault),
     phases,
   };
 }
 
-/** A load from the command line takes the place of the one there is; of several it could be any. */
-function refuseReplacement(
+/**
+ * A workload from the command line replaces the scenario's, which would be ambiguous with several
+ * tenants.
+ */
+function rejectReplacementWithTenants(
   { name }: Scenario,
-  { workload }: Changes,
+  { workload }: AssemblyOptions,
   tenants: readonly Tenant[],
 ): void {
   if (workload === undefined || tenants.length === 0) return;
   throw new RangeError(
-    `${name} has tenants with loads of their own, which another cannot replace: expected a scenario such as request-log-replay`,
+    `${name} has tenants with their own workloads, which cannot be replaced: use a scenario such as request-log-replay`,
   );
 }
 
-const names = ({ machines }: Deployment): readonly string[] => machines.map(({ name }) => name);
+const listMachineNames = ({ machines }: Deployment): readonly string[] =>
+  machines.map(({ name }) => name);
 
-/** A recorded load runs to its last request, at its own scale, and a second more. */
-function lengthOf(workload: Extract<Workload, { arrivals: { kind: "recorded" } }>): Duration {
+/** A recorded workload lasts until its last request, after time scaling, plus one second. */
+function computeRecordedLength(
+  workload: Extract<Workload, { arrivals: { kind: "recorded" } }>,
+): Duration {
   const { log, scale } = workload.arrivals;
   const last = log.times[log.times.length - 1] ?? 0;
   return (Math.ceil(last / scale) + seconds(1)) as Duration;
 }
 
-const networkOf = ({ withinZone, acrossZones, pairs, bandwidth }: Topology): NetworkSpec => ({
+const buildNetworkSpec = ({
+  withinZone,
+  acrossZones,
+  pairs,
+  bandwidth,
+}: Topology): NetworkSpec => ({
   withinZone,
   acrossZones,
   ...(pairs === undefined ? {} : { pairs }),
@@ -165,10 +204,10 @@ const networkOf = ({ withinZone, acrossZones, pairs, bandwidth }: Topology): Net
 });
 
 /**
- * Lets go of who is where and what they have at the beginning: of a long log that is much, and once the
- * simulation is built only those need it who want to run it again.
+ * Releases the placements and their initial data, which are large for a long request log. Once the
+ * simulation is built, they are needed only to run it again.
  */
-export function forgetBeginning(assembled: Assembled): void {
+export function releaseInitialState(assembled: Assembled): void {
   const { machines, entry } = assembled.deployment;
   assembled.deployment = { machines, entry, placements: [] };
   assembled.placements = [];

@@ -1,4 +1,7 @@
-/** What BatchGetItem and BatchWriteItem do, by the API reference: limits, what is left unprocessed, units. */
+/**
+ * Tests BatchGetItem and BatchWriteItem against the API reference: limits, unprocessed items and
+ * consumed capacity.
+ */
 
 import test from "ava";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
@@ -36,7 +39,7 @@ interface Asked {
   readonly client?: Partial<ClientSettings>;
 }
 
-/** The attempts of the last of these batches, which are asked one after the other. */
+/** Sends the batches in sequence and returns the attempts of the last one. */
 function ask(calls: readonly BatchCall[], { table, client = {} }: Asked = {}) {
   const begins = seconds(1);
   const spec = { name: "t", capacity: { mode: "on-demand" }, partitions: 1, ...table } as const;
@@ -76,13 +79,13 @@ const count = (operations: readonly Operation[], what: Partial<Operation>): numb
 const units = (operations: readonly Operation[]): number =>
   operations.reduce((sum, one) => sum + (one.units ?? 0), 0);
 
-test("500 bytes and 3.5 KB written together cost 5 units", (t) => {
+test("a batch that writes 500 bytes and 3.5 KB consumes 5 WCU", (t) => {
   const { last } = ask([batch([put("one", 500), put("two", 3.5 * kb)])]);
   t.is(count(last, { outcome: "ok" }), 2);
   t.is(units(last), 5);
 });
 
-test("more than 25 writes are refused, and 25 are not", (t) => {
+test("a batch of 25 writes is accepted and a larger one is rejected", (t) => {
   const writes = (many: number) => batch(keys(many).map((key) => put(key, 100)));
   t.is(count(ask([writes(25)]).last, { outcome: "ok" }), 25);
   const { last } = ask([writes(26)]);
@@ -90,30 +93,30 @@ test("more than 25 writes are refused, and 25 are not", (t) => {
   t.is(units(last), 0);
 });
 
-test("more than 100 reads are refused, and 100 are not", (t) => {
+test("a batch of 100 reads is accepted and a larger one is rejected", (t) => {
   const reads = (many: number) => batch(keys(many).map(get));
   t.is(count(ask([reads(100)]).last, { outcome: "ok" }), 100);
   t.is(count(ask([reads(101)]).last, { error: "too-many-in-batch" }), 101);
 });
 
-test("an item named twice refuses the batch", (t) => {
+test("a batch with a duplicate key is rejected", (t) => {
   const writes = ask([batch([put("one", 100), put("two", 100), put("one", 200)])]).last;
   t.is(count(writes, { error: "item-twice-in-batch", units: 0 }), 3);
   t.is(count(ask([batch([get("one"), get("one")])]).last, { error: "item-twice-in-batch" }), 2);
 });
 
-test("one item of more than 400 KB refuses the batch", (t) => {
+test("a batch with an item over 400 KB is rejected", (t) => {
   const { last } = ask([batch([put("one", 100), put("two", 400 * kb + 1)])]);
   t.is(count(last, { error: "item-too-large", units: 0 }), 2);
   t.is(count(ask([batch([put("one", 400 * kb)])]).last, { outcome: "ok", units: 400 }), 1);
 });
 
-test("one key that is too long refuses the batch", (t) => {
+test("a batch with a key that is too long is rejected", (t) => {
   const { last } = ask([batch([put("one", 100), put("k".repeat(2_049), 3_000)])]);
   t.is(count(last, { error: "key-too-long" }), 2);
 });
 
-test("of 100 items of 300 KB a batch reads 52, up to 16 MB; the next one reads the others", (t) => {
+test("a batch of 100 items of 300 KB returns 52 (16 MB), and the next batch returns the rest", (t) => {
   const large = keys(100);
   const filled = Array.from({ length: 25 }, (_, from) =>
     batch(large.slice(4 * from, 4 * from + 4).map((key) => put(key, 300 * kb))),
@@ -130,7 +133,7 @@ test("of 100 items of 300 KB a batch reads 52, up to 16 MB; the next one reads t
   t.is(count(load, { kind: "get", attempt: 1, outcome: "ok" }), 48);
 });
 
-test("of one partition a batch reads no more than 1 MB", (t) => {
+test("a batch reads at most 1 MB from one partition", (t) => {
   const five = keys(5);
   const filled = five.map((key) => batch([put(key, 300 * kb)]));
   const { load, last } = ask([...filled, batch(five.map(get))]);
@@ -139,7 +142,7 @@ test("of one partition a batch reads no more than 1 MB", (t) => {
   t.is(count(last, { error: "answer-full" }), 2);
 });
 
-/** A table of 60 write units a second, asked for 100. */
+/** A table with 60 WCU that receives 100 writes per second. */
 const busy = (client: Partial<ClientSettings>) => {
   const writes = batch(keys(25).map((key) => put(key, 4 * kb)));
   const capacity = { mode: "provisioned", read: 1_000, write: 60 } as const;
@@ -149,16 +152,17 @@ const busy = (client: Partial<ClientSettings>) => {
   );
 };
 
-test("what there was no capacity for comes back unprocessed, and the batch succeeds", (t) => {
+test("throttled items are returned as unprocessed, and the batch succeeds", (t) => {
   const { load, last, measures } = busy({});
   const done = count(last, { outcome: "ok" });
   t.true(done > 0 && done < 25, `${done} of 25 written`);
   t.is(count(last, { outcome: "fail", error: "throttled", units: 0 }), 25 - done);
-  // No batch came to nothing: that one would be told why, and have no unprocessed items.
+  // No batch was throttled entirely. Such a batch would fail with an error and have no unprocessed
+  // items.
   t.is(measures.unprocessedItems?.value, count(load, { outcome: "fail" }));
 });
 
-test("an application that asks again gets all of it written", (t) => {
+test("an application that retries unprocessed items writes all of them", (t) => {
   const { load } = busy({ batchAttempts: 10 });
   const written = new Set(load.filter(({ outcome }) => outcome === "ok").map(({ key }) => key));
   t.is(written.size, 25);

@@ -1,54 +1,57 @@
-/** Which settings the clients of a case have, and with what values. */
+/** Resolves the client settings of a case. */
 
-import { driverOf } from "../../../properties/system-checks.ts";
-import { settingsOfClients, withChanges } from "../../../sim/client/sdk.ts";
+import { getSystemDriver } from "../../../properties/system-checks.ts";
+import { applyClientChanges, getClientSettingDefinitions } from "../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import {
+  type DisplayedSetting,
   defaults,
-  type SettingShown,
+  listDisplayedSettings,
   type Settings,
-  shownSettings,
 } from "../../../sim/parts/setting.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** The settings of a system's clients: its own, with the scenario's changes and the command line's. */
-export function clientSettingsOf(
+/**
+ * Starts from the system's client defaults, then applies the scenario's overrides and the command
+ * line's.
+ */
+export function resolveClientSettings(
   system: System,
   { client }: Pick<Scenario, "client">,
   texts: Readonly<Record<string, string>>,
 ): ClientSettings {
   const settings: Record<string, unknown> = {};
-  const { retries } = driverOf(system);
-  const table = settingsOfClients(retries);
+  const { retries } = getSystemDriver(system);
+  const table = getClientSettingDefinitions(retries);
   for (const [name, text] of Object.entries(texts)) {
-    const known = Object.hasOwn(table, name) ? table[name] : undefined;
-    if (known === undefined) throw new RangeError(unknownSetting(name, table));
-    const parsed = known.parse(text);
+    const definition = Object.hasOwn(table, name) ? table[name] : undefined;
+    if (definition === undefined) throw new RangeError(formatUnknownSetting(name, table));
+    const parsed = definition.parse(text);
     if ("expected" in parsed) {
       throw new RangeError(
-        `setting client.${name} cannot be "${text}": expected ${parsed.expected}`,
+        `invalid value "${text}" for setting client.${name}: expected ${parsed.expected}`,
       );
     }
     settings[name] = parsed.value;
   }
-  const usual = { ...defaults(table), ...retries?.settings } as ClientSettings;
-  const own = withChanges(usual, client, retries);
-  return withChanges(own, settings as Partial<ClientSettings>, retries);
+  const systemDefaults = { ...defaults(table), ...retries?.settings } as ClientSettings;
+  const scenarioSettings = applyClientChanges(systemDefaults, client, retries);
+  return applyClientChanges(scenarioSettings, settings as Partial<ClientSettings>, retries);
 }
 
-const unknownSetting = (name: string, table: Settings): string =>
+const formatUnknownSetting = (name: string, table: Settings): string =>
   `unknown setting "client.${name}": expected one of ${Object.keys(table)
-    .map((known) => `client.${known}`)
+    .map((definition) => `client.${definition}`)
     .join(", ")}`;
 
-/** Every setting of a system's clients, as the run has it. */
-export const shownClientSettings = (
+/** Lists every client setting with its value in this run, for display. */
+export const describeClientSettings = (
   system: System,
   settings: ClientSettings,
-): readonly SettingShown[] =>
-  shownSettings(
-    settingsOfClients(driverOf(system).retries),
+): readonly DisplayedSetting[] =>
+  listDisplayedSettings(
+    getClientSettingDefinitions(getSystemDriver(system).retries),
     settings as Readonly<Record<string, unknown>>,
     "client.",
   );

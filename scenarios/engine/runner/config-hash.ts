@@ -1,38 +1,60 @@
-/** One text for everything that decides a run, but for the seed: see `configHash` in results. */
+/**
+ * Hashes everything that determines a run, except the seed. This is the `computeConfigHash` field of a
+ * result.
+ */
 
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import { canonicalText } from "../../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../../sim/kernel/trace/fingerprint.ts";
 import type { Scenario } from "../scenario.ts";
-import type { Prepared } from "./prepare.ts";
+import type { PreparedCase } from "./prepare.ts";
 
-export function configHash(scenario: Scenario, prepared: readonly Prepared[]): string {
-  const print = new Fingerprint();
-  print.addText(scenario.name);
+export function computeConfigHash(scenario: Scenario, prepared: readonly PreparedCase[]): string {
+  const fingerprint = new Fingerprint();
+  fingerprint.addText(scenario.name);
   for (const { name, assembled } of prepared) {
     const { system, clientSettings, deployment, network, schedule, phases, clientGroups } =
       assembled;
-    const own = clientGroups.find(({ tenant }) => tenant === undefined);
-    const load = own === undefined ? undefined : hashed(own.workload);
+    const topologyGroup = clientGroups.find(({ tenant }) => tenant === undefined);
+    const load = topologyGroup === undefined ? undefined : toHashInput(topologyGroup.workload);
     const settings = system.settings.map(({ name: setting, value }) => `${setting}=${value}`);
     const { machines } = deployment;
     addWithKeys(
-      print,
+      fingerprint,
       canonicalText({ name, settings, clientSettings, machines, network, schedule, phases, load }),
-      own === undefined ? [] : keysOf(own.workload),
+      topologyGroup === undefined ? [] : listLogKeys(topologyGroup.workload),
     );
-    for (const { tenant, workload, settings: ofTenant, from, until, clients } of clientGroups) {
+    for (const {
+      tenant,
+      workload,
+      settings: tenantSettings,
+      from,
+      until,
+      clients,
+    } of clientGroups) {
       if (tenant === undefined) continue;
-      const of = { tenant, load: hashed(workload), settings: ofTenant, from, until };
-      const text = canonicalText({ ...of, clients: clients.map(({ address }) => address) });
-      addWithKeys(print, text, keysOf(workload));
+      const tenantConfig = {
+        tenant,
+        load: toHashInput(workload),
+        settings: tenantSettings,
+        from,
+        until,
+      };
+      const text = canonicalText({
+        ...tenantConfig,
+        clients: clients.map(({ address }) => address),
+      });
+      addWithKeys(fingerprint, text, listLogKeys(workload));
     }
   }
-  return print.hex();
+  return fingerprint.hex();
 }
 
-/** A load as its hash sees it: of a recorded one, what tells it from another log. */
-function hashed(workload: Workload): unknown {
+/**
+ * Returns the part of a workload that is hashed. For a recorded workload, this is what
+ * distinguishes it from other logs.
+ */
+function toHashInput(workload: Workload): unknown {
   const { arrivals } = workload;
   if (arrivals.kind === "recorded" && arrivals.log.calls !== undefined) {
     return { times: arrivals.log.times, clients: arrivals.log.clients, calls: arrivals.log.calls };
@@ -42,28 +64,31 @@ function hashed(workload: Workload): unknown {
     : workload;
 }
 
-const keysOf = (workload: Workload): readonly number[] =>
+const listLogKeys = (workload: Workload): readonly number[] =>
   isRecorded(workload) && workload.arrivals.log.calls === undefined
     ? workload.arrivals.log.keys
     : [];
 
-const place = '"load":{"keys":[';
+const keysMarker = '"load":{"keys":[';
 
-/** As if the keys of a log stood in the text, which would be too long for some logs. */
-function addWithKeys(print: Fingerprint, text: string, keys: readonly number[]): void {
-  if (keys.length === 0) return print.addText(text);
-  const at = text.indexOf(place) + place.length;
+/**
+ * Hashes the text as if it contained the log's keys, without building that string, which can be too
+ * long.
+ */
+function addWithKeys(fingerprint: Fingerprint, text: string, keys: readonly number[]): void {
+  if (keys.length === 0) return fingerprint.addText(text);
+  const insertAt = text.indexOf(keysMarker) + keysMarker.length;
   let length = text.length + keys.length - 1;
   for (const key of keys) length += String(key).length;
-  print.add(length);
-  const spell = (part: string): void => {
-    for (let index = 0; index < part.length; index += 1) print.add(part.charCodeAt(index));
+  fingerprint.add(length);
+  const addCharacters = (part: string): void => {
+    for (let index = 0; index < part.length; index += 1) fingerprint.add(part.charCodeAt(index));
   };
-  spell(text.slice(0, at));
+  addCharacters(text.slice(0, insertAt));
   let comma = "";
   for (const key of keys) {
-    spell(`${comma}${key}`);
+    addCharacters(`${comma}${key}`);
     comma = ",";
   }
-  spell(text.slice(at));
+  addCharacters(text.slice(insertAt));
 }

@@ -1,4 +1,7 @@
-/** Filters, projections and segments: all that is read counts and is paid for (developer guide, Scan and Query). */
+/**
+ * Tests filters, projections and segments. Every item that is read is counted and billed (developer
+ * guide, Scan and Query).
+ */
 
 import test from "ava";
 import { queriesAgree } from "../../../properties/histories/queries-agree.ts";
@@ -22,7 +25,7 @@ const puts = {
   valueBytes: 4_000,
 } as const;
 
-/** Pages of these scans or queries, among puts to 100 items. */
+/** Returns the pages of these scans or queries, run alongside puts to 100 items. */
 function pagesOf(load: Partial<Load>) {
   const { cases } = runScenario(
     scenario({
@@ -60,7 +63,7 @@ function pagesOf(load: Partial<Load>) {
 }
 
 for (const kind of ["scan", "query"] as const) {
-  test(`a ${kind} with a filter finds a tenth, and costs what all that it read does`, (t) => {
+  test(`a filtered ${kind} returns a tenth of the items but consumes capacity for all that it read`, (t) => {
     const asks = (paging: object) =>
       pagesOf({
         mix: { put: 0.9, [kind]: 0.1 },
@@ -79,7 +82,7 @@ for (const kind of ["scan", "query"] as const) {
   });
 }
 
-test("a limit is of items read, so that a filter may leave an empty page with more behind it", (t) => {
+test("the limit counts items read, so a filter can produce an empty page that is not the last", (t) => {
   const { pages } = pagesOf({
     mix: { put: 0.9, scan: 0.1 },
     scans: { filterBy: "state", limit: 3 },
@@ -88,7 +91,7 @@ test("a limit is of items read, so that a filter may leave an empty page with mo
   t.true(pages.every(({ page }) => page!.read!.items <= 3));
 });
 
-test("segments of a scan are read at a time, and together are the table", (t) => {
+test("scan segments are read in parallel and together cover the table", (t) => {
   const { pages, broken } = pagesOf({ mix: { put: 0.98, scan: 0.02 }, scans: { segments: 4 } });
   t.deepEqual(broken, []);
   const scans = new Map<string, typeof pages>();

@@ -3,7 +3,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { autoIncrement, latest, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts, timeSortable } from "../../../sim/client/workload/sort-keys.ts";
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
-import { finalReadKeys } from "./final-read-keys.ts";
+import { listFinalReadKeys } from "./final-read-keys.ts";
 
 const load = (about: Partial<Load>) =>
   openLoop({
@@ -13,21 +13,21 @@ const load = (about: Partial<Load>) =>
     ...about,
   });
 
-test("every key of a small table is audited, the first 400 of a large one", (t) => {
-  t.deepEqual(finalReadKeys(load({})), [{ key: "key-0" }, { key: "key-1" }, { key: "key-2" }]);
-  t.is(finalReadKeys(load({ keys: latest({ keys: 5_000, exponent: 1 }) })).length, 400);
-  t.is(finalReadKeys(load({ keys: uniformKeys({ keys: 5_000 }) }), 3).length, 134);
+test("the final reads cover every key of a small table and the first 400 of a large one", (t) => {
+  t.deepEqual(listFinalReadKeys(load({})), [{ key: "key-0" }, { key: "key-1" }, { key: "key-2" }]);
+  t.is(listFinalReadKeys(load({ keys: latest({ keys: 5_000, exponent: 1 }) })).length, 400);
+  t.is(listFinalReadKeys(load({ keys: uniformKeys({ keys: 5_000 }) }), 3).length, 134);
 });
 
-test("sort keys that are known beforehand are audited, in their table", (t) => {
+test("the final reads cover sort keys that are known in advance, in the right table", (t) => {
   const keys = uniformKeys({ keys: 1 });
-  t.deepEqual(finalReadKeys(load({ keys, sort: drawnSorts({ of: 2 }), table: "orders" })), [
+  t.deepEqual(listFinalReadKeys(load({ keys, sort: drawnSorts({ of: 2 }), table: "orders" })), [
     { key: "key-0", sort: 0, table: "orders" },
     { key: "key-0", sort: 1, table: "orders" },
   ]);
 });
 
-test("names that are made with the items are left to who made them", (t) => {
-  t.deepEqual(finalReadKeys(load({ sort: timeSortable })), []);
-  t.deepEqual(finalReadKeys(load({ keys: autoIncrement })), []);
+test("keys generated during the run are left to the clients that generated them", (t) => {
+  t.deepEqual(listFinalReadKeys(load({ sort: timeSortable })), []);
+  t.deepEqual(listFinalReadKeys(load({ keys: autoIncrement })), []);
 });

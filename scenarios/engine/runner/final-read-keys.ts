@@ -1,48 +1,55 @@
-/** Which items are read after everything has healed: the likeliest ones, a bounded number. */
+/**
+ * Chooses the items to read after all faults have healed: a bounded number of the most frequently
+ * used keys.
+ */
 
 import type { AnyCall } from "../../../sim/client/call.ts";
-import { type ItemKey, itemKeyOf, itemName } from "../../../sim/client/item-key.ts";
-import { itemsNamed } from "../../../sim/client/items-named.ts";
-import { isMade } from "../../../sim/client/workload/sort-keys.ts";
-import { accountsOf, likeliestKeys, movesOf } from "../../../sim/client/workload/transactions.ts";
+import { listCallItems } from "../../../sim/client/call-items.ts";
+import { type ItemKey, itemName, toItemKey } from "../../../sim/client/item-key.ts";
+import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
+import {
+  getTransferOptions,
+  listAccounts,
+  listHottestKeys,
+} from "../../../sim/client/workload/transactions.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 
-const most = 400;
+const maxFinalReads = 400;
 
 /**
- * Items whose names can be told beforehand. Of names that are made as items are, each client reads at the end
- * what it remembers instead.
+ * Lists the keys that are known in advance. If keys are generated during the run, each client
+ * instead reads the keys that it remembers.
  *
- * @param loads how many loads share the time of the final reads
+ * @param loads the number of workloads that share the time for final reads
  */
-export function finalReadKeys(workload: Workload, loads = 1): readonly ItemKey[] {
-  const bound = Math.ceil(most / loads);
+export function listFinalReadKeys(workload: Workload, loads = 1): readonly ItemKey[] {
+  const bound = Math.ceil(maxFinalReads / loads);
   if (isRecorded(workload)) {
     const { table } = workload;
     const { calls } = workload.arrivals.log;
-    if (calls !== undefined) return itemsOf(calls).slice(0, bound);
-    return workload.arrivals.log.keyNames.slice(0, bound).map((key) => itemKeyOf({ key, table }));
+    if (calls !== undefined) return listDistinctItems(calls).slice(0, bound);
+    return workload.arrivals.log.keyNames.slice(0, bound).map((key) => toItemKey({ key, table }));
   }
   const { table, sort } = workload;
-  if (isMade(sort)) return [];
-  const moves = movesOf(workload);
-  if (moves !== undefined) return accountsOf(workload, moves).slice(0, bound);
-  const names = likeliestKeys(workload, bound);
-  if (sort?.kind !== "drawn") return names.map((key) => itemKeyOf({ key, table }));
+  if (isGeneratedSortKey(sort)) return [];
+  const moves = getTransferOptions(workload);
+  if (moves !== undefined) return listAccounts(workload, moves).slice(0, bound);
+  const names = listHottestKeys(workload, bound);
+  if (sort?.kind !== "drawn") return names.map((key) => toItemKey({ key, table }));
   return names
     .flatMap((key) =>
-      Array.from({ length: Math.min(sort.of, bound) }, (_, of) =>
-        itemKeyOf({ key, sort: of, table }),
+      Array.from({ length: Math.min(sort.of, bound) }, (_, sortIndex) =>
+        toItemKey({ key, sort: sortIndex, table }),
       ),
     )
     .slice(0, bound);
 }
 
-/** Each item that is named, once. */
-function itemsOf(calls: readonly AnyCall[]): ItemKey[] {
+/** Lists the distinct items that the calls refer to. */
+function listDistinctItems(calls: readonly AnyCall[]): ItemKey[] {
   const items = new Map<string, ItemKey>();
   for (const call of calls) {
-    for (const item of itemsNamed(call)) items.set(itemName(item), item);
+    for (const item of listCallItems(call)) items.set(itemName(item), item);
   }
   return [...items.values()];
 }

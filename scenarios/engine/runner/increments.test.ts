@@ -10,7 +10,9 @@ import { runScenario } from "../run.ts";
 import { holds } from "../scenario.ts";
 import { tableServer } from "./table-server.test-helper.ts";
 
-/** So many clients of one counter, 1 ms from it, each asking 5 ms after its last answer. */
+/**
+ * Runs clients that share one counter 1 ms away. Each sends its next request 5 ms after a response.
+ */
 function run(mix: Partial<Mix>, clients: number, mode: "fast" | "check" = "fast") {
   const scenario = {
     name: "increments",
@@ -38,7 +40,7 @@ function run(mix: Partial<Mix>, clients: number, mode: "fast" | "check" = "fast"
 
 const puts = (operations: readonly Operation[]) => operations.filter(({ kind }) => kind === "put");
 
-test("one client alone reads, puts one more than it found, and counts right", (t) => {
+test("a single client increments correctly with read-modify-write", (t) => {
   const { operations, verdict } = run({ increment: 1 }, 1);
   t.deepEqual(
     operations.slice(0, 4).map(({ kind, argument, result }) => [kind, argument, result]),
@@ -49,13 +51,13 @@ test("one client alone reads, puts one more than it found, and counts right", (t
       ["put", 2, 2],
     ],
   );
-  // 4 ms for two answers, and 5 ms to think.
+  // Two round trips take 4 ms, and think time is 5 ms.
   t.true(Math.abs(puts(operations).length - 1_000 / 9) <= 1);
   t.true(operations.every(({ kind, consistency }) => kind === "put" || consistency === "strong"));
   t.is(verdict, "holds");
 });
 
-test("several at a time lose increments, unless the counter must be as they read it", (t) => {
+test("concurrent clients lose increments unless the write is conditional", (t) => {
   const blind = run({ increment: 1 }, 3);
   t.is(blind.verdict, "broken");
   t.true((blind.measures.lostIncrements?.value ?? 0) > 0);

@@ -1,4 +1,6 @@
-/** Transactions of several requests: transfers that read both accounts, think, and write both. */
+/**
+ * Tests interactive transactions, using transfers that read both accounts, wait, and write both.
+ */
 
 import test from "ava";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
@@ -60,7 +62,7 @@ function run(
   return { transfers, verdicts, sum, audited, fingerprint };
 }
 
-test("a history has each transfer with all that it read and wrote, and the judge finds an order", (t) => {
+test("the history records each transfer's reads and writes, and the checker finds a serial order", (t) => {
   const { transfers, verdicts, sum, audited } = run("serializable");
   const done = transfers.filter(({ outcome }) => outcome === "ok");
   t.true(done.length > 50);
@@ -79,24 +81,24 @@ test("a history has each transfer with all that it read and wrote, and the judge
   t.is(sum, accounts * opening);
 });
 
-test("transactions that wait for one another are told, and have done nothing", (t) => {
+test("deadlocked transactions get an error and have no effect", (t) => {
   const { transfers } = run();
   const stuck = transfers.filter(({ error }) => error === "deadlock");
   t.true(stuck.length > 0);
   t.true(stuck.every(({ outcome }) => outcome === "fail"));
 });
 
-test("without locks, think time lets updates be lost, and the judge names the anomaly", (t) => {
+test("without locks, think time causes lost updates, and the checker names the anomaly", (t) => {
   const { verdicts, sum } = run("read-uncommitted");
   t.is(verdicts["transactions-serializable"], "broken");
   t.not(sum, accounts * opening);
 });
 
-test("check mode handles the same events", (t) => {
+test("check mode processes the same events", (t) => {
   t.is(run("serializable", lockingStore(), "check").fingerprint, run("serializable").fingerprint);
 });
 
-test("a system without them, or without the isolation asked for, refuses before the run", (t) => {
+test("an unsupported transaction type or isolation level is rejected before the run", (t) => {
   t.throws(() => run(undefined, singleCopy()), {
     instanceOf: RangeError,
     message: "single-copy has no transactions of several requests: leave them out",

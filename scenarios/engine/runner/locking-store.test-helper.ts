@@ -1,6 +1,6 @@
 /**
- * One machine with transactions of several requests. "serializable" ones lock what they touch
- * until they end; "read-uncommitted" ones lock nothing.
+ * A single-machine store with interactive transactions. "serializable" transactions lock every key
+ * that they touch until they end, and "read-uncommitted" transactions take no locks.
  */
 
 import type { Driver } from "../../../sim/client/driver.ts";
@@ -22,7 +22,7 @@ type Asked = Request | SessionRequest;
 
 type Pen = Effects<Asked | Response, Logged>;
 
-/** What the disk keeps: the writes of one transaction, or of a request by itself. */
+/** A disk record with the writes of one transaction or one standalone request. */
 interface Logged {
   readonly client: Address;
   readonly request: RequestId;
@@ -32,9 +32,12 @@ interface Logged {
 
 interface State {
   readonly store: ItemStore;
-  /** Writes of open transactions, by their numbers; undefined: it locks nothing, and writes at once. */
+  /**
+   * Buffered writes of open transactions, by ID. Undefined means that the transaction takes no
+   * locks and writes immediately.
+   */
   readonly open: Map<number, Put[] | undefined>;
-  /** Who holds each key. */
+  /** The transaction that holds the lock on each key. */
   readonly locks: Map<string, number>;
   /** The network may deliver a request twice. */
   readonly received: Set<number>;
@@ -89,7 +92,7 @@ function serve(state: State, from: Address, asked: Asked, effects: Pen): void {
   const transaction = "transaction" in asked ? asked.transaction : undefined;
   if (kind === "begin") {
     state.open.set(request, asked.consistency === "read-uncommitted" ? undefined : []);
-    // Whoever began may be gone.
+    // The client that started the transaction may have disappeared.
     effects.setTimer(`${request}`, ms(500), ms(500));
     return effects.send(from, done);
   }
@@ -137,7 +140,7 @@ function serve(state: State, from: Address, asked: Asked, effects: Pen): void {
 const transactionOf = (asked: Asked): number | undefined =>
   "transaction" in asked ? asked.transaction : undefined;
 
-/** Its locks are free, and whoever waited asks again. */
+/** Releases the transaction's locks and retries the waiting requests. */
 function release(state: State, transaction: number, effects: Pen): void {
   state.open.delete(transaction);
   for (const [key, holder] of state.locks) if (holder === transaction) state.locks.delete(key);

@@ -1,5 +1,5 @@
 import test from "ava";
-import { judgedInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
+import { checkLogOrder } from "../../../properties/histories/linearizable-in-the-log.ts";
 import oneLeader from "../../catalog/consistency/one-leader-orders-all-writes.ts";
 import dyingCoordinators from "../../catalog/transactions/transactions-with-dying-coordinators.ts";
 import { runScenario } from "../run.ts";
@@ -8,7 +8,7 @@ import type { Scenario } from "../scenario.ts";
 const record = (scenario: Scenario) =>
   runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
 
-test("both judges of linearizability look at every operation, and agree", (t) => {
+test("both linearizability checkers examine every operation and agree", (t) => {
   const { result, cases } = record({ ...oneLeader, cases: oneLeader.cases.slice(0, 1) });
   const rows = new Map(result.cases[0]!.properties.map((row) => [row.name, row]));
   const [searched, logged] = [rows.get("linearizable"), rows.get("linearizable-in-the-log")];
@@ -24,10 +24,10 @@ test("both judges of linearizability look at every operation, and agree", (t) =>
   );
 });
 
-test("what transactions wrote is found in the log, whoever finished them [long]", (t) => {
+test("transactional writes are found in the log, whichever coordinator finished them [long]", (t) => {
   const [first] = dyingCoordinators.cases;
   const { cases } = record({ ...dyingCoordinators, cases: [first!] });
-  const { finding, isComplete } = judgedInTheLog(cases[0]!);
+  const { finding, isComplete } = checkLogOrder(cases[0]!);
   t.is(finding.verdict, "holds", finding.reason);
   t.true(isComplete);
 });

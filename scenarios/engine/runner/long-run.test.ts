@@ -1,4 +1,6 @@
-/** What does not fit in memory is judged and counted as if it did. */
+/**
+ * A history that does not fit in memory must give the same verdicts and metrics as one that does.
+ */
 
 import test from "ava";
 import { recorded } from "../../../sim/client/workload/workload.ts";
@@ -13,7 +15,7 @@ import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 const given = { seed: 7, changes: {}, mode: "fast", record: false } as const;
 
 for (const [name, lines] of Object.entries({ twitterLog, csvLog, jsonLog })) {
-  test(`a log outside memory gives the same result: ${name}`, (t) => {
+  test(`a log stored outside memory gives the same result: ${name}`, (t) => {
     const resultWith = (scratch?: Scratch) => {
       const options = scratch === undefined ? {} : { scratch };
       const log = readRequestLog(lines(), options);
@@ -26,7 +28,7 @@ for (const [name, lines] of Object.entries({ twitterLog, csvLog, jsonLog })) {
   });
 }
 
-test("a long log is put into the order of time, without what is far from all others", (t) => {
+test("a long log is sorted by time, and outlier timestamps are dropped", (t) => {
   const [header = "", ...lines] = csvLog();
   const mixed = [header, ...lines.slice(300), ...lines.slice(0, 300), "a,GetItem,99999999999,1"];
   const read = (options: object) => {
@@ -36,7 +38,7 @@ test("a long log is put into the order of time, without what is far from all oth
   t.deepEqual(read({ scratch: scratchInMemory(70) }), read({}));
 });
 
-test("so does a run with a crash, retries and requests that nobody answered", (t) => {
+test("external storage gives the same result for a run with a crash, retries and unanswered requests", (t) => {
   const scratch = scratchInMemory(20);
   const long = runScenario(leaderCrash, { ...given, scratch }).recording.result;
   t.deepEqual(long, runScenario(leaderCrash, given).recording.result);

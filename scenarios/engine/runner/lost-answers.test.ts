@@ -21,7 +21,10 @@ const transactPut = {
 } as const;
 const transactGet = { kind: "transact-get", key: "", bytes: 1, items: [place] } as const;
 
-/** Units that are billed for these requests, of which nobody hears from the third second on. */
+/**
+ * Returns the capacity units billed for these requests, whose responses are lost from the third
+ * second on.
+ */
 function billed(calls: readonly Call[], faults: readonly FaultSpec[] = [unheard]) {
   const { cases } = simulate(
     scenario({
@@ -64,7 +67,7 @@ const unheard = oneWayCut({
   until: seconds(8),
 });
 
-test("what was carried out is paid for, whether or not its client hears of it", (t) => {
+test("an executed request is billed even if its response is lost", (t) => {
   const refused = { ...put, condition: { kind: "absent" } } as const;
   t.deepEqual(billed([put, get]), [1, 3, 1]);
   t.deepEqual(billed([put, refused]), [0, 6, 1]);
@@ -72,7 +75,7 @@ test("what was carried out is paid for, whether or not its client hears of it", 
   t.deepEqual(billed([put, transactPut]), [0, 9, 1]);
 });
 
-test("a transaction whose coordinator died is paid for once another one has seen to its end", (t) => {
+test("a transaction whose coordinator crashed is billed once another coordinator completes it", (t) => {
   for (const after of [3, 5]) {
     const dies = crash({
       machine: "coordinator-a-1",

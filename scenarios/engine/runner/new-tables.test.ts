@@ -12,7 +12,10 @@ import { simulate } from "../testing/simulate.ts";
 
 const capacity: Capacity = { mode: "on-demand" };
 
-/** What becomes of 2,800 writes a second, more than two partitions take; of fewer, where that is said. */
+/**
+ * Runs a write workload. The default of 2,800 writes per second is more than two partitions can
+ * serve.
+ */
 function resultOf(table: Partial<TableSpec>, perSecond = 2_800): CaseResult {
   const { cases } = simulate(
     scenario({
@@ -44,15 +47,15 @@ function resultOf(table: Partial<TableSpec>, perSecond = 2_800): CaseResult {
 const servedOf = (capacity: Capacity): number | undefined =>
   resultOf({ capacity }).measures.requestsServed?.value;
 
-test("a new table on demand serves 2,800 writes a second", (t) => {
+test("a new on-demand table serves 2,800 writes per second", (t) => {
   t.is(servedOf({ mode: "on-demand" }), 1);
 });
 
-test("a table bought with 3,000 write units serves them", (t) => {
+test("a table provisioned with 3,000 WCU serves the same writes", (t) => {
   t.is(servedOf({ mode: "provisioned", read: 3_000, write: 3_000 }), 1);
 });
 
-test("a table that DynamoDB would refuse to create runs, and its result says so", (t) => {
+test("a table that DynamoDB would reject still runs, with a warning in the result", (t) => {
   const own: Capacity = { mode: "provisioned", read: 10, write: 10 };
   const { warnings, measures } = resultOf(
     { indexes: [{ name: "i", key: "k", capacity: own }] },

@@ -1,6 +1,9 @@
 import type { Duration } from "../../../sim/kernel/time.ts";
 
-/** When the phases of a run end, counted from its start. */
+/**
+ * The end times of a run's phases (workload, settling and final reads), measured from the start of
+ * the run.
+ */
 export interface Phases {
   readonly loadEnds: Duration;
   readonly auditAt: Duration;

@@ -1,44 +1,53 @@
-/** The cases of a scenario with the command line's changes: everything is known but what happens. */
+/**
+ * Applies command-line overrides to the cases of a scenario and assembles them, without running
+ * them.
+ */
 
-import { peakBefore } from "../../../sim/client/request-log/recorded-before.ts";
+import { computePreviousPeak } from "../../../sim/client/request-log/initial-table-state.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";
-import { clientSettingsOf } from "./client-settings.ts";
+import { resolveClientSettings } from "./client-settings.ts";
 
-export interface Preparation {
+export interface PrepareOptions {
   readonly seed: number;
-  /** Settings as texts: "client.timeout" for the client's, any other name for the system's. */
+  /**
+   * Setting overrides as strings. Names such as "client.timeout" are client settings, and all
+   * others are system settings.
+   */
   readonly changes: Readonly<Record<string, string>>;
-  /** In place of the scenario's own load. */
+  /** Replaces the scenario's workload. */
   readonly workload?: Workload;
 }
 
-export interface Prepared {
+export interface PreparedCase {
   readonly chosen: Case;
   readonly name: string;
   readonly assembled: Assembled;
 }
 
-/** Every case, ready to run. */
+/** Returns every case, ready to run. */
 export function prepare(
   source: Scenario,
-  { seed, changes, workload }: Preparation,
-): readonly Prepared[] {
+  { seed, changes, workload }: PrepareOptions,
+): readonly PreparedCase[] {
   const scenario = resolveScenario(source, { seed, changes });
-  const ofClient: Record<string, string> = {};
-  const ofSystem: Record<string, string> = {};
+  const clientChanges: Record<string, string> = {};
+  const systemChanges: Record<string, string> = {};
   for (const [name, text] of Object.entries(changes)) {
-    if (name.startsWith("client.")) ofClient[name.slice("client.".length)] = text;
-    else ofSystem[name] = text;
+    if (name.startsWith("client.")) clientChanges[name.slice("client.".length)] = text;
+    else systemChanges[name] = text;
   }
   return scenario.cases.map((chosen) => {
-    const system = changed(chosen.system, { ...peaksOf(chosen.system, workload), ...ofSystem });
-    const clientSettings = clientSettingsOf(
+    const system = applySettings(chosen.system, {
+      ...derivePeakSettings(chosen.system, workload),
+      ...systemChanges,
+    });
+    const clientSettings = resolveClientSettings(
       system,
       { client: { ...scenario.client, ...chosen.client } },
-      ofClient,
+      clientChanges,
     );
     const name = chosen.name === undefined ? system.name : `${system.name}, ${chosen.name}`;
     const assembled = assemble(scenario, chosen, { seed, system, clientSettings, workload });
@@ -47,25 +56,31 @@ export function prepare(
 }
 
 /**
- * The system with changed settings. The same changes give the same object again: V8 then keeps for the next seed the
- * code that it has compiled for this one.
+ * Applies setting overrides. The same overrides return the same object, so that V8 can reuse its
+ * optimized code for the next seed.
  */
-function changed(system: System, changes: Readonly<Record<string, string>>): System {
+function applySettings(system: System, changes: Readonly<Record<string, string>>): System {
   const text = JSON.stringify(changes);
   if (text === "{}") return system;
-  const known = latest.get(system);
-  if (known?.text === text) return known.system;
-  const made = system.with(changes);
-  latest.set(system, { text, system: made });
-  return made;
+  const cached = systemCache.get(system);
+  if (cached?.text === text) return cached.system;
+  const updated = system.with(changes);
+  systemCache.set(system, { text, system: updated });
+  return updated;
 }
 
-const latest = new WeakMap<System, { readonly text: string; readonly system: System }>();
+const systemCache = new WeakMap<System, { readonly text: string; readonly system: System }>();
 
-/** A table whose log is replayed has had that load before; a system without such settings has none. */
-function peaksOf({ settings }: System, workload: Workload | undefined): Record<string, string> {
+/**
+ * Sets the previous peak throughput of a table whose log is replayed, because the table has served
+ * that traffic before. Systems without these settings are unaffected.
+ */
+function derivePeakSettings(
+  { settings }: System,
+  workload: Workload | undefined,
+): Record<string, string> {
   if (workload === undefined || !isRecorded(workload)) return {};
-  const { read, write } = peakBefore(workload);
+  const { read, write } = computePreviousPeak(workload);
   const peaks = Object.entries({ peakRead: read, peakWrite: write });
   return Object.fromEntries(
     peaks

@@ -1,4 +1,4 @@
-/** The faults that a seed draws on top of a scenario's own. */
+/** Draws the random faults that are added to a scenario's own for a seed. */
 
 import { drawPriorities } from "../../../properties/generators/draw-priorities.ts";
 import {
@@ -6,16 +6,16 @@ import {
   type ScheduleOptions,
 } from "../../../properties/generators/fault-schedule.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import type { Deployment } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { Scenario } from "../scenario.ts";
 
 /**
- * @param machines the system's own, without its clients'
- * @param duration of the load
+ * @param machines the system's machines, excluding client machines
+ * @param duration the length of the workload
  */
-export function randomFaultsOf(
+export function drawRandomFaults(
   { swarm, priorities, topology }: Pick<Scenario, "swarm" | "priorities" | "topology">,
   { machines }: Pick<Deployment, "machines">,
   duration: Duration,
@@ -30,7 +30,7 @@ export function randomFaultsOf(
     ...swarm,
     timing: { ...context.timing, ...swarm?.timing },
   };
-  const random = streamsOf(seed);
+  const random = createStreams(seed);
   return [
     ...(swarm === undefined ? [] : drawSchedule({ random: random("fault-schedule"), ...world })),
     ...(priorities === undefined

@@ -1,4 +1,4 @@
-/** Request logs of three shapes replay against a table with routers and partitions. */
+/** Replays request logs in three formats against a table with routers and partitions. */
 
 import test from "ava";
 import { recorded } from "../../../sim/client/workload/workload.ts";
@@ -20,19 +20,19 @@ const shapes = [
 ];
 
 for (const { name, lines, requests } of shapes) {
-  test(`a log of ${name} replays in a Region, twice with the same fingerprint`, (t) => {
+  test(`a log of ${name} replays twice in a Region with the same fingerprint`, (t) => {
     const [once, again] = [replay(lines), replay(lines)];
     t.is(once.fingerprint, again.fingerprint);
     const { measures, verdict } = once.cases[0]!;
     t.is(verdict, "holds", once.sentence);
     t.is(measures.requests?.value, requests);
     t.is(measures.requestsServed?.value, 1);
-    // The log's keys are partition keys: they spread over the table.
+    // The log's keys are partition keys, so they spread over all partitions.
     t.is(measures.writePartitions?.value, 4);
   });
 }
 
-test("logs of different shape give different runs", (t) => {
+test("logs with different traffic patterns give different runs", (t) => {
   const fingerprints = shapes.map(({ lines }) => replay(lines).fingerprint);
   t.is(new Set(fingerprints).size, shapes.length);
 });

@@ -1,6 +1,6 @@
-/** Request logs as people have them, made up line by line: the same lines every time. */
+/** Generates realistic request logs deterministically. */
 
-interface Made {
+interface GeneratedRequest {
   readonly second: number;
   readonly write: boolean;
   readonly key: number;
@@ -8,11 +8,11 @@ interface Made {
   readonly client: number;
 }
 
-/** So many requests; keys near 0 are asked for far more often than others. */
-function requests(count: number, perSecond: number, seed: number): readonly Made[] {
+/** Generates `count` requests. Keys near 0 are requested far more often than the others. */
+function requests(count: number, perSecond: number, seed: number): readonly GeneratedRequest[] {
   let state = seed;
   const next = (): number => {
-    // Numerical Recipes' generator: good enough to look like traffic.
+    // The generator from Numerical Recipes is random enough to resemble traffic.
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return state / 0x1_0000_0000;
   };
@@ -25,14 +25,17 @@ function requests(count: number, perSecond: number, seed: number): readonly Made
   }));
 }
 
-/** Seven columns without a header, whole seconds: a cache trace of Twitter's (OSDI 2020). */
+/**
+ * The format of Twitter's cache traces (OSDI 2020): seven columns, no header, and times in whole
+ * seconds.
+ */
 export const twitterLog = (): string[] =>
   requests(600, 150, 1).map(({ second, write, key, bytes, client }) => {
     const verb = write ? "set" : "get";
     return `${Math.floor(second)},user-${key},${`user-${key}`.length},${bytes},${client},${verb},0`;
   });
 
-/** A header in an order of its own, times in milliseconds. */
+/** A CSV log with a header, a custom column order, and times in milliseconds. */
 export const csvLog = (): string[] => [
   "key,operation,time_ms,bytes",
   ...requests(600, 200, 2).map(({ second, write, key, bytes }) => {
@@ -40,7 +43,7 @@ export const csvLog = (): string[] => [
   }),
 ];
 
-/** Objects with ISO times, bursts of ten at a time. */
+/** JSON objects with ISO timestamps, in bursts of ten. */
 export const jsonLog = (): string[] =>
   requests(500, 100, 3).map(({ second, write, key, bytes, client }) => {
     const at = new Date(1_767_225_600_000 + Math.floor(second * 10) * 100).toISOString();

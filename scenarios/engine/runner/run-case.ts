@@ -1,4 +1,4 @@
-/** One case of a scenario, run from start to end, judged, and recorded if asked. */
+/** Runs one case of a scenario, checks it, and optionally records it. */
 
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
 import type { Measures } from "../../../properties/property.ts";
@@ -6,9 +6,9 @@ import { recordHistory } from "../../../properties/recorders/history-recorder.ts
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
 import { recordStatuses } from "../../../properties/recorders/status-recorder.ts";
 import type { CaseRecording, CaseResult, Headings } from "../../../properties/result.ts";
-import { stalenessCurves } from "../../../properties/staleness/curves.ts";
-import { checksOf, driverOf } from "../../../properties/system-checks.ts";
-import { turningPoints } from "../../../properties/turning-points.ts";
+import { computeStalenessCurves } from "../../../properties/staleness/curves.ts";
+import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
+import { findTurningPoints } from "../../../properties/turning-points.ts";
 import { client } from "../../../sim/client/client.ts";
 import type { LogicalRequest } from "../../../sim/client/client-state.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
@@ -17,59 +17,65 @@ import { createSimulation, type Simulation } from "../../../sim/kernel/simulatio
 import { after, at, type Duration, ms, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";
 import type { Case } from "../scenario.ts";
-import { type Assembled, forgetBeginning } from "./assemble.ts";
-import { bandsOf } from "./bands.ts";
+import { type Assembled, releaseInitialState } from "./assemble.ts";
 import { type CaseFingerprint, recordFingerprint } from "./case-fingerprint.ts";
-import { shownClientSettings } from "./client-settings.ts";
-import { planFilm } from "./film/film.ts";
-import { withConsumers } from "./film/with-consumers.ts";
-import { invariantsFor } from "./invariants-for.ts";
-import { type Judged, judge, judgeFinals } from "./judge.ts";
-import { noteStored } from "./note-stored.ts";
-import { numbersOf, ownNumbers } from "./numbers-of.ts";
+import { type CaseVerdict, evaluateCase, runFinalChecks } from "./case-verdict.ts";
+import { describeClientSettings } from "./client-settings.ts";
+import { planCloseUps } from "./close-ups.ts";
+import { toFaultBands } from "./fault-bands.ts";
+import { planAnimation } from "./film/animation-plan.ts";
+import { withConsumers } from "./film/stream-consumers.ts";
+import { recordPreloadedItems } from "./preloaded-items.ts";
+import { rerunWithObservers } from "./rerun.ts";
+import { summarizeCase } from "./result-summary.ts";
 import { collectEvidence } from "./run-evidence.ts";
+import { collectSystemMetrics, numbersOf } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
-import { sentenceOf } from "./sentence.ts";
-import { systemRoles } from "./system-roles.ts";
-import { watchAgain } from "./watch-again.ts";
-import { closeUps } from "./windows.ts";
-import { worldOf } from "./world-of.ts";
+import { selectInvariants } from "./select-invariants.ts";
+import { toSimulationOptions } from "./simulation-options.ts";
+import { listSystemRoles } from "./system-roles.ts";
 
 /**
- * Callers who wait long between their attempts still write when the final reads are over. A write takes a moment
- * to reach all replicas: a run does not end within it, or replicas would seem to differ.
+ * Clients with long retry delays may still be writing after the final reads. A write takes a moment
+ * to reach all replicas, so the run is extended until no request is in flight. Otherwise the
+ * replicas would appear to differ.
  */
 
 const step = ms(10);
-const mostSteps = 100;
+const maxSteps = 100;
 
-export function comeToRest(simulation: Simulation): void {
-  if (!callersOf(simulation).some(({ waiting }) => [...waiting.values()].some(isOfLoad))) return;
-  for (let steps = 0; steps < mostSteps; steps += 1) {
+export function quiesce(simulation: Simulation): void {
+  if (
+    !listClientStates(simulation).some(({ waiting }) =>
+      [...waiting.values()].some(isWorkloadRequest),
+    )
+  )
+    return;
+  for (let steps = 0; steps < maxSteps; steps += 1) {
     simulation.runUntil(after(simulation.now, step));
-    const asked = callersOf(simulation).flatMap(({ pending }) => [...pending.values()]);
-    if (!asked.some(({ errand }) => isOfLoad(errand))) return;
+    const inFlight = listClientStates(simulation).flatMap(({ pending }) => [...pending.values()]);
+    if (!inFlight.some(({ errand }) => isWorkloadRequest(errand))) return;
   }
 }
 
-const callersOf = ({ world }: Simulation) => world.playing(client).map(({ state }) => state);
+const listClientStates = ({ world }: Simulation) => world.playing(client).map(({ state }) => state);
 
-const isOfLoad = ({ phase }: LogicalRequest): boolean => phase === "load";
+const isWorkloadRequest = ({ phase }: LogicalRequest): boolean => phase === "load";
 
 export interface CaseOptions {
   readonly seed: number;
   readonly mode: "fast" | "check";
   readonly record: boolean;
-  /** Take down what is reached. */
+  /** Records coverage. */
   readonly coverage: boolean;
-  /** Take down what is billed. */
+  /** Records billable usage. */
   readonly usage: boolean;
   readonly hashStates?: boolean;
   readonly maxEvents: number | undefined;
   readonly scratch: Scratch | undefined;
-  /** Nobody runs what was assembled a second time. */
+  /** The assembled case will not be run again, so its initial state can be released. */
   readonly onlyOnce?: true;
-  /** Numbers of the scenario's cases that have been run, by their names in it. */
+  /** Metrics of the scenario's earlier cases, by case name. */
   readonly others: ReadonlyMap<string, Measures>;
   readonly onProgress: ((virtualTime: number, until: number, events: number) => void) | undefined;
 }
@@ -78,46 +84,46 @@ export interface CaseRun {
   readonly recording: CaseRecording;
   readonly trace: Trace | undefined;
   readonly fingerprint: CaseFingerprint;
-  /** Empty unless asked for. */
+  /** Coverage points. Empty unless `coverage` is set. */
   readonly reached: readonly string[];
 }
 
-/** How often progress is told, in virtual time. */
-const slices = 50;
+/** Number of progress reports during the workload, evenly spaced in virtual time. */
+const progressSteps = 50;
 
 export function runCase(
-  chosen: Case,
+  scenarioCase: Case,
   name: string,
   assembled: Assembled,
   options: CaseOptions,
 ): CaseRun {
   const { system, phases } = assembled;
-  const checks = checksOf(system);
+  const checks = getSystemChecks(system);
   const history = recordHistory(
     checks.readCommits?.(),
     options.scratch,
-    driverOf(system),
+    getSystemDriver(system),
     checks.sizeOf,
   );
-  noteStored(assembled.deployment.stored ?? [], history.observer);
-  const watch = monitorInvariants(invariantsFor(assembled, chosen.expect));
+  recordPreloadedItems(assembled.deployment.stored ?? [], history.observer);
+  const monitor = monitorInvariants(selectInvariants(assembled, scenarioCase.expect));
   const statuses = recordStatuses(system, assembled.deployment);
   const recorders = checks.recorders?.(at(phases.loadEnds) as SimTime) ?? [];
   const coverage = options.coverage
-    ? recordCoverage(systemRoles(assembled.deployment), checks.member)
+    ? recordCoverage(listSystemRoles(assembled.deployment), checks.member)
     : undefined;
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
-  const drawn = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
+  const chartRecorders = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
   const hashes = recordFingerprint();
   const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
     seed: options.seed,
-    ...worldOf(assembled),
+    ...toSimulationOptions(assembled),
     mode: options.mode,
     keepTrace: options.record,
     ...(options.scratch === undefined ? {} : { scratch: options.scratch }),
     observers: [
-      watch.observer,
+      monitor.observer,
       { onMark: (_from, name, now) => void lastMarked.set(name, now) },
       history.observer,
       hashes.observer,
@@ -125,22 +131,22 @@ export function runCase(
       ...(options.record ? [statuses.observer] : []),
       ...(coverage === undefined ? [] : [coverage.observer]),
       ...(meter === undefined ? [] : [meter.observer]),
-      ...drawn.map(({ observer }) => observer),
+      ...chartRecorders.map(({ observer }) => observer),
     ],
     ...(options.maxEvents === undefined ? {} : { maxEvents: options.maxEvents }),
   });
   const stored = meter === undefined ? [] : (assembled.deployment.stored ?? []);
-  if (options.onlyOnce === true && !options.record) forgetBeginning(assembled);
+  if (options.onlyOnce === true && !options.record) releaseInitialState(assembled);
   const stopped = runPhases(simulation, assembled, options);
-  const { world, marks: left } = simulation;
-  const invariants = watch.findings(world);
-  const outcome = { lastMarked, history: history.history(), world, marks: left };
-  const { expect, guarantees, skipped } = selectChecks(chosen, assembled, outcome);
+  const { world, marks: finalMarks } = simulation;
+  const invariants = monitor.findings(world);
+  const outcome = { lastMarked, history: history.history(), world, marks: finalMarks };
+  const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, outcome);
   const finals =
     stopped === undefined
-      ? judgeFinals({ expect: [...expect, ...guarantees] }, outcome)
+      ? runFinalChecks({ expect: [...expect, ...guarantees] }, outcome)
       : undefined;
-  const own = ownNumbers(simulation, history, recorders);
+  const getSystemMetrics = collectSystemMetrics(simulation, history, recorders);
   const usage = meter?.usage({
     history: history.history(),
     world,
@@ -148,11 +154,11 @@ export function runCase(
     stored,
   });
   const fingerprint = hashes.finish(simulation, options.hashStates === true);
-  // Nothing below reads states, and judging a long history needs the memory.
+  // Nothing below reads role states, and checking a long history needs the memory.
   simulation.forgetStates();
-  const measures = numbersOf(simulation, assembled, history, own());
-  const judged = judge(
-    { ...chosen, expect },
+  const measures = numbersOf(simulation, assembled, history, getSystemMetrics());
+  const caseVerdict = evaluateCase(
+    { ...scenarioCase, expect },
     {
       ...outcome,
       guarantees,
@@ -167,22 +173,22 @@ export function runCase(
     },
   );
   const load = history.history().operations.filter(({ phase }) => phase === "load");
-  const seen = history.history().operations.filter(({ phase }) => phase !== "audit");
+  const nonAuditOperations = history.history().operations.filter(({ phase }) => phase !== "audit");
   const curves = [
-    ...stalenessCurves(seen),
+    ...computeStalenessCurves(nonAuditOperations),
     ...recorders.flatMap((recorder) => recorder.curves?.() ?? []),
   ];
   const result: CaseResult = {
-    ...resultOf(
+    ...buildCaseResult(
       name,
       assembled,
       { simulation, fingerprint: fingerprint.combined },
       measures,
-      judged,
+      caseVerdict,
     ),
     evidence: collectEvidence(assembled, outcome.history, simulation.now, [
       ...skipped,
-      ...(judged.skipped ?? []),
+      ...(caseVerdict.skipped ?? []),
     ]),
     ...(curves.length === 0 ? {} : { staleness: curves }),
     ...(system.warnings === undefined ? {} : { warnings: system.warnings }),
@@ -191,51 +197,59 @@ export function runCase(
   const billed = usage === undefined ? {} : { usage };
   if (!options.record) {
     return {
-      recording: { ...bare(result, assembled), ...billed },
+      recording: { ...createMinimalRecording(result, assembled), ...billed },
       trace: undefined,
       fingerprint,
       reached,
     };
   }
   const [indexes] = recorders.flatMap((recorder) => recorder.indexes?.() ?? []);
-  const ofSystem: Pick<CaseRecording, "consumers" | "tokens"> = Object.assign(
+  const systemCharts: Pick<CaseRecording, "consumers" | "tokens"> = Object.assign(
     {},
-    ...drawn.map((recorder) => recorder.drawn()),
+    ...chartRecorders.map((recorder) => recorder.drawn()),
   );
-  const was = statuses.statuses(simulation.now);
-  const windows = closeUps(assembled, judged.properties, { ...statuses, statuses: was }, load);
-  const film = planFilm(
-    { trace: simulation.trace!, statuses: was, load, system },
-    judged.properties,
+  const statusHistory = statuses.statuses(simulation.now);
+  const windows = planCloseUps(
+    assembled,
+    caseVerdict.properties,
+    { ...statuses, statuses: statusHistory },
+    load,
+  );
+  const film = planAnimation(
+    { trace: simulation.trace!, statuses: statusHistory, load, system },
+    caseVerdict.properties,
     assembled,
   );
-  watchAgain(assembled, options.seed, film === undefined ? windows : [...windows, film]);
-  const turns = turningPoints(statuses.marks, checks.headline?.marks);
+  rerunWithObservers(assembled, options.seed, film === undefined ? windows : [...windows, film]);
+  const turns = findTurningPoints(statuses.marks, checks.headline?.marks);
   // Faults may leave the chosen interval without any activity.
   const animation = film?.film();
   const recording: CaseRecording = {
     result,
     operations: history.history().operations,
-    postures: was,
+    postures: statusHistory,
     windows: windows.map(({ recorder }) => recorder.window()),
     ...(animation !== undefined &&
       animation.roles.length > 0 && {
-        film: withConsumers(animation, ofSystem.consumers, assembled),
+        film: withConsumers(animation, systemCharts.consumers, assembled),
       }),
     loadEnds: phases.loadEnds,
     ...(turns.length === 0 ? {} : { turningPoints: turns }),
     ...(indexes === undefined ? {} : { indexes }),
-    ...ofSystem,
-    ...(checks.headline && { headings: plain(checks.headline) }),
+    ...systemCharts,
+    ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),
     ...billed,
   };
   return { recording, trace: simulation.trace, fingerprint, reached };
 }
 
-/** Recordings are plain data. */
-const plain = ({ usual, names }: Headings): Headings => ({ usual, names });
+/** Copies only the data fields, because recordings must be plain data. */
+const toPlainHeadings = ({ usual, names }: Headings): Headings => ({ usual, names });
 
-/** The load, with its faults; then everything heals and rests; then the final reads. */
+/**
+ * Runs the workload with its faults, then heals the faults, lets the system settle, and runs the
+ * final reads.
+ */
 function runPhases(
   simulation: Simulation,
   { phases }: Assembled,
@@ -243,13 +257,13 @@ function runPhases(
 ): InvariantViolation | undefined {
   const { loadEnds, end } = phases;
   try {
-    for (let slice = 1; slice <= slices; slice += 1) {
-      simulation.runUntil(at(Math.floor((loadEnds * slice) / slices) as Duration));
+    for (let slice = 1; slice <= progressSteps; slice += 1) {
+      simulation.runUntil(at(Math.floor((loadEnds * slice) / progressSteps) as Duration));
       onProgress?.(simulation.now, end, simulation.events);
     }
     simulation.endFaults();
     simulation.runUntil(at(end));
-    comeToRest(simulation);
+    quiesce(simulation);
   } catch (error) {
     if (error instanceof InvariantViolation) return error;
     throw error;
@@ -257,29 +271,29 @@ function runPhases(
   return undefined;
 }
 
-function resultOf(
+function buildCaseResult(
   name: string,
   { system, faults, phases, clientSettings }: Assembled,
   { simulation, fingerprint }: { readonly simulation: Simulation; readonly fingerprint: string },
   measures: Measures,
-  judged: Judged,
+  caseVerdict: CaseVerdict,
 ): CaseResult {
   return {
     name,
     system: system.name,
-    verdict: judged.verdict,
-    sentence: sentenceOf(judged, measures, checksOf(system).headline),
+    verdict: caseVerdict.verdict,
+    sentence: summarizeCase(caseVerdict, measures, getSystemChecks(system).headline),
     fingerprint,
     events: simulation.events,
     virtualTime: simulation.now,
-    properties: judged.properties,
+    properties: caseVerdict.properties,
     measures,
-    faults: bandsOf(faults, phases.loadEnds),
-    settings: [...system.settings, ...shownClientSettings(system, clientSettings)],
+    faults: toFaultBands(faults, phases.loadEnds),
+    settings: [...system.settings, ...describeClientSettings(system, clientSettings)],
   };
 }
 
-const bare = (result: CaseResult, { phases }: Assembled): CaseRecording => ({
+const createMinimalRecording = (result: CaseResult, { phases }: Assembled): CaseRecording => ({
   result,
   operations: [],
   postures: [],

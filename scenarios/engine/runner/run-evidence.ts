@@ -1,18 +1,23 @@
-import { effectiveFaults } from "../../../properties/generators/fault-atlas.ts";
+import { filterEffectiveFaults } from "../../../properties/generators/fault-atlas.ts";
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
-import { finalReads } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { findFinalReads } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import type { RunEvidence } from "../../../properties/result.ts";
 import type { History } from "../../../sim/client/history.ts";
 import type { Assembled } from "./assemble.ts";
 
-/** @param now the time at which the run ended, which is during the workload if it was stopped */
+/**
+ * Counts what a run exercised: faults injected, requests served, and writes acknowledged and read
+ * back.
+ *
+ * @param now the time at which the run ended, which is during the workload if it was stopped
+ */
 export function collectEvidence(
   { schedule, phases, deployment }: Assembled,
   history: History,
   now: number,
   skipped: readonly SkippedCheck[],
 ): RunEvidence {
-  const readBack = finalReads(history);
+  const readBack = findFinalReads(history);
   let [requestsServed, writesAttempted, writesAcknowledged, writesReadBack] = [0, 0, 0, 0];
   for (const operation of history.operations) {
     if (operation.phase !== "load") continue;
@@ -27,6 +32,6 @@ export function collectEvidence(
     }
   }
   const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));
-  const faults = effectiveFaults(started, deployment.machines).length;
+  const faults = filterEffectiveFaults(started, deployment.machines).length;
   return { faults, requestsServed, writesAttempted, writesAcknowledged, writesReadBack, skipped };
 }

@@ -9,10 +9,10 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { at, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 import { singleCopy } from "../../systems/single-copy.ts";
-import { cutShort } from "../overrides/cut-short.ts";
-import { underOtherFaults } from "../overrides/under-other-faults.ts";
-import { byPriorities, underRandomFaults } from "../overrides/under-random-faults.ts";
-import { underToldLoad } from "../overrides/workload-overrides.ts";
+import { replaceFaults } from "../overrides/fault-replacement.ts";
+import { shortenScenario } from "../overrides/shorten-scenario.ts";
+import { underRandomFaults, withRandomPriorities } from "../overrides/under-random-faults.ts";
+import { applyWorkloadOverrides } from "../overrides/workload-overrides.ts";
 import { type Expectation, holds, type Scenario } from "../scenario.ts";
 import { simulate } from "../testing/simulate.ts";
 
@@ -52,10 +52,10 @@ const run = (scenario: Scenario) => simulate(scenario).cases[0]!;
 
 const modifications: Record<string, (scenario: Scenario) => Scenario> = {
   "random faults": (scenario) => underRandomFaults(scenario, 3),
-  "random priorities": (scenario) => byPriorities(scenario, 3),
-  "a fault file": (scenario) => underOtherFaults(scenario, []),
-  "a shorter run": (scenario) => cutShort(scenario, ms(500)),
-  "another workload": (scenario) => underToldLoad(scenario, { writes: 0.9 }),
+  "random priorities": (scenario) => withRandomPriorities(scenario, 3),
+  "a fault file": (scenario) => replaceFaults(scenario, []),
+  "a shorter run": (scenario) => shortenScenario(scenario, ms(500)),
+  "another workload": (scenario) => applyWorkloadOverrides(scenario, { writes: 0.9 }),
 };
 
 for (const [name, modify] of Object.entries(modifications)) {
@@ -128,7 +128,7 @@ test("a failed invariant comes before its symptoms", (t) => {
   t.is(sentence, "watched: the cause.");
 });
 
-test("an invariant that only the scenario names is watched, and reported once", (t) => {
+test("an invariant that only the scenario names is monitored and reported once", (t) => {
   const own = invariant({ after: () => "violated", checked: 1 });
   const { properties } = run(underRandomFaults(scenarioWith({}, holds(passes), holds(own)), 1));
   t.deepEqual(

@@ -1,9 +1,13 @@
 /** Decides which checks a finished run gets: the scenario's expectations and the system's guarantees. */
 
 import type { Guarantee, RunConditions, SkippedCheck } from "../../../properties/guarantee.ts";
-import { checksOf, settingValues, systemTiming } from "../../../properties/system-checks.ts";
-import { endOf } from "../../../sim/faults/schedule.ts";
-import { type Duration, lengthText } from "../../../sim/kernel/time.ts";
+import {
+  getSettingValues,
+  getSystemChecks,
+  getSystemTiming,
+} from "../../../properties/system-checks.ts";
+import { getFaultEnd } from "../../../sim/faults/schedule.ts";
+import { type Duration, formatRoundedDuration } from "../../../sim/kernel/time.ts";
 import { isBrokenOnPurpose } from "../overrides/under-random-faults.ts";
 import { type Case, type Expectation, holds } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
@@ -20,41 +24,41 @@ export interface SelectedChecks {
 const maxOperations = 200_000;
 
 export function selectChecks(
-  chosen: Case,
+  scenarioCase: Case,
   assembled: Assembled,
   outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
 ): SelectedChecks {
   const run = describeRun(assembled, outcome);
-  const { recovery } = systemTiming(assembled.system);
-  const declared = checksOf(assembled.system).guarantees ?? [];
-  const skipped = [...(chosen.modified?.dropped ?? [])];
+  const { recovery } = getSystemTiming(assembled.system);
+  const declared = getSystemChecks(assembled.system).guarantees ?? [];
+  const skipped = [...(scenarioCase.modified?.dropped ?? [])];
   const keep = (name: string, reason: string | undefined): boolean => {
     if (reason !== undefined) skipped.push({ name, reason });
     return reason === undefined;
   };
 
   // A scenario may expect more than the system guarantees, but only under its own faults and workload.
-  const expect = chosen.expect.filter(
+  const expect = scenarioCase.expect.filter(
     ({ property: { name } }) =>
-      chosen.modified === undefined ||
+      scenarioCase.modified === undefined ||
       declared
         .filter(({ property, covers }) => property.name === name || covers?.includes(name))
         .every((each) =>
           keep(
             name,
             explainExemption(each, run) ??
-              (chosen.modified?.faults && explainShortRecovery(each, run, recovery)),
+              (scenarioCase.modified?.faults && explainShortRecovery(each, run, recovery)),
           ),
         ),
   );
 
-  const named = new Set(chosen.expect.map(({ property }) => property.name));
+  const named = new Set(scenarioCase.expect.map(({ property }) => property.name));
   const guarantees = declared
     .filter((each) => !named.has(each.property.name) && each.isRelevant?.(run) !== false)
     .filter((each) =>
       keep(
         each.property.name,
-        explainControlRun(chosen) ??
+        explainControlRun(scenarioCase) ??
           explainLongHistory(each, run) ??
           explainExemption(each, run) ??
           explainShortRecovery(each, run, recovery),
@@ -73,7 +77,7 @@ const describeRun = (
   outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
 ): RunConditions => ({
   ...outcome,
-  settings: settingValues(system),
+  settings: getSettingValues(system),
   faults: schedule.filter(({ from }) => from < loadEnds),
   machines: deployment.machines,
   workloads: clientGroups.map(({ workload }) => workload),
@@ -90,8 +94,8 @@ function explainExemption(guarantee: Guarantee, run: RunConditions): string | un
   );
 }
 
-const explainControlRun = (chosen: Case): string | undefined =>
-  isBrokenOnPurpose(chosen) ? "this control run breaks the protocol on purpose" : undefined;
+const explainControlRun = (scenarioCase: Case): string | undefined =>
+  isBrokenOnPurpose(scenarioCase) ? "this control run breaks the protocol on purpose" : undefined;
 
 const explainLongHistory = (
   { property }: Guarantee,
@@ -109,10 +113,10 @@ function explainShortRecovery(
   if (kind !== "convergence" && kind !== "recovery") return undefined;
   // Replicas can converge only after the last write, but the system can recover during the workload.
   const healedAt = faults.reduce(
-    (last, fault) => Math.max(last, endOf(fault)),
+    (last, fault) => Math.max(last, getFaultEnd(fault)),
     Number.NEGATIVE_INFINITY,
   );
   const available = settle + (kind === "recovery" ? Math.max(0, loadEnds - healedAt) : 0);
   if (available >= recovery) return undefined;
-  return `the run ends before the system's recovery time of ${lengthText(recovery)} has passed`;
+  return `the run ends before the system's recovery time of ${formatRoundedDuration(recovery)} has passed`;
 }

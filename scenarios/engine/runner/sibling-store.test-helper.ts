@@ -1,6 +1,6 @@
 /**
- * One machine that keeps what concurrent writes leave side by side, as the Dynamo of 2007 does: a write
- * takes the place of the versions that its context names, and of no other.
+ * A single-machine store that keeps concurrent writes as siblings, like the 2007 Dynamo. A write
+ * replaces only the versions that its context names.
  */
 
 import { describeOperation } from "../../../sim/client/describe.ts";
@@ -11,7 +11,7 @@ import { place } from "../../../sim/kernel/topology.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
 
 interface State {
-  /** Versions by their numbers, by key. */
+  /** Maps each key to its values by version number. */
   readonly items: Map<string, Map<number, Value>>;
   writes: number;
 }

@@ -10,7 +10,7 @@ import { runScenario } from "../run.ts";
 import { holds } from "../scenario.ts";
 import { siblingStore } from "./sibling-store.test-helper.ts";
 
-/** So many clients that read a key, and then put one more than they found. */
+/** Runs clients that each read a key and write the value plus one. */
 function run(clients: number, mode: "fast" | "check" = "fast") {
   const scenario = {
     name: "siblings",
@@ -45,25 +45,26 @@ function run(clients: number, mode: "fast" | "check" = "fast") {
   return { operations: recording!.operations, verdicts, measures, fingerprint };
 }
 
-test("one client gives back the context that it read, and so never meets two values", (t) => {
+test("a single client passes back the context that it read and never sees siblings", (t) => {
   const { operations, verdicts } = run(1);
   t.true(operations.length > 100);
   t.true(operations.every(({ siblings }) => siblings === undefined));
   t.is(verdicts.linearizable, "holds");
 });
 
-test("concurrent writes are read side by side: nothing is lost, and no register behaves so", (t) => {
+test("concurrent writes are read as siblings, so nothing is lost but the history is not linearizable", (t) => {
   const { operations, verdicts } = run(3);
   const several = operations.filter(({ siblings }) => siblings !== undefined);
   t.true(several.length > 10);
   t.true(several.every(({ result, siblings }) => result === undefined && siblings!.length > 1));
-  // Each has seen what it writes over: what is side by side never grows beyond the clients.
+  // Each write replaces the versions that its client read, so there are never more siblings than
+  // clients.
   t.true(several.every(({ siblings }) => siblings!.length <= 3));
   t.is(verdicts.linearizable, "broken");
   t.is(verdicts["acknowledged-writes-survive"], "holds");
 });
 
-test("what such a store does not have is absent: positions, units, and figures of either", (t) => {
+test("log positions, capacity units and their metrics are omitted for a store without them", (t) => {
   const { operations, measures, verdicts } = run(3);
   const answered = operations.filter(({ outcome }) => outcome === "ok");
   t.true(answered.every(({ version, units }) => version === undefined && units === undefined));
@@ -74,6 +75,6 @@ test("what such a store does not have is absent: positions, units, and figures o
   t.not(verdicts["no-stale-reads"], "broken");
 });
 
-test("check mode handles the same events", (t) => {
+test("check mode processes the same events", (t) => {
   t.is(run(3, "check").fingerprint, run(3).fingerprint);
 });

@@ -1,4 +1,4 @@
-/** What a load asks for is there when it begins, whatever follows the table's log. */
+/** Preloaded items exist when the workload starts, whichever consumers follow the table's log. */
 
 import test from "ava";
 import { consumersAgreeWithTables } from "../../../properties/dynamodb/finals/consumers-agree-with-tables.ts";
@@ -8,13 +8,16 @@ import type { FinalProperty } from "../../../properties/property.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import myTable from "../../catalog/general/my-table.ts";
 import type { DescribedTable } from "../described-table.ts";
-import { underToldLoad } from "../overrides/workload-overrides.ts";
+import { applyWorkloadOverrides } from "../overrides/workload-overrides.ts";
 import { holds } from "../scenario.ts";
 import { simulate } from "../testing/simulate.ts";
 
 interface Told {
   readonly table: Partial<DescribedTable>;
-  /** Those who follow the log have all that was written since, and do not miss what was there. */
+  /**
+   * Checks that log consumers received every later write, and do not report preloaded items as
+   * missing.
+   */
   readonly judged?: readonly FinalProperty[];
 }
 
@@ -33,9 +36,12 @@ const tables: Readonly<Record<string, Told>> = {
 };
 
 for (const [what, { table, judged = [] }] of Object.entries(tables)) {
-  test(`reads of 20,000 bytes cost 2.5 units from the beginning with ${what}`, (t) => {
+  test(`reads of 20,000 bytes consume 2.5 RCU from the start with ${what}`, (t) => {
     const load = { rate: [{ from: 100, to: 100 }], writes: 0.1, itemBytes: 20_000 };
-    const scenario = underToldLoad(myTable.about!(table), { ...load, length: 2e6 as never });
+    const scenario = applyWorkloadOverrides(myTable.about!(table), {
+      ...load,
+      length: 2e6 as never,
+    });
     const [own] = scenario.cases;
     const expect = [...own!.expect, ...judged.map((each) => holds(each))];
     const { cases } = simulate({ ...scenario, cases: [{ ...own!, expect }] });
@@ -55,11 +61,14 @@ for (const [what, { table, judged = [] }] of Object.entries(tables)) {
   });
 }
 
-test("who changes only what is as it was knows what was there", (t) => {
+test("a conditional write knows the value of a preloaded item", (t) => {
   for (const table of [{}, { stream, regions, everywhere: true } as const]) {
     const requests = { mix: { conditionalUpdate: 1 } };
     const load = { rate: [{ from: 50, to: 50 }], keys: uniformKeys({ keys: 20 }), requests };
-    const scenario = underToldLoad(myTable.about!(table), { ...load, length: 2e6 as never });
+    const scenario = applyWorkloadOverrides(myTable.about!(table), {
+      ...load,
+      length: 2e6 as never,
+    });
     const { measures } = simulate(scenario).cases[0]!;
     t.true(measures.acknowledged!.value >= 20);
     t.is(measures.overwrittenUpdates === undefined, !("everywhere" in table));

@@ -1,4 +1,7 @@
-/** A replayed log meets the items that it presupposes, or its bill would be that of an empty table. */
+/**
+ * The items that a replayed log assumes must be preloaded, or the bill would be that of an empty
+ * table.
+ */
 
 import test from "ava";
 import { recorded } from "../../../sim/client/workload/workload.ts";
@@ -24,7 +27,7 @@ const bills: readonly (readonly [what: string, lines: string[], read: number, wr
 ];
 
 for (const [what, lines, read, write] of bills) {
-  test(`${what} costs ${read} read and ${write} write units`, (t) => {
+  test(`${what} consumes ${read} RCU and ${write} WCU`, (t) => {
     const { cases, verdict, sentence } = replay(...lines);
     const { readUnits, writeUnits } = cases[0]!.measures;
     t.is(readUnits?.value, read);
@@ -33,7 +36,7 @@ for (const [what, lines, read, write] of bills) {
   });
 }
 
-test("stored items are in every partition, and outlive its changes", (t) => {
+test("preloaded items are in every partition and survive partition changes", (t) => {
   const keys = Array.from({ length: 200 }, (_, at) => `user-${at}`);
   const { cases, verdict, sentence } = replay(
     ...keys.map((key, at) => `${at / 100},GetItem,${key},5000,`),
@@ -44,7 +47,7 @@ test("stored items are in every partition, and outlive its changes", (t) => {
   t.is(cases[0]!.measures.writeUnits?.value, 1_000);
 });
 
-test("a table has served its log before, and serves it again [long]", (t) => {
+test("a table is assumed to have served its log before, so it can serve the replay [long]", (t) => {
   const lines = Array.from({ length: 12_000 }, (_, at) => {
     return `${at / 6_000},PutItem,user-${at},100,`;
   });

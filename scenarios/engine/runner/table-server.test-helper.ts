@@ -1,9 +1,9 @@
 /**
- * One machine that answers every request for items and ranges, rightly, and throttles on demand: what
- * clients, histories and judges of queries are tried on.
+ * A correct single-machine server for item and range requests, with optional throttling. It is used
+ * to test clients, histories and query checkers.
  */
 
-import { capacityFigures } from "../../../properties/metrics/capacity-figures.ts";
+import { computeCapacityMetrics } from "../../../properties/metrics/capacity-metrics.ts";
 import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
 import { describeOperation } from "../../../sim/client/describe.ts";
 import type { Request, Response } from "../../../sim/client/operation.ts";
@@ -11,20 +11,20 @@ import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { readUnits } from "../../../sim/parts/capacity-units.ts";
-import { emptyStore, type ItemStore, pageOf } from "../../../sim/parts/item-store.ts";
-import { meteredAnswer } from "../../../sim/parts/metered-answer.ts";
+import { emptyStore, type ItemStore, readStorePage } from "../../../sim/parts/item-store.ts";
+import { executeMeteredRequest } from "../../../sim/parts/metered-request.ts";
 
 interface State extends ItemStore {
-  /** Requests of the current second. */
+  /** The second in which requests are currently being counted. */
   second: number;
   asked: number;
   readonly setup: Setup;
 }
 
 interface Setup {
-  /** Items on a page, at most. */
+  /** Maximum number of items per page. */
   readonly pageItems: number;
-  /** Requests a second; what is over is throttled. */
+  /** Requests above this rate per second are throttled. */
   readonly perSecond: number;
 }
 
@@ -51,14 +51,15 @@ function answer(state: State, request: Request): Response {
     } as const;
     return { kind: "rejected", request: id, reason: "throttled", throttle };
   }
-  if (request.kind !== "query" && request.kind !== "scan") return meteredAnswer(state, request);
-  const page = pageOf(state, request, state.setup.pageItems);
+  if (request.kind !== "query" && request.kind !== "scan")
+    return executeMeteredRequest(state, request);
+  const page = readStorePage(state, request, state.setup.pageItems);
   const bytes = page.items.reduce((sum, item) => sum + item.bytes, 0);
   const units = readUnits(bytes, request.consistency === "strong" ? "strong" : "eventual");
   return { kind: "done", request: id, value: undefined, version: state.writes, units, page };
 }
 
-/** The machine stands in the first zone. */
+/** The machine is placed in the first zone. */
 export function tableServer(setup: Partial<Setup> = {}): SystemUnderTest {
   const system: System = {
     name: "table-server",
@@ -79,6 +80,6 @@ export function tableServer(setup: Partial<Setup> = {}): SystemUnderTest {
   };
   return underTest(system, {
     invariants: [],
-    recorders: () => [{ measures: capacityFigures }],
+    recorders: () => [{ measures: computeCapacityMetrics }],
   });
 }

@@ -71,7 +71,7 @@ const verdicts = ({ result }: ReturnType<typeof run>) =>
 const of = (operations: readonly Operation[], name: string, phase: "load" | "audit" = "load") =>
   operations.filter((operation) => operation.tenant === name && operation.phase === phase);
 
-test("queries of time-sortable and of random ids, and scans, agree with what was written [long]", (t) => {
+test("scans, and queries over time-sortable and random IDs, match what was written [long]", (t) => {
   const mix = { put: 0.6, get: 0.1, update: 0.05, query: 0.2, scan: 0.02 };
   const done = run([
     tenant("shop", { mix, sort: timeSortable, table: "orders" }),
@@ -97,14 +97,14 @@ test("queries of time-sortable and of random ids, and scans, agree with what was
   t.true(of(done.operations, "shop", "audit").length > 10, "clients audit what they made");
 });
 
-test("made names, pages and tenants are plain data: check mode says nothing against them", (t) => {
+test("generated keys, pages and tenants are plain data that passes check mode", (t) => {
   const mix = { put: 0.6, get: 0.1, conditionalPut: 0.1, query: 0.2 };
   const workload = load({ mix, sort: timeSortable }, 12);
   const few = tenant("shop", {}, { workload });
   t.deepEqual(run([few], { mode: "check" }).operations, run([few]).operations);
 });
 
-test("the newest orders, and those of the last second, are one short query", (t) => {
+test("the newest orders, and the orders of the last second, each take one short query", (t) => {
   const mix = { put: 0.7, query: 0.3 };
   const keys = uniformKeys({ keys: 1 });
   const done = run([
@@ -137,7 +137,7 @@ test("the newest orders, and those of the last second, are one short query", (t)
   );
 });
 
-test("clients have names, numbers and places of their own; loads begin, end and change rate", (t) => {
+test("tenants have their own client names, indexes and zones, and their workloads start, stop and change rate", (t) => {
   const rates = [
     { from: seconds(4), perSecond: 400 },
     { from: seconds(6), perSecond: 0 },
@@ -166,7 +166,7 @@ test("clients have names, numbers and places of their own; loads begin, end and 
   t.is(done.measures["late.attempts"]?.value, of(operations, "late").length);
 });
 
-test("numbers handed out by a counter are 1, 2, 3 ..., each written under once", (t) => {
+test("a counter allocates the IDs 1, 2, 3 and so on, and each is used for one write", (t) => {
   for (const [about, name] of [
     [{ keys: handedOut() }, ({ item, key }: Operation) => item?.key ?? key],
     [
@@ -188,7 +188,7 @@ test("numbers handed out by a counter are 1, 2, 3 ..., each written under once",
   }
 });
 
-test("throttled answers keep what was exceeded, and are counted by reason and tenant", (t) => {
+test("throttled responses name the exceeded limit and are counted by reason and tenant", (t) => {
   const keys = hotSpot({ share: 0.5, of: ["hot"], others: uniformKeys({ keys: 5 }) });
   const done = run([tenant("loud", { keys, table: "t" }, { client: { retries: false } })], {
     server: tableServer({ perSecond: 20 }),
@@ -207,7 +207,7 @@ test("throttled answers keep what was exceeded, and are counted by reason and te
   t.true(done.operations.every(({ attempt, phase }) => phase === "audit" || attempt === 0));
 });
 
-test("tenants that cannot be are refused by name", (t) => {
+test("an invalid tenant is rejected with an error that names it", (t) => {
   const refused = (tenants: readonly Tenant[], message: RegExp) =>
     t.throws(() => run(tenants), { instanceOf: RangeError, message });
   refused([tenant("x", {}), tenant("x", {})], /x twice/);
@@ -215,7 +215,7 @@ test("tenants that cannot be are refused by name", (t) => {
   refused([tenant("x", {}, { from: seconds(3), until: seconds(2) })], /before it begins/);
 });
 
-test("clients without a load are refused, and so is one load in place of several", (t) => {
+test("clients without a workload are rejected, as is replacing several workloads with one", (t) => {
   const topology = { ...base.topology, zones: [{ name: "a", machines: 1, clients: 2 }] };
   const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
   t.throws(() => runScenario({ ...base, topology }, options), {

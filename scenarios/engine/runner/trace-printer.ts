@@ -1,6 +1,7 @@
 /**
- * A run as text, one event a line with what it caused indented below: virtual time in ms, who, what.
- * Rendered while running again, so that ordinary runs keep no words.
+ * Prints a run as text. Each event is a line with the virtual time in ms, the role and the event,
+ * and its effects are indented below it. The text is produced by rerunning the scenario, so
+ * ordinary runs store none.
  */
 
 import { describeAny } from "../../../sim/client/describe.ts";
@@ -13,43 +14,43 @@ import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../../sim/kernel/time.ts";
 import type { Scenario } from "../scenario.ts";
 import { prepare } from "./prepare.ts";
-import { worldOf } from "./world-of.ts";
+import { toSimulationOptions } from "./simulation-options.ts";
 
 export interface TraceOptions {
   readonly seed: number;
   readonly changes: Readonly<Record<string, string>>;
-  /** In place of the scenario's own. */
+  /** Replaces the scenario's workload. */
   readonly workload?: Workload;
-  /** Which case, by its name; the first if absent. */
+  /** The name of the case to trace. Defaults to the first case. */
   readonly caseName?: string;
   readonly from?: Duration;
   readonly until?: Duration;
-  /** Only what mentions this request. */
+  /** Prints only the lines that mention this request. */
   readonly request?: number;
-  /** Only this role's events. */
+  /** Prints only this role's events. */
   readonly role?: string;
 }
 
-/** Throws a RangeError whose message is a sentence, for a case or role that does not exist. */
+/** @throws RangeError with a user-facing message if the case or role does not exist */
 export function traceScenario(
   scenario: Scenario,
   options: TraceOptions,
   write: (line: string) => void,
 ): void {
-  const { assembled } = caseOf(scenario, options);
+  const { assembled } = findCase(scenario, options);
   const { placements, schedule, phases } = assembled;
   const addresses = placements.map(({ address }) => address as string);
   if (options.role !== undefined && !addresses.includes(options.role)) {
-    throw new RangeError(`no role "${options.role}": expected one of ${addresses.join(", ")}`);
+    throw new RangeError(`unknown role "${options.role}": expected one of ${addresses.join(", ")}`);
   }
   const { from = 0, until = phases.end } = options;
   const roles = [...new Set(placements.map(({ role }) => role))];
-  const wanted = wantedBy(options);
+  const filterLines = createLineFilter(options);
   const simulation = createSimulation({
     seed: options.seed,
-    ...worldOf(assembled),
+    ...toSimulationOptions(assembled),
     mode: "fast",
-    observers: [printer(roles, schedule, wanted, from, write)],
+    observers: [createTracePrinter(roles, schedule, filterLines, from, write)],
   });
   simulation.runUntil(at(Math.min(until, phases.loadEnds) as Duration));
   if (until <= phases.loadEnds) return;
@@ -57,7 +58,7 @@ export function traceScenario(
   simulation.runUntil(at(Math.min(until, phases.end) as Duration));
 }
 
-function caseOf(scenario: Scenario, options: TraceOptions) {
+function findCase(scenario: Scenario, options: TraceOptions) {
   const prepared = prepare(scenario, options);
   const { caseName } = options;
   const found =
@@ -66,28 +67,28 @@ function caseOf(scenario: Scenario, options: TraceOptions) {
       : prepared.find(({ name, chosen }) => name === caseName || chosen.name === caseName);
   if (found !== undefined) return found;
   const names = prepared.map(({ name }) => `"${name}"`).join(", ");
-  throw new RangeError(`no case "${caseName}" in ${scenario.name}: expected one of ${names}`);
+  throw new RangeError(`unknown case "${caseName}" in ${scenario.name}: expected one of ${names}`);
 }
 
-type Wanted = (role: string, lines: readonly string[]) => readonly string[];
+type LineFilter = (role: string, lines: readonly string[]) => readonly string[];
 
-/** Picks the lines to show of one event: all of it, or what mentions the request. */
-function wantedBy({ request, role }: TraceOptions): Wanted {
+/** Creates a filter that selects which lines of an event to print, by role and request. */
+function createLineFilter({ request, role }: TraceOptions): LineFilter {
   const mention = request === undefined ? undefined : new RegExp(`\\br${request}\\b`);
   return (who, lines) => {
     if (role !== undefined && role !== who) return [];
     if (mention === undefined) return lines;
     const mentioned = lines.filter((line) => mention.test(line));
     if (mentioned.length === 0) return [];
-    // The event itself is shown for what it caused, and its marks with it.
+    // Also keep the event's own line and its coverage marks, as context for the matching effects.
     return lines.filter((line, index) => index === 0 || mention.test(line) || / mark /.test(line));
   };
 }
 
-function printer(
+function createTracePrinter(
   roles: readonly AnyRole[],
   schedule: readonly FaultSpec[],
-  wanted: Wanted,
+  filterLines: LineFilter,
   from: number,
   write: (line: string) => void,
 ): Observer {
@@ -95,9 +96,9 @@ function printer(
     onStep(step, world) {
       if (world.now < from) return;
       for (const role of roles) {
-        const lines = linesOf(step, role, world.now);
+        const lines = formatStep(step, role, world.now);
         if (lines === undefined) continue;
-        for (const line of wanted(step.by(role)!.who.address, lines)) write(line);
+        for (const line of filterLines(step.by(role)!.who.address, lines)) write(line);
         return;
       }
     },
@@ -107,60 +108,62 @@ function printer(
         (each) => each.kind === fault.name && each.from === (fault.from as number),
       );
       const words = spec === undefined ? `${fault.name} ${fault.about}` : describeFault(spec);
-      for (const line of wanted("", [
-        `${time(now)}  ${"fault".padEnd(width)}  ${phase}: ${words}`,
+      for (const line of filterLines("", [
+        `${formatTime(now)}  ${"fault".padEnd(addressWidth)}  ${phase}: ${words}`,
       ])) {
         write(line);
       }
     },
-    onMachine(machine, what, now) {
+    onMachine(machine, change, now) {
       if (now < from) return;
-      for (const line of wanted("", [`${time(now)}  ${machine.padEnd(width)}  ${what}`]))
+      for (const line of filterLines("", [
+        `${formatTime(now)}  ${machine.padEnd(addressWidth)}  ${change}`,
+      ]))
         write(line);
     },
   };
 }
 
-const width = 12;
+const addressWidth = 12;
 
-const time = (now: number): string => (now / 1_000).toFixed(3).padStart(12);
+const formatTime = (now: number): string => (now / 1_000).toFixed(3).padStart(12);
 
-function linesOf(step: Step, role: AnyRole, now: number): string[] | undefined {
+function formatStep(step: Step, role: AnyRole, now: number): string[] | undefined {
   const move = step.by(role);
   if (move === undefined) return undefined;
   const { who, event, effects } = move;
-  const head = `${time(now)}  ${who.address.padEnd(width)}  `;
-  const indent = " ".repeat(12 + 2 + width + 4);
+  const head = `${formatTime(now)}  ${who.address.padEnd(addressWidth)}  `;
+  const indent = " ".repeat(12 + 2 + addressWidth + 4);
   return [
-    head + eventText(event as Event<AnyMessage, AnyMessage> | undefined, role),
+    head + formatEvent(event as Event<AnyMessage, AnyMessage> | undefined, role),
     ...(effects as readonly Effect<AnyMessage, AnyMessage>[])
       .filter(({ kind }) => kind !== "note")
-      .map((effect) => indent + effectText(effect, role)),
+      .map((effect) => indent + formatEffect(effect, role)),
   ];
 }
 
-function eventText(event: Event<AnyMessage, AnyMessage> | undefined, role: AnyRole): string {
+function formatEvent(event: Event<AnyMessage, AnyMessage> | undefined, role: AnyRole): string {
   if (event === undefined) return "starts";
   switch (event.kind) {
     case "message":
-      return `${words(event.message, role)} from ${event.from}`;
+      return `${describeMessage(event.message, role)} from ${event.from}`;
     case "timer":
       return `timer ${event.timer}`;
     case "persisted":
-      return `persisted ${words(event.record, role)}`;
+      return `persisted ${describeMessage(event.record, role)}`;
     case "fetched":
       return `fetched page for ticket ${event.ticket}`;
   }
 }
 
-export function effectText(effect: Effect<AnyMessage, AnyMessage>, role: AnyRole): string {
+export function formatEffect(effect: Effect<AnyMessage, AnyMessage>, role: AnyRole): string {
   switch (effect.kind) {
     case "send":
-      return `send ${effect.to}: ${words(effect.message, role)}`;
+      return `send ${effect.to}: ${describeMessage(effect.message, role)}`;
     case "persist":
-      return `persist ${words(effect.record, role)}`;
+      return `persist ${describeMessage(effect.record, role)}`;
     case "checkpoint":
-      return `write ${words(effect.record, role)}`;
+      return `write ${describeMessage(effect.record, role)}`;
     case "fetch":
       return `fetch page for ticket ${effect.ticket}`;
     case "set-timer": {
@@ -181,5 +184,5 @@ export function effectText(effect: Effect<AnyMessage, AnyMessage>, role: AnyRole
   }
 }
 
-export const words = (item: AnyMessage, role: AnyRole): string =>
+export const describeMessage = (item: AnyMessage, role: AnyRole): string =>
   role.describe?.(item) ?? describeAny(item);

@@ -1,7 +1,7 @@
 import test from "ava";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { overRegions } from "../../../sim/systems/dynamodb/hardware.ts";
+import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { scenario } from "../scenario.ts";
 import { simulate } from "../testing/simulate.ts";
@@ -15,7 +15,7 @@ const put = {
   call: { kind: "put", key: "k", bytes: 50, value: 7, table: "us:t", condition: undefined },
 };
 
-/** 7 in an item of a global table, and 1 added to it in each of two Regions. */
+/** Stores 7 in an item of a global table, then adds 1 to it in each of two Regions. */
 function added(atUs: number, atEu: number, before: readonly unknown[] = [put]) {
   const tenant = (name: string, requests: readonly unknown[]) => ({
     name,
@@ -33,7 +33,10 @@ function added(atUs: number, atEu: number, before: readonly unknown[] = [put]) {
   const twoRegions = scenario({
     ...{ name: "two-regions-add", question: "Is the lost addition counted?", source: "a test" },
     ...{ claims: [], faults: [], duration: seconds(12), settle: seconds(6) },
-    topology: overRegions({ us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] }),
+    topology: createMultiRegionTopology({
+      us: ["us-a", "us-b", "us-c"],
+      eu: ["eu-a", "eu-b", "eu-c"],
+    }),
     tenants: [tenant("us", [...before, add("us", atUs)]), tenant("eu", [add("eu", atEu)])],
     seeds: { first: 1, count: 1 },
     cases: [{ system: fleet({ tables }), expect: [] }],
@@ -41,7 +44,7 @@ function added(atUs: number, atEu: number, before: readonly unknown[] = [put]) {
   return simulate(twoRegions).cases[0]!;
 }
 
-test("an addition that another Region's overwrites is told of, and breaks no promise", (t) => {
+test("an increment overwritten by another Region is reported but violates no guarantee", (t) => {
   const { measures, sentence, verdict } = added(6_000_000, 6_000_000);
   t.is(measures.overwrittenUpdates?.value, 1);
   t.is(measures.lost?.value, 0);
@@ -49,13 +52,13 @@ test("an addition that another Region's overwrites is told of, and breaks no pro
   t.not(verdict, "broken");
 });
 
-test("additions one after the other are all there", (t) => {
+test("sequential increments are all applied", (t) => {
   const { measures, sentence } = added(5_000_000, 10_000_000);
   t.is(measures.overwrittenUpdates?.value, 0);
   t.true(sentence.startsWith("3 writes acknowledged, none lost;"), sentence);
 });
 
-test("an addition that is overwritten is no lost write, whether or not a put came before it", (t) => {
+test("an overwritten increment is not a lost write, whether or not a put preceded it", (t) => {
   const { measures } = added(6_000_000, 6_000_000, []);
   t.is(measures.overwrittenUpdates?.value, 1);
   t.is(measures.lost?.value, 0);

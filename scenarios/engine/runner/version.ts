@@ -1,3 +1,6 @@
-/** What wrote a result: a run repeats exactly only under the same version. */
+/**
+ * Identifies the program that wrote a result. A run is exactly reproducible only with the same
+ * version.
+ */
 export const tool = "quorate";
 export const version = "0.2.0";

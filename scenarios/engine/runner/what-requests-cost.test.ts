@@ -1,16 +1,17 @@
 /**
- * What a million requests cost on demand in us-east-1, by AWS's documents and by what others measured
- * on the service: each request is asked of a table, and billed by what the table counted.
+ * Tests the on-demand price of a million requests in us-east-1 against AWS's documentation and
+ * third-party measurements. Each request is sent to a table and billed by the capacity that the
+ * table counted.
  */
 
 import test from "ava";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
-import { bill } from "../../../properties/metrics/cost-measures.ts";
+import { measureConsumption } from "../../../properties/metrics/cost-measures.ts";
 import type { Call, WriteCall } from "../../../sim/client/call.ts";
 import type { Attributes, TransactAction } from "../../../sim/client/operation.ts";
 import { oneWayCut } from "../../../sim/faults/one-way-cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { overRegions } from "../../../sim/systems/dynamodb/hardware.ts";
+import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { IndexSpec, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { runScenario } from "../run.ts";
@@ -30,8 +31,8 @@ const indexes = (count: number): readonly IndexSpec[] =>
 const keysAlone = indexes(5).map((index): IndexSpec => ({ ...index, projection: "keys-only" }));
 const local: IndexSpec = { name: "by-one", kind: "local", sort: "one" };
 
-/** Values that the indexes are keyed by. */
-const shown = (value: string): Attributes =>
+/** Attribute values for the index keys. */
+const indexKeys = (value: string): Attributes =>
   Object.fromEntries(attributes.map((name) => [name, value]));
 
 type Put = Extract<WriteCall, { kind: "put" }>;
@@ -43,12 +44,12 @@ const put = (bytes: number, about: Partial<Put> = {}): Put => ({
   condition: undefined,
   ...about,
 });
-const visible = (bytes: number, value = "v") => put(bytes, { attributes: shown(value) });
+const visible = (bytes: number, value = "v") => put(bytes, { attributes: indexKeys(value) });
 const remove: Call = { kind: "delete", key: "k", bytes: 1, condition: undefined };
 
 type TransactPut = Extract<TransactAction, { kind: "put" }>;
 
-/** Puts of so many bytes, one an item. */
+/** A transaction with one put for each of the given item sizes, in bytes. */
 const transactPut = (sizes: readonly number[], about: Partial<TransactPut> = {}): Call => ({
   kind: "transact-write",
   key: "",
@@ -89,22 +90,22 @@ const scan: Call = {
   follow: false,
 };
 
-interface Asked {
+interface PricedRequest {
   readonly table?: Partial<TableSpec>;
-  /** Done before, and not in the price. */
+  /** Setup requests, which are not included in the price. */
   readonly before?: readonly Call[];
   readonly call: Call;
-  /** Its first answer is lost, so that it is sent again. */
+  /** The first response is lost, so the request is retried. */
   readonly twice?: true;
 }
 
-const withOneClient = (topology: ReturnType<typeof overRegions>) => ({
+const withOneClient = (topology: ReturnType<typeof createMultiRegionTopology>) => ({
   ...topology,
   zones: topology.zones.map((zone, place) => (place === 0 ? { ...zone, clients: 1 } : zone)),
 });
 
-/** Dollars for a million of it. */
-function priceOf({ table = {}, before = [], call, twice }: Asked): number | undefined {
+/** Returns the price of a million of these requests, in dollars. */
+function computePrice({ table = {}, before = [], call, twice }: PricedRequest): number | undefined {
   const spec = { ...orders, ...table };
   const strong = spec.strong !== undefined;
   const global = spec.regions !== undefined;
@@ -117,7 +118,7 @@ function priceOf({ table = {}, before = [], call, twice }: Asked): number | unde
       source: "developer guide, read and write operations",
       claims: [],
       topology: withOneClient(
-        overRegions(strong ? threeRegions : global ? regions : { us: regions.us }),
+        createMultiRegionTopology(strong ? threeRegions : global ? regions : { us: regions.us }),
       ),
       workload: writtenWorkload(
         calls.map((each, place) => ({
@@ -143,15 +144,15 @@ function priceOf({ table = {}, before = [], call, twice }: Asked): number | unde
     }),
     { seed: 1, changes: {}, mode: "fast", record: true },
   ).recording;
-  // Clocks of clients err by less than half a second.
+  // Client clocks are off by less than half a second.
   const operations = cases[0]!.operations.filter(({ invoked }) => invoked > begins - ms(500));
-  return bill({ operations }).onDemandCost?.value;
+  return measureConsumption({ operations }).onDemandCost?.value;
 }
 
 const kb = 1_024;
 const absent = { condition: { kind: "absent" } } as const;
 
-const published: readonly (readonly [request: string, dollars: number, asked: Asked])[] = [
+const published: readonly (readonly [request: string, dollars: number, asked: PricedRequest])[] = [
   ["a put of 400 bytes", 0.625, { call: put(400) }],
   ["a put that a global index shows", 1.25, { table: { indexes: indexes(1) }, call: visible(400) }],
   ["a put that five show", 3.75, { table: { indexes: indexes(5) }, call: visible(400) }],
@@ -185,7 +186,7 @@ const published: readonly (readonly [request: string, dollars: number, asked: As
   [
     "a transaction that puts an item that an index shows",
     1.875,
-    { table: { indexes: indexes(1) }, call: transactPut([500], { attributes: shown("v") }) },
+    { table: { indexes: indexes(1) }, call: transactPut([500], { attributes: indexKeys("v") }) },
   ],
   [
     "a transaction that reads three items of 500 bytes",
@@ -242,7 +243,7 @@ const published: readonly (readonly [request: string, dollars: number, asked: As
 ];
 
 for (const [request, dollars, asked] of published) {
-  test(`a million times ${request}: ${dollars} $`, (t) => {
-    t.is(priceOf(asked), dollars);
+  test(`the price per million of ${request} is ${dollars} USD`, (t) => {
+    t.is(computePrice(asked), dollars);
   });
 }

@@ -1,4 +1,7 @@
-/** Who refuses, by its published name, where a customer bought or allowed less than is asked of it. */
+/**
+ * Tests which throttling reason is reported when traffic exceeds the provisioned or maximum
+ * throughput.
+ */
 
 import test from "ava";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
@@ -13,7 +16,7 @@ import { simulate } from "../testing/simulate.ts";
 
 const customers = prefixed({ prefix: "customer-", keys: uniformKeys({ keys: 1_000 }) });
 
-/** Why attempts were throttled, of 300 puts or queries a second of a table with one index. */
+/** Returns the throttling reasons for 300 puts or queries per second on a table with one GSI. */
 function reasons(asks: "put" | "query", capacity: Capacity, index: Capacity): readonly string[] {
   const { measures } = simulate(
     scenario({
@@ -50,7 +53,7 @@ function reasons(asks: "put" | "query", capacity: Capacity, index: Capacity): re
               },
             ],
             burstSeconds: 0,
-            // So that it is full after two seconds.
+            // The index queue is full after two seconds.
             indexBacklogLeast: 300,
           }),
           expect: [],
@@ -105,7 +108,7 @@ for (const [what, asks, capacity, index, reason] of [
     "TableWriteMaxOnDemandThroughputExceeded",
   ],
 ] as const) {
-  test(`more than was ${what} is refused by ${reason}`, (t) => {
+  test(`traffic above what was ${what} is throttled with ${reason}`, (t) => {
     t.deepEqual(reasons(asks, capacity, index), [`throttled${reason}`]);
   });
 }

@@ -5,7 +5,7 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import aBurst from "../../catalog/throttling/burst-capacity.ts";
 import { runScenario } from "../run.ts";
 
-test("a leader that nobody had asked wakes after its successor, and is not taken to serve", (t) => {
+test("an idle leader that resumes after its successor took over is not counted as serving", (t) => {
   const [first] = aBurst.cases;
   const { recording } = runScenario(
     {

@@ -5,14 +5,14 @@ import { ddmin } from "./ddmin.ts";
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 
-test("what is good without anything shrinks to nothing, with one question", (t) => {
+test("a list shrinks to empty in one trial if the empty list is acceptable", (t) => {
   let questions = 0;
   const isGood = () => (questions += 1) > 0;
   t.deepEqual(ddmin(numbers(100), isGood), []);
   t.is(questions, 1);
 });
 
-test("two things far apart are found among a thousand in a few hundred questions", (t) => {
+test("two distant elements are found among a thousand in a few hundred trials", (t) => {
   let questions = 0;
   const found = ddmin(numbers(1_000), (left) => {
     questions += 1;

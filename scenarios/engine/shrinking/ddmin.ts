@@ -1,20 +1,20 @@
 /**
- * Removes parts of a list while it stays good, until no single element can be removed. This is delta
- * debugging with complements only (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
- * Input", 2002). `things` itself must be good.
+ * Removes parts of a list while `isAcceptable` stays true, until no single element can be removed.
+ * This is delta debugging with complements only (Zeller and Hildebrandt, "Simplifying and Isolating
+ * Failure-Inducing Input", 2002). `items` itself must be acceptable.
  *
- * @param isGood is called with shorter lists in the original order
+ * @param isAcceptable is called with shorter lists in the original order
  */
 export function ddmin<T>(
-  things: readonly T[],
-  isGood: (fewer: readonly T[]) => boolean,
+  items: readonly T[],
+  isAcceptable: (candidate: readonly T[]) => boolean,
 ): readonly T[] {
-  let left = removeChunks(things, isGood);
-  for (let before = things.length; left.length < before; ) {
-    before = left.length;
-    left = removeEachChunk(left, 1, isGood);
+  let remaining = removeChunks(items, isAcceptable);
+  for (let before = items.length; remaining.length < before; ) {
+    before = remaining.length;
+    remaining = removeEachChunk(remaining, 1, isAcceptable);
   }
-  return left;
+  return remaining;
 }
 
 /**
@@ -23,28 +23,28 @@ export function ddmin<T>(
  * @param maxChunks stops early when the remaining list would have to be split into more chunks
  */
 export function removeChunks<T>(
-  things: readonly T[],
-  isGood: (fewer: readonly T[]) => boolean,
+  items: readonly T[],
+  isAcceptable: (candidate: readonly T[]) => boolean,
   maxChunks = Number.POSITIVE_INFINITY,
 ): readonly T[] {
-  let left = things;
-  for (let size = left.length; size > 0 && left.length <= size * maxChunks; ) {
-    left = removeEachChunk(left, size, isGood);
-    size = size === 1 ? 0 : Math.ceil(Math.min(size, left.length) / 2);
+  let remaining = items;
+  for (let size = remaining.length; size > 0 && remaining.length <= size * maxChunks; ) {
+    remaining = removeEachChunk(remaining, size, isAcceptable);
+    size = size === 1 ? 0 : Math.ceil(Math.min(size, remaining.length) / 2);
   }
-  return left;
+  return remaining;
 }
 
 /** Starts at the end, because removing a later event cannot disturb an earlier one. */
 function removeEachChunk<T>(
-  things: readonly T[],
+  items: readonly T[],
   size: number,
-  isGood: (fewer: readonly T[]) => boolean,
+  isAcceptable: (candidate: readonly T[]) => boolean,
 ): readonly T[] {
-  let left = things;
-  for (let end = left.length; end > 0; end -= size) {
-    const fewer = [...left.slice(0, Math.max(0, end - size)), ...left.slice(end)];
-    if (isGood(fewer)) left = fewer;
+  let remaining = items;
+  for (let end = remaining.length; end > 0; end -= size) {
+    const candidate = [...remaining.slice(0, Math.max(0, end - size)), ...remaining.slice(end)];
+    if (isAcceptable(candidate)) remaining = candidate;
   }
-  return left;
+  return remaining;
 }

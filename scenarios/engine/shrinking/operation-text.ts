@@ -1,20 +1,20 @@
-/** Requests that are not sent yet, in words. */
+/** Formats the requests of a script as text. */
 
 import type { AnyCall } from "../../../sim/client/call.ts";
-import { describeWanted } from "../../../sim/client/describe.ts";
+import { listCallItems } from "../../../sim/client/call-items.ts";
+import { describeSortKeyCondition } from "../../../sim/client/describe.ts";
 import { itemName } from "../../../sim/client/item-key.ts";
-import { itemsNamed } from "../../../sim/client/items-named.ts";
 import { clientName, type ScriptOperation } from "./script.ts";
 
-/** "12.345 ms client-a-1 put key-4" */
-export const operationText = (operation: ScriptOperation): string =>
-  `${operation.at / 1_000} ms ${clientName(operation)} ${callText(operation.call)}`;
+/** Example: "12.345 ms client-a-1 put key-4". */
+export const formatScriptOperation = (operation: ScriptOperation): string =>
+  `${operation.at / 1_000} ms ${clientName(operation)} ${formatCall(operation.call)}`;
 
-/** "get key-4 strong" */
-export function callText(call: AnyCall): string {
-  const named = itemsNamed(call).map(itemName).join(", ");
+/** Example: "get key-4 strong". */
+export function formatCall(call: AnyCall): string {
+  const named = listCallItems(call).map(itemName).join(", ");
   const words = [call.kind, call.kind === "query" || call.kind === "scan" ? itemName(call) : named];
-  if (call.kind === "query") words.push(describeWanted(call.wanted));
+  if (call.kind === "query") words.push(describeSortKeyCondition(call.wanted));
   if (call.kind === "query" && call.backwards) words.push("backwards");
   if ("consistency" in call) words.push(call.consistency);
   if ("condition" in call && call.condition !== undefined) {

@@ -2,7 +2,7 @@ import { client } from "../../../sim/client/client.ts";
 import type { ClientState } from "../../../sim/client/client-state.ts";
 import type { Draw } from "./draw.ts";
 import type { Script, ScriptOperation } from "./script.ts";
-import type { Breach, Trials } from "./trial.ts";
+import type { FailingScript, Trials } from "./trial.ts";
 
 /** Bounds memory. Later draws of a very long run get their default values. */
 const maxPins = 500_000;
@@ -11,12 +11,16 @@ const maxPins = 500_000;
  * Runs a script on the original run's random streams, and pins every value and request ID that it uses.
  * Returns undefined if the check does not fail.
  */
-export function pinDraws(plain: Script, seed: number, trials: Trials): Breach | undefined {
+export function pinDraws(
+  unpinned: Script,
+  seed: number,
+  trials: Trials,
+): FailingScript | undefined {
   const pinned: Draw[] = [];
   const clients = new Set<ClientState>();
-  const faults = plain.faults.map((fault, index) => ({ ...fault, id: index + 1 }));
+  const faults = unpinned.faults.map((fault, index) => ({ ...fault, id: index + 1 }));
   const breach = trials.breach(
-    { ...plain, faults, draws: { seed, pinned: [] } },
+    { ...unpinned, faults, draws: { seed, pinned: [] } },
     {
       recorder: {
         usesStreams: true,
@@ -30,11 +34,12 @@ export function pinDraws(plain: Script, seed: number, trials: Trials): Breach | 
     },
   );
   if (breach === undefined) return undefined;
-  const operations = addIds(plain.operations, clients);
-  const script = { ...plain, operations, faults, draws: { seed, pinned } };
+  const operations = addIds(unpinned.operations, clients);
+  const script = { ...unpinned, operations, faults, draws: { seed, pinned } };
   // The result has to come from the script as it is stored, even if the budget is already spent.
   return (
-    trials.breach(script, { ignoresBudget: true }) ?? trials.breach(plain, { ignoresBudget: true })
+    trials.breach(script, { ignoresBudget: true }) ??
+    trials.breach(unpinned, { ignoresBudget: true })
   );
 }
 

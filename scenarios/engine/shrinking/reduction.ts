@@ -1,12 +1,12 @@
 import type { Script } from "./script.ts";
-import type { Breach, Trials } from "./trial.ts";
+import type { FailingScript, Trials } from "./trial.ts";
 
 /** Keeps the smallest failing script that a pass has found so far. */
 export class Reduction {
-  best: Breach;
+  best: FailingScript;
   private readonly trials: Trials;
 
-  constructor(breach: Breach, trials: Trials) {
+  constructor(breach: FailingScript, trials: Trials) {
     this.best = breach;
     this.trials = trials;
   }

@@ -1,12 +1,12 @@
-/** Describes a shrunk run, for the command line and for errors of the library. */
+/** Describes a shrunk run, for the command line and for library errors. */
 
 import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import { isInShare } from "../../../sim/faults/link.ts";
 import type { Draw } from "./draw.ts";
-import { operationText } from "./operation-text.ts";
+import { formatScriptOperation } from "./operation-text.ts";
 import type { Script, ScriptFault } from "./script.ts";
-import type { Size } from "./shrink.ts";
+import type { RunSize } from "./shrink.ts";
 
 /** A longer list of pinned draws explains nothing, so it is only counted. */
 const maxDrawsListed = 12;
@@ -14,7 +14,7 @@ const maxDrawsListed = 12;
 /** A headline, followed by one indented line for each request, fault and pinned draw. */
 export function describeScript(
   script: Script,
-  before: Size,
+  before: RunSize,
   isNecessary: (faultIndex: number) => boolean,
 ): string[] {
   const { operations, faults, length } = script;
@@ -22,7 +22,7 @@ export function describeScript(
   const size = describeSize({ operations: operations.length, faults: faults.length, length });
   const lines = [
     ...operations.map(
-      (each) => `${operationText(each)}${each.ids?.length ? ` (r${each.ids[0]})` : ""}`,
+      (each) => `${formatScriptOperation(each)}${each.ids?.length ? ` (r${each.ids[0]})` : ""}`,
     ),
     ...faults.map(
       (fault, index) => `${describeFault(fault)}${isNecessary(index) ? " (necessary)" : ""}`,
@@ -34,7 +34,7 @@ export function describeScript(
   return [`Shrunk to ${size} (from ${describeSize(before)}):`, ...lines.map((line) => `  ${line}`)];
 }
 
-const describeSize = ({ operations, faults, length }: Omit<Size, "clients">): string =>
+const describeSize = ({ operations, faults, length }: Omit<RunSize, "clients">): string =>
   `${countOf(operations, "request")} and ${countOf(faults, "fault")} in ${lengthText(length)}`;
 
 /** For example, "r649: packet-loss affects message store from node-a to node-b". */

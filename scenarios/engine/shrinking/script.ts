@@ -6,19 +6,19 @@ import type { Zone } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { ScriptDraws } from "./draw.ts";
 
-/** Plain data: what a shrunk scenario's file holds. */
+/** Plain data, as stored in the file of a shrunk scenario. */
 export interface Script {
-  /** With their machines and the clients of the topology. */
+  /** The zones, with their machine counts and the topology's client counts. */
   readonly zones: readonly Zone[];
   readonly tenants: readonly ScriptTenant[];
-  /** In the order of their times. */
+  /** Sorted by time. */
   readonly operations: readonly ScriptOperation[];
   readonly faults: readonly ScriptFault[];
-  /** Of the load; then all faults end. */
+  /** Length of the workload. All faults end at this time. */
   readonly length: Duration;
-  /** Rest before the final reads. */
+  /** Time to settle before the final reads. */
   readonly settle: Duration;
-  /** Absent: the run uses sequential random streams, like an ordinary run. */
+  /** If omitted, the run uses sequential random streams, like an ordinary run. */
   readonly draws?: ScriptDraws;
 }
 
@@ -27,37 +27,42 @@ export type ScriptFault = FaultSpec & { readonly id?: number };
 
 export interface ScriptTenant {
   readonly name: string;
-  /** How many clients it has in each zone. */
+  /** Number of clients in each zone. */
   readonly zones: Readonly<Record<string, number>>;
 }
 
 export interface ScriptOperation extends ScriptClient {
-  /** By the client's own clock, µs since the start of the run. */
+  /** Microseconds since the start of the run, by the client's clock. */
   readonly at: number;
   readonly call: AnyCall;
   /** The request IDs of its attempts and steps. Only scripts with `draws` have them. */
   readonly ids?: readonly number[];
 }
 
-/** A client, by its place. */
+/** Identifies a client by its tenant, zone and number. */
 export interface ScriptClient {
-  /** Absent: a client of the topology. */
+  /** Omitted for the topology's clients. */
   readonly tenant?: string;
   readonly zone: string;
-  /** From 1, among those of its zone. */
+  /** The client's 1-based number within its zone. */
   readonly seat: number;
 }
 
-/** "client-b-3", or "client-reader-b-3" of a tenant: the role's address. */
+/** Returns the client's role address, such as "client-b-3", or "client-reader-b-3" for a tenant. */
 export const clientName = ({ tenant, zone, seat }: ScriptClient): string =>
   `client-${tenant === undefined ? "" : `${tenant}-`}${zone}-${seat}`;
 
-/** Who is who among those that share a load: "client-b-3" to its place among its peers. */
-export function peersOf(script: Pick<Script, "zones" | "tenants">, tenant: string | undefined) {
-  const own = script.tenants.find(({ name }) => name === tenant);
+/** Maps each client name to its index among the clients that share its workload. */
+export function indexClients(
+  script: Pick<Script, "zones" | "tenants">,
+  tenant: string | undefined,
+) {
+  const scriptTenant = script.tenants.find(({ name }) => name === tenant);
   const clients = script.zones.flatMap(({ name: zone, clients = 0 }) =>
-    Array.from({ length: own === undefined ? clients : (own.zones[zone] ?? 0) }, (_, index) =>
-      clientName({ ...(tenant === undefined ? {} : { tenant }), zone, seat: index + 1 }),
+    Array.from(
+      { length: scriptTenant === undefined ? clients : (scriptTenant.zones[zone] ?? 0) },
+      (_, index) =>
+        clientName({ ...(tenant === undefined ? {} : { tenant }), zone, seat: index + 1 }),
     ),
   );
   return new Map(clients.map((name, peer) => [name, peer]));

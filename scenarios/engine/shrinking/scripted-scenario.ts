@@ -3,17 +3,17 @@ import { writtenLog } from "../../../sim/client/request-log/written-log.ts";
 import type { ReservedIds } from "../../../sim/client/scripted-ids.ts";
 import type { RecordedWorkload, Workload } from "../../../sim/client/workload/workload.ts";
 import type { Case, Scenario, Tenant } from "../scenario.ts";
-import { clientName, peersOf, type Script, type ScriptOperation } from "./script.ts";
+import { clientName, indexClients, type Script, type ScriptOperation } from "./script.ts";
 import { producesResult } from "./single-check.ts";
 import { type DrawRecorder, StableDraws } from "./stable-draws.ts";
 
 /**
- * One case of a scenario with the requests, faults and random draws of a script. Of the case's
- * expectations it keeps only the named one. Invariants and guarantees are checked as in any run.
+ * Builds a scenario from one case and a script's requests, faults and random draws. Only the named
+ * expectation is kept. Invariants and guarantees are checked as in any run.
  */
 export function scriptedScenario(
   scenario: Scenario,
-  chosen: Case,
+  scenarioCase: Case,
   script: Script,
   property: string,
   recorder?: DrawRecorder,
@@ -28,16 +28,22 @@ export function scriptedScenario(
     priorities: _priorities,
     ...rest
   } = scenario;
-  const { faults: _f, workload: ownLoad, tenants: ownTenants, duration: _d, ...kept } = chosen;
+  const {
+    faults: _f,
+    workload: ownLoad,
+    tenants: ownTenants,
+    duration: _d,
+    ...kept
+  } = scenarioCase;
   const load = ownLoad ?? workload;
-  const asking = ownTenants ?? tenants ?? [];
+  const effectiveTenants = ownTenants ?? tenants ?? [];
   return {
     ...rest,
     topology: { ...scenario.topology, zones: script.zones },
-    ...(load === undefined ? {} : { workload: written(script, undefined, load) }),
-    tenants: asking
+    ...(load === undefined ? {} : { workload: toRecordedWorkload(script, undefined, load) }),
+    tenants: effectiveTenants
       .filter(({ name }) => script.tenants.some((tenant) => tenant.name === name))
-      .map((tenant) => writtenTenant(script, tenant)),
+      .map((tenant) => toScriptedTenant(script, tenant)),
     faults: faults.map(({ id: _, ...fault }) => fault),
     ...(draws && { draws: () => new StableDraws(draws, faults, recorder) }),
     duration: script.length,
@@ -45,27 +51,31 @@ export function scriptedScenario(
     cases: [
       {
         ...kept,
-        expect: chosen.expect.filter((each) => producesResult(each.property.name, property)),
+        expect: scenarioCase.expect.filter((each) => producesResult(each.property.name, property)),
       },
     ],
   };
 }
 
-function writtenTenant(script: Script, { rates: _, from: __, ...tenant }: Tenant): Tenant {
+function toScriptedTenant(script: Script, { rates: _, from: __, ...tenant }: Tenant): Tenant {
   const own = script.tenants.find(({ name }) => name === tenant.name);
   return {
     ...tenant,
     zones: own?.zones ?? {},
-    workload: written(script, tenant.name, tenant.workload),
+    workload: toRecordedWorkload(script, tenant.name, tenant.workload),
   };
 }
 
-/** The part of the script that is one client group's, as a log of requests. */
-function written(script: Script, tenant: string | undefined, like: Workload): RecordedWorkload {
-  const peers = peersOf(script, tenant);
+/** Converts one client group's part of the script to a recorded workload. */
+function toRecordedWorkload(
+  script: Script,
+  tenant: string | undefined,
+  like: Workload,
+): RecordedWorkload {
+  const peers = indexClients(script, tenant);
   const own = script.operations.filter((operation) => operation.tenant === tenant);
   return {
-    arrivals: { kind: "recorded", log: logOf(own, peers), scale: 1 },
+    arrivals: { kind: "recorded", log: toRequestLog(own, peers), scale: 1 },
     reads: like.reads,
     ...(like.table === undefined ? {} : { table: like.table }),
     retries: like.retries,
@@ -78,7 +88,7 @@ const reserveIds = ({ operations }: Script, own: readonly ScriptOperation[]): Re
   firstFree: operations.reduce((max, { ids = [] }) => Math.max(max, ...ids), -1) + 1,
 });
 
-function logOf(
+function toRequestLog(
   operations: readonly ScriptOperation[],
   peers: ReadonlyMap<string, number>,
 ): RecordedLog {
@@ -86,7 +96,9 @@ function logOf(
     operations.map((operation) => {
       const client = peers.get(clientName(operation));
       if (client !== undefined) return { at: operation.at, client, call: operation.call };
-      throw new RangeError(`expected a client of the script, got ${clientName(operation)}`);
+      throw new RangeError(
+        `a request uses the client ${clientName(operation)}, which the script's zones and tenants do not define`,
+      );
     }),
   );
 }

@@ -6,14 +6,18 @@
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Draw } from "./draw.ts";
 import type { Script } from "./script.ts";
-import type { Breach, Target, TrialOptions, Trials } from "./trial.ts";
+import type { FailingScript, ShrinkTarget, TrialOptions, Trials } from "./trial.ts";
 
-export type Pass = (breach: Breach, target: Target, trials: Trials) => Breach;
+export type ShrinkPass = (
+  breach: FailingScript,
+  target: ShrinkTarget,
+  trials: Trials,
+) => FailingScript;
 
-export class Search {
+export class ShrinkSearch {
   /** The smallest confirmed failure. */
-  best: Breach;
-  private readonly target: Target;
+  best: FailingScript;
+  private readonly target: ShrinkTarget;
   private readonly trials: Trials;
   /** The original failure disappears without the injected bug, so every smaller one has to. */
   private readonly needsBug: boolean;
@@ -23,7 +27,7 @@ export class Search {
   private confirmsEachTrial = false;
   private readonly rejected = new WeakMap<readonly Draw[], Set<string>>();
 
-  constructor(base: Breach, target: Target, trials: Trials, needsBug: boolean) {
+  constructor(base: FailingScript, target: ShrinkTarget, trials: Trials, needsBug: boolean) {
     this.best = base;
     this.target = target;
     this.trials = trials;
@@ -34,7 +38,7 @@ export class Search {
       ) ?? Number.POSITIVE_INFINITY;
   }
 
-  apply(passes: readonly Pass[]): void {
+  apply(passes: readonly ShrinkPass[]): void {
     let latest = this.best;
     const trials = this.wrapTrials((script, options) => {
       const breach = this.runTrial(script, {
@@ -60,14 +64,14 @@ export class Search {
     return breach !== undefined;
   }
 
-  private confirm(script: Script): Breach | undefined {
+  private confirm(script: Script): FailingScript | undefined {
     const breach = this.trials.breach(script, { ignoresBudget: true });
     return breach === undefined || (this.needsBug && failsWithoutBug(script, this.trials))
       ? undefined
       : breach;
   }
 
-  private runTrial(script: Script, options: TrialOptions): Breach | undefined {
+  private runTrial(script: Script, options: TrialOptions): FailingScript | undefined {
     if (this.trials.spent || options.recorder !== undefined)
       return this.trials.breach(script, options);
     // Later rounds repeat many trials of earlier ones.
@@ -107,7 +111,7 @@ const noPins: readonly Draw[] = [];
 const maxRemembered = 100;
 
 /** A check of the final state has no time of its own. It needs the whole recovery period. */
-function failureTime({ script, found }: Breach): number {
+function failureTime({ script, found }: FailingScript): number {
   const { kind, at } = found;
   const isAtEnd = kind === "final" || at === undefined;
   return isAtEnd ? script.length + script.settle : Math.max(script.length, at);

@@ -5,8 +5,10 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import minorityCut from "../../catalog/partitions/network-partition.ts";
 
-/** A cut that lasts as long as it takes for a successor to serve, and a load that is soon over. */
-export const shortCut = {
+/**
+ * A short workload, with a network partition just long enough for a new leader to start serving.
+ */
+export const briefPartition = {
   ...minorityCut,
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),

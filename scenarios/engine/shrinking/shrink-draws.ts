@@ -3,10 +3,14 @@
 import { removeChunks } from "./ddmin.ts";
 import { type Draw, drawKinds } from "./draw.ts";
 import { Reduction } from "./reduction.ts";
-import type { Breach, Target, Trials } from "./trial.ts";
+import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
 /** Unpins everything, or else whole groups. Takes few trials. */
-export function unpinGroups(breach: Breach, _target: Target, trials: Trials): Breach {
+export function unpinGroups(
+  breach: FailingScript,
+  _target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   const reduction = new Reduction(breach, trials);
   const groups: ((pin: Draw) => boolean)[] = [
     () => true,
@@ -25,7 +29,11 @@ export function unpinGroups(breach: Breach, _target: Target, trials: Trials): Br
 }
 
 /** Keeps only the pins that the run uses. */
-export function unpinUnused(breach: Breach, _target: Target, trials: Trials): Breach {
+export function unpinUnused(
+  breach: FailingScript,
+  _target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   const { script } = breach;
   if (!script.draws?.pinned.length) return breach;
   const pinned: Draw[] = [];
@@ -40,7 +48,11 @@ export function unpinUnused(breach: Breach, _target: Target, trials: Trials): Br
   return { ...same, script: { ...script, draws: { ...script.draws, pinned } } };
 }
 
-export function unpinEach(breach: Breach, _target: Target, trials: Trials): Breach {
+export function unpinEach(
+  breach: FailingScript,
+  _target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   const { draws } = breach.script;
   if (draws === undefined) return breach;
   const reduction = new Reduction(breach, trials);
@@ -56,7 +68,11 @@ export function unpinEach(breach: Breach, _target: Target, trials: Trials): Brea
 const maxChunks = 32;
 
 /** Looks for a seed with which the check fails without any pins. */
-export function reseed(breach: Breach, _target: Target, trials: Trials): Breach {
+export function reseed(
+  breach: FailingScript,
+  _target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   const reduction = new Reduction(breach, trials);
   for (let seed = 1; seed <= seedsToTry && reduction.script.draws?.pinned.length; seed += 1) {
     reduction.attempt({ draws: { seed, pinned: [] } });

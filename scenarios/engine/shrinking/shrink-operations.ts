@@ -1,8 +1,8 @@
-import { itemsNamed } from "../../../sim/client/items-named.ts";
+import { listCallItems } from "../../../sim/client/call-items.ts";
 import { removeChunks } from "./ddmin.ts";
 import { Reduction } from "./reduction.ts";
 import type { ScriptOperation } from "./script.ts";
-import type { Breach, Target, Trials } from "./trial.ts";
+import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
 /**
  * Removes requests in ever smaller chunks.
@@ -10,11 +10,11 @@ import type { Breach, Target, Trials } from "./trial.ts";
  * @param maxChunks limits the effort; see `removeChunks`
  */
 export function shrinkOperations(
-  breach: Breach,
-  _target: Target,
+  breach: FailingScript,
+  _target: ShrinkTarget,
   trials: Trials,
   maxChunks?: number,
-): Breach {
+): FailingScript {
   const reduction = new Reduction(breach, trials);
   removeChunks(
     breach.script.operations,
@@ -25,7 +25,11 @@ export function shrinkOperations(
 }
 
 /** Tries to remove, in one step, all requests that the failure does not mention. */
-export function keepMentioned(breach: Breach, _target: Target, trials: Trials): Breach {
+export function keepMentioned(
+  breach: FailingScript,
+  _target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   const reduction = new Reduction(breach, trials);
   guessRelevant(breach)
     .filter(({ length }) => length < breach.script.operations.length)
@@ -34,7 +38,10 @@ export function keepMentioned(breach: Breach, _target: Target, trials: Trials): 
 }
 
 /** The requests that the check names, and then all requests for their keys. */
-function guessRelevant({ script: { operations }, found }: Breach): (readonly ScriptOperation[])[] {
+function guessRelevant({
+  script: { operations },
+  found,
+}: FailingScript): (readonly ScriptOperation[])[] {
   const ids = new Set<number>(found.operations);
   const named = operations.filter((each) => each.ids?.some((id) => ids.has(id)));
   const keys = new Set([...named.flatMap(listKeys), ...found.reason.split(/[^\w-]+/)]);
@@ -42,4 +49,4 @@ function guessRelevant({ script: { operations }, found }: Breach): (readonly Scr
 }
 
 const listKeys = ({ call }: ScriptOperation): string[] =>
-  [call, ...itemsNamed(call)].map(({ key }) => key).filter((key) => key !== "");
+  [call, ...listCallItems(call)].map(({ key }) => key).filter((key) => key !== "");

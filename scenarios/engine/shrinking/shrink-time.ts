@@ -1,20 +1,28 @@
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import { faultsUntil } from "../overrides/cut-short.ts";
+import { truncateFaults } from "../overrides/shorten-scenario.ts";
 import { type Draw, windowLength } from "./draw.ts";
 import { Reduction } from "./reduction.ts";
 import type { Script } from "./script.ts";
-import type { Breach, Target, Trials } from "./trial.ts";
+import type { FailingScript, ShrinkTarget, Trials } from "./trial.ts";
 
 /**
  * Ends the workload earlier and removes idle time at the start. The recovery period never gets shorter,
  * because a correct system also fails to converge or recover when it has too little time.
  */
-export function shrinkTime(breach: Breach, target: Target, trials: Trials): Breach {
+export function shrinkTime(
+  breach: FailingScript,
+  target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   return startEarlier(endEarlier(breach, target, trials), trials);
 }
 
-export function endEarlier(breach: Breach, _target: Target, trials: Trials): Breach {
+export function endEarlier(
+  breach: FailingScript,
+  _target: ShrinkTarget,
+  trials: Trials,
+): FailingScript {
   const { script, found } = breach;
   const reduction = new Reduction(breach, trials);
   const last = listStarts(script).reduce((max, start) => Math.max(max, start), 0);
@@ -25,7 +33,7 @@ export function endEarlier(breach: Breach, _target: Target, trials: Trials): Bre
     .some((length) =>
       reduction.attempt({
         operations: script.operations.filter(({ at }) => at < length),
-        faults: faultsUntil(script.faults, length),
+        faults: truncateFaults(script.faults, length),
         ...changeLength(breach, length),
       }),
     );
@@ -37,7 +45,7 @@ export function endEarlier(breach: Breach, _target: Target, trials: Trials): Bre
  * the run may depend on that work being finished, so the end of its run stays where it is.
  */
 function changeLength(
-  { script, found }: Breach,
+  { script, found }: FailingScript,
   length: number,
 ): Pick<Script, "length" | "settle"> {
   const end = script.length + script.settle;
@@ -53,33 +61,38 @@ const listStarts = ({ operations, faults }: Script): number[] => [
   ...faults.map(({ from }) => from),
 ];
 
-function startEarlier(breach: Breach, trials: Trials): Breach {
+function startEarlier(breach: FailingScript, trials: Trials): FailingScript {
   const { script } = breach;
   const reduction = new Reduction(breach, trials);
   const first = listStarts(script).reduce((min, start) => Math.min(min, start), script.length - 1);
   [0, ms(100), ms(500), seconds(1), seconds(2), seconds(5)]
     // Whole windows, so that pinned draws of background work can move too.
     .map((wait) => Math.floor((first - wait) / windowLength) * windowLength)
-    .filter((by) => by > 0)
-    .some((by) =>
-      reduction.attempt({ ...shifted(script, by), ...changeLength(breach, script.length - by) }),
+    .filter((offset) => offset > 0)
+    .some((offset) =>
+      reduction.attempt({
+        ...shiftScript(script, offset),
+        ...changeLength(breach, script.length - offset),
+      }),
     );
   return reduction.best;
 }
 
-const shifted = ({ operations, faults, draws }: Script, by: number): Partial<Script> => ({
-  operations: operations.map((operation) => ({ ...operation, at: operation.at - by })),
-  faults: faults.map((spec) => shiftedFault(spec, by)),
-  ...(draws && { draws: { ...draws, pinned: draws.pinned.flatMap((pin) => shiftedPin(pin, by)) } }),
+const shiftScript = ({ operations, faults, draws }: Script, offset: number): Partial<Script> => ({
+  operations: operations.map((operation) => ({ ...operation, at: operation.at - offset })),
+  faults: faults.map((spec) => shiftFault(spec, offset)),
+  ...(draws && {
+    draws: { ...draws, pinned: draws.pinned.flatMap((pin) => shiftPin(pin, offset)) },
+  }),
 });
 
-function shiftedPin(pin: Draw, by: number): Draw[] {
+function shiftPin(pin: Draw, offset: number): Draw[] {
   if (pin.window === undefined) return [pin];
-  return pin.window < by ? [] : [{ ...pin, window: pin.window - by }];
+  return pin.window < offset ? [] : [{ ...pin, window: pin.window - offset }];
 }
 
-function shiftedFault(spec: FaultSpec, by: number): FaultSpec {
-  const from = (spec.from - by) as Duration;
+function shiftFault(spec: FaultSpec, offset: number): FaultSpec {
+  const from = (spec.from - offset) as Duration;
   if (spec.kind === "clock-jump") return { ...spec, from };
-  return { ...spec, from, until: (spec.until - by) as Duration };
+  return { ...spec, from, until: (spec.until - offset) as Duration };
 }

@@ -8,14 +8,14 @@ import leaderCrash from "../../catalog/failover/leader-crash.ts";
 import { runScenario } from "../run.ts";
 import { lockingStore } from "../runner/locking-store.test-helper.ts";
 import { holds } from "../scenario.ts";
-import { operationText } from "./operation-text.ts";
+import { formatScriptOperation } from "./operation-text.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
-import { shortCut as soon } from "./short-cut.test-helper.ts";
+import { briefPartition as soon } from "./short-cut.test-helper.ts";
 import { shrink } from "./shrink.ts";
-import { isBreach, scriptOptions, type Target } from "./trial.ts";
+import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
 
 const changes = { bug: "ack-before-quorum" };
-const target: Target = {
+const target: ShrinkTarget = {
   scenario: soon,
   chosen: soon.cases[0]!,
   property: "leader-has-all-committed",
@@ -23,23 +23,23 @@ const target: Target = {
   changes,
 };
 
-/** When it goes wrong in the whole run. */
+/** Returns the time at which the check fails in the original run. */
 function breaksAt(): number {
   const { recording } = runScenario(
     { ...soon, cases: [target.chosen] },
     scriptOptions(target, false),
   );
   const { properties } = recording.result.cases[0]!;
-  return properties.find((each) => isBreach(each, target.property))!.at!;
+  return properties.find((each) => isTargetFailure(each, target.property))!.at!;
 }
 
-const breaks = (of: Target, script: Parameters<typeof scriptedScenario>[2]): boolean =>
+const breaks = (of: ShrinkTarget, script: Parameters<typeof scriptedScenario>[2]): boolean =>
   runScenario(
     scriptedScenario(of.scenario, of.chosen, script, of.property),
     scriptOptions(of, false),
-  ).recording.result.cases[0]!.properties.some((each) => isBreach(each, of.property));
+  ).recording.result.cases[0]!.properties.some((each) => isTargetFailure(each, of.property));
 
-test("hundreds of operations and a long cut shrink to a few and one, each of them needed", (t) => {
+test("hundreds of operations and a long partition shrink to a few operations and one fault, all necessary", (t) => {
   const shrunk = shrink(target, breaksAt(), 4_000_000)!;
   const { script } = shrunk;
   t.true(shrunk.before.operations > 100);
@@ -56,7 +56,7 @@ test("hundreds of operations and a long cut shrink to a few and one, each of the
 });
 
 const short = { ...leaderCrash, duration: seconds(2) };
-const early: Target = {
+const early: ShrinkTarget = {
   scenario: short,
   chosen: short.cases[0]!,
   property: "acknowledged-is-durable",
@@ -64,7 +64,7 @@ const early: Target = {
   changes,
 };
 
-test("the same failure shrinks to the same scenario, and asks no fault that has no part in it", (t) => {
+test("shrinking is deterministic and removes faults that do not contribute to the failure", (t) => {
   const [one, other] = [1, 2].map(() => shrink(early, 30_000, 1_000_000)!);
   t.deepEqual(one!.script, other!.script);
   t.deepEqual(one!.script.faults, []);
@@ -72,17 +72,17 @@ test("the same failure shrinks to the same scenario, and asks no fault that has 
   t.is(one!.result.fingerprint, other!.result.fingerprint);
 });
 
-test("a budget that is spent leaves a scenario that still breaks, and says that it may not be the least", (t) => {
+test("an exhausted budget returns a scenario that still fails and is marked as possibly not minimal", (t) => {
   const shrunk = shrink(target, breaksAt(), 1)!;
   t.false(shrunk.isMinimal);
   t.true(breaks(target, shrunk.script));
 });
 
-test("what does not break at all cannot be shrunk", (t) => {
+test("a passing run cannot be shrunk", (t) => {
   t.is(shrink({ ...early, changes: {} }, 1_000, 100_000), undefined);
 });
 
-test("transactions that are asked request by request are kept, and shrunk to those that clash", (t) => {
+test("interactive transactions are preserved and shrunk to the ones that conflict", (t) => {
   const bank = {
     ...leaderCrash,
     topology: {
@@ -106,14 +106,22 @@ test("transactions that are asked request by request are kept, and shrunk to tho
     cases: [{ system: lockingStore(), expect: [holds(transactionsSerializable)] }],
   };
   const property = transactionsSerializable.name;
-  const lost: Target = { scenario: bank, chosen: bank.cases[0]!, property, seed: 1, changes: {} };
+  const lost: ShrinkTarget = {
+    scenario: bank,
+    chosen: bank.cases[0]!,
+    property,
+    seed: 1,
+    changes: {},
+  };
   const { recording } = runScenario(bank, scriptOptions(lost, false));
-  const found = recording.result.cases[0]!.properties.find((each) => isBreach(each, property))!;
+  const found = recording.result.cases[0]!.properties.find((each) =>
+    isTargetFailure(each, property),
+  )!;
   const { script } = shrink(lost, found.at!, 2_000_000)!;
   const kinds = script.operations.map(({ call }) => call.kind);
   t.true(kinds.includes("transaction"));
   t.true(kinds.length < 12, kinds.join());
   t.true(breaks(lost, script));
   const asked = script.operations.find(({ call }) => call.kind === "transaction")!;
-  t.regex(operationText(asked), /^[\d.]+ ms client-a-\d transaction \S+, \S+$/);
+  t.regex(formatScriptOperation(asked), /^[\d.]+ ms client-a-\d transaction \S+, \S+$/);
 });

@@ -8,18 +8,24 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "../runner/assemble.ts";
 import { prepare } from "../runner/prepare.ts";
 import { pinDraws } from "./pin-draws.ts";
-import { failsWithoutBug, type Pass, Search } from "./search.ts";
+import { recordScript } from "./script-recorder.ts";
+import { failsWithoutBug, type ShrinkPass, ShrinkSearch } from "./search.ts";
 import { reseed, unpinEach, unpinGroups, unpinUnused } from "./shrink-draws.ts";
 import { removeFaults, shrinkFaults } from "./shrink-faults.ts";
 import { keepMentioned, shrinkOperations } from "./shrink-operations.ts";
-import { shrinkPlaces } from "./shrink-places.ts";
 import { endEarlier, shrinkTime } from "./shrink-time.ts";
-import { type Breach, hasInjectedBug, type Target, type Trials, trialsOf } from "./trial.ts";
-import { writeDown } from "./write-down.ts";
+import { shrinkTopology } from "./shrink-topology.ts";
+import {
+  createTrials,
+  type FailingScript,
+  hasInjectedBug,
+  type ShrinkTarget,
+  type Trials,
+} from "./trial.ts";
 
-export interface Shrunk extends Breach {
+export interface ShrinkResult extends FailingScript {
   /** The original size. Requests after the failure are not counted. */
-  readonly before: Size;
+  readonly before: RunSize;
   readonly runs: number;
   /** The search ended within its budget, so the check passes without any one of the faults. */
   readonly isMinimal: boolean;
@@ -27,7 +33,7 @@ export interface Shrunk extends Breach {
   readonly failsWithoutBug?: true;
 }
 
-export interface Size {
+export interface RunSize {
   readonly operations: number;
   readonly faults: number;
   readonly clients: number;
@@ -42,23 +48,23 @@ export interface Size {
  *   expectation, which a smaller workload would miss for another reason
  */
 export function shrink(
-  target: Target,
+  target: ShrinkTarget,
   at: number,
   budget: number,
   onTrial?: (runs: number) => void,
-): Shrunk | undefined {
-  const trials = trialsOf(target, budget, onTrial);
+): ShrinkResult | undefined {
+  const trials = createTrials(target, budget, onTrial);
   const { scenario, chosen, seed, changes } = target;
   const { assembled } = prepare({ ...scenario, cases: [chosen] }, { seed, changes })[0]!;
   if (isNumeric(target) && !hasInjectedBug(target)) return undefined;
   const recorded = recordFailure(target, assembled, at, trials);
   if (recorded === undefined || (isNumeric(target) && !recorded.needsBug)) return undefined;
-  const search = new Search(recorded.breach, target, trials, recorded.needsBug);
+  const search = new ShrinkSearch(recorded.breach, target, trials, recorded.needsBug);
   minimize(search, trials);
   const isMinimal = !trials.spent;
   search.apply([unpinUnused]);
   const before = {
-    ...sizeOf(recorded.breach),
+    ...measureRunSize(recorded.breach),
     faults: assembled.schedule.length,
     length: assembled.phases.loadEnds,
   };
@@ -74,33 +80,33 @@ export function shrink(
 }
 
 /** Cheap passes that remove a lot come first, because they make every later trial cheaper. */
-function minimize(search: Search, trials: Trials): void {
-  const coarse: Pass = (...parts) => shrinkOperations(...parts, 16);
+function minimize(search: ShrinkSearch, trials: Trials): void {
+  const coarse: ShrinkPass = (...parts) => shrinkOperations(...parts, 16);
   search.apply([
     repeat([keepMentioned, endEarlier, removeFaults, coarse, unpinUnused, unpinGroups]),
   ]);
   do {
     search.apply([
       repeat([shrinkOperations, removeFaults, endEarlier, unpinUnused, unpinGroups, reseed]),
-      repeat([unpinEach, shrinkPlaces, shrinkFaults, shrinkTime, shrinkOperations]),
+      repeat([unpinEach, shrinkTopology, shrinkFaults, shrinkTime, shrinkOperations]),
     ]);
   } while (removeOneFault(search, trials));
 }
 
 /** Repeats passes while they make progress: what one removes may unblock another. */
 const repeat =
-  (passes: readonly Pass[]): Pass =>
+  (passes: readonly ShrinkPass[]): ShrinkPass =>
   (breach, target, trials) => {
     let best = breach;
-    for (let before = Number.POSITIVE_INFINITY; weigh(best) < before && !trials.spent; ) {
-      before = weigh(best);
+    for (let before = Number.POSITIVE_INFINITY; countElements(best) < before && !trials.spent; ) {
+      before = countElements(best);
       for (const pass of passes) best = pass(best, target, trials);
     }
     return best;
   };
 
 /** Uses complete runs, because a fault is reported as necessary only if the check never fails without it. */
-function removeOneFault(search: Search, trials: Trials): boolean {
+function removeOneFault(search: ShrinkSearch, trials: Trials): boolean {
   const { script } = search.best;
   return script.faults.some(
     (_, index) =>
@@ -110,21 +116,21 @@ function removeOneFault(search: Search, trials: Trials): boolean {
 
 /** Turns the run into a script. If possible, the workload ends right after the failure. */
 function recordFailure(
-  target: Target,
+  target: ShrinkTarget,
   assembled: Assembled,
   at: number,
   trials: Trials,
-): { readonly breach: Breach; readonly needsBug: boolean } | undefined {
+): { readonly breach: FailingScript; readonly needsBug: boolean } | undefined {
   const { scenario, seed } = target;
   const { loadEnds, auditAt } = assembled.phases;
   const settle = (auditAt - loadEnds) as Duration;
-  const lengths = [ms(1), ms(100), seconds(1), seconds(5)].map((more) =>
-    ms(Math.ceil((at + more) / 1_000)),
+  const lengths = [ms(1), ms(100), seconds(1), seconds(5)].map((margin) =>
+    ms(Math.ceil((at + margin) / 1_000)),
   );
   for (const length of [...lengths.filter((each) => each < loadEnds), loadEnds]) {
     if (trials.spent) return undefined;
     const breach = pinDraws(
-      writeDown(assembled, seed, scenario.topology.zones, length, settle),
+      recordScript(assembled, seed, scenario.topology.zones, length, settle),
       seed,
       trials,
     );
@@ -137,22 +143,23 @@ function recordFailure(
   return undefined;
 }
 
-const isNumeric = ({ chosen, property: name }: Target): boolean =>
+const isNumeric = ({ chosen, property: name }: ShrinkTarget): boolean =>
   chosen.expect.some(
     ({ property }) =>
       property.name === name &&
       (property.kind === "figure" || ("isNumeric" in property && property.isNumeric)),
   );
 
-export function sizeOf({ script }: Pick<Breach, "script">): Size {
-  const ofTenants = script.tenants.flatMap(({ zones }) => Object.values(zones));
-  const ofZones = script.zones.map(({ clients = 0 }) => clients);
+export function measureRunSize({ script }: Pick<FailingScript, "script">): RunSize {
+  const tenantClients = script.tenants.flatMap(({ zones }) => Object.values(zones));
+  const zoneClients = script.zones.map(({ clients = 0 }) => clients);
   return {
     operations: script.operations.length,
     faults: script.faults.length,
-    clients: [...ofTenants, ...ofZones].reduce((sum, clients) => sum + clients, 0),
+    clients: [...tenantClients, ...zoneClients].reduce((sum, clients) => sum + clients, 0),
     length: script.length,
   };
 }
 
-const weigh = ({ script }: Breach): number => script.operations.length + script.faults.length;
+const countElements = ({ script }: FailingScript): number =>
+  script.operations.length + script.faults.length;

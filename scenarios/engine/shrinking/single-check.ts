@@ -1,6 +1,6 @@
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
-import { checksOf, type SystemUnderTest } from "../../../properties/system-checks.ts";
+import { getSystemChecks, type SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 
 /** Whether running `check` produces the result `property`. The log's order is checked with linearizability. */
@@ -9,7 +9,7 @@ export const producesResult = (check: string, property: string): boolean =>
 
 /** The system without its metrics and its other checks, which take much of a run's time. */
 export function withSingleCheck(system: System, property: string): SystemUnderTest {
-  const { recorders: _, invariants, guarantees = [], ...checks } = checksOf(system);
+  const { recorders: _, invariants, guarantees = [], ...checks } = getSystemChecks(system);
   return {
     ...system,
     checks: {

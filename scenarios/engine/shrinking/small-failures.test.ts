@@ -21,14 +21,14 @@ import type { AnyRole } from "../../../sim/kernel/role.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { abd } from "./abd.test-helper.ts";
 import { describeScript } from "./script-text.ts";
-import { type Shrunk, shrink } from "./shrink.ts";
+import { type ShrinkResult, shrink } from "./shrink.ts";
 
 function shrinkRun(
   scenario: Scenario,
   property: string,
   seed: number,
   changes: Record<string, string> = {},
-): Shrunk | undefined {
+): ShrinkResult | undefined {
   const { properties, virtualTime } = simulate(scenario, { seed, changes }).cases[0]!;
   const { at = virtualTime } = properties.find(
     ({ name, verdict }) => name === property && verdict === "broken",

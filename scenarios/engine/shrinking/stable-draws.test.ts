@@ -17,14 +17,14 @@ import { at, ms, seconds, us } from "../../../sim/kernel/time.ts";
 import { fuzzGenerators } from "../fuzz/databases.ts";
 import { fuzzScenario } from "../fuzz/fuzz-scenario.ts";
 import { prepare } from "../runner/prepare.ts";
-import { worldOf } from "../runner/world-of.ts";
+import { toSimulationOptions } from "../runner/simulation-options.ts";
 import { resolveScenario } from "../scenario.ts";
 import { abd } from "./abd.test-helper.ts";
 import { pinDraws } from "./pin-draws.ts";
 import type { Script } from "./script.ts";
+import { recordScript } from "./script-recorder.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
-import { trialsOf } from "./trial.ts";
-import { writeDown } from "./write-down.ts";
+import { createTrials } from "./trial.ts";
 
 const options = { seed: 1, changes: {} };
 const [server, peer, sender] = ["server", "peer", "client-a-1"] as [Address, Address, Address];
@@ -105,7 +105,7 @@ function pin(scenario: Scenario, script: Script): Script {
   return pinDraws(
     script,
     options.seed,
-    trialsOf({ ...options, scenario, chosen, property: "fails" }, 1),
+    createTrials({ ...options, scenario, chosen, property: "fails" }, 1),
   )!.script;
 }
 
@@ -116,7 +116,7 @@ function observe(scenario: Scenario, script?: Script): { sentAt: number; text: s
   const messages: { sentAt: number; text: string }[] = [];
   createSimulation({
     seed: options.seed,
-    ...worldOf(assembled),
+    ...toSimulationOptions(assembled),
     mode: "fast",
     observers: [
       {
@@ -177,7 +177,13 @@ function record(scenario: Scenario): Script {
   const { assembled } = prepare(scenario, options)[0]!;
   return pin(
     scenario,
-    writeDown(assembled, options.seed, scenario.topology.zones, assembled.phases.loadEnds, ms(0)),
+    recordScript(
+      assembled,
+      options.seed,
+      scenario.topology.zones,
+      assembled.phases.loadEnds,
+      ms(0),
+    ),
   );
 }
 

@@ -147,13 +147,13 @@ export class StableDraws implements DrawSource {
       step = latest === this.message ? step + 1 : 1;
       latest = this.message;
       const { site, cause, index } = this.message;
-      const own = this.cachedSite(
+      const faultSite = this.cachedSite(
         site,
         step * 0x10_0000 + position,
         "fault",
         () => `fault ${id} draw ${step} for ${site.subject}`,
       );
-      return this.drawInteger(own, cause, index, [0, count - 1], stream);
+      return this.drawInteger(faultSite, cause, index, [0, count - 1], stream);
     });
   }
 
@@ -172,8 +172,8 @@ export class StableDraws implements DrawSource {
     sample: Sampler,
     stream: RandomStream | undefined,
   ): number {
-    const given = stream === undefined ? site.pins?.get(cause)?.[index] : sample(stream);
-    return this.choose(site, cause, index, given, sample(midpoint));
+    const pinnedValue = stream === undefined ? site.pins?.get(cause)?.[index] : sample(stream);
+    return this.choose(site, cause, index, pinnedValue, sample(midpoint));
   }
 
   private drawInteger(
@@ -184,9 +184,14 @@ export class StableDraws implements DrawSource {
     stream: RandomStream,
   ): number {
     const count = max - min + 1;
-    const given = this.usesStreams ? min + stream.below(count) : site.pins?.get(cause)?.[index];
+    const pinnedValue = this.usesStreams
+      ? min + stream.below(count)
+      : site.pins?.get(cause)?.[index];
     // The range may have changed since the value was pinned, and a role must get what it asked for.
-    const valid = given !== undefined && given >= min && given <= max ? given : undefined;
+    const valid =
+      pinnedValue !== undefined && pinnedValue >= min && pinnedValue <= max
+        ? pinnedValue
+        : undefined;
     return this.choose(site, cause, index, valid, min + site.hashBelow(count, cause, index));
   }
 
@@ -194,10 +199,10 @@ export class StableDraws implements DrawSource {
     { kind, subject }: DrawSite,
     cause: Cause,
     index: number,
-    given: number | undefined,
+    pinnedValue: number | undefined,
     fallback: number,
   ): number {
-    const value = given ?? fallback;
+    const value = pinnedValue ?? fallback;
     this.recorder?.onDraw(
       Object.assign(decodeCause(cause), { kind, subject, index, value }),
       value === fallback,

@@ -12,7 +12,7 @@ import { withSingleCheck } from "./single-check.ts";
 import type { DrawRecorder } from "./stable-draws.ts";
 
 /** The failing check and its run. */
-export interface Target {
+export interface ShrinkTarget {
   readonly scenario: Scenario;
   readonly chosen: Case;
   readonly property: string;
@@ -23,7 +23,7 @@ export interface Target {
 }
 
 /** A script with which the check fails. */
-export interface Breach {
+export interface FailingScript {
   readonly script: Script;
   readonly found: PropertyResult;
   readonly result: CaseResult;
@@ -40,7 +40,7 @@ export interface TrialOptions {
 
 export interface Trials {
   /** Returns undefined if the check does not fail, or if the budget is spent. */
-  breach(script: Script, options?: TrialOptions): Breach | undefined;
+  breach(script: Script, options?: TrialOptions): FailingScript | undefined;
   readonly runs: number;
   /** The cost of the trials so far. Unlike time, it is the same on every machine. */
   readonly events: number;
@@ -52,13 +52,17 @@ export interface Trials {
  * @param budget in events; a trial that has started runs to its end
  * @param onTrial receives the number of runs so far
  */
-export function trialsOf(target: Target, budget: number, onTrial?: (runs: number) => void): Trials {
+export function createTrials(
+  target: ShrinkTarget,
+  budget: number,
+  onTrial?: (runs: number) => void,
+): Trials {
   let maxEvents = Number.POSITIVE_INFINITY;
   const trials = {
     runs: 0,
     events: 0,
     spent: budget <= 0,
-    breach(script: Script, options: TrialOptions = {}): Breach | undefined {
+    breach(script: Script, options: TrialOptions = {}): FailingScript | undefined {
       if (trials.spent && !options.ignoresBudget) return undefined;
       const result = runTrial(
         options.withoutBug ? removeBug(target) : target,
@@ -72,7 +76,7 @@ export function trialsOf(target: Target, budget: number, onTrial?: (runs: number
       trials.events += result?.events ?? 0;
       trials.spent = trials.events >= budget;
       onTrial?.(trials.runs);
-      const found = result?.properties.find((each) => isBreach(each, target.property));
+      const found = result?.properties.find((each) => isTargetFailure(each, target.property));
       return result === undefined || result.events > maxEvents || found === undefined
         ? undefined
         : { script, found, result };
@@ -81,13 +85,15 @@ export function trialsOf(target: Target, budget: number, onTrial?: (runs: number
   return trials;
 }
 
-export const isBreach = ({ name, expected, verdict }: PropertyResult, property: string): boolean =>
-  name === property && expected === "holds" && verdict === "broken";
+export const isTargetFailure = (
+  { name, expected, verdict }: PropertyResult,
+  property: string,
+): boolean => name === property && expected === "holds" && verdict === "broken";
 
-export const hasInjectedBug = ({ changes, correctSystem }: Target): boolean =>
+export const hasInjectedBug = ({ changes, correctSystem }: ShrinkTarget): boolean =>
   changes.bug !== undefined || correctSystem !== undefined;
 
-function removeBug(target: Target): Target {
+function removeBug(target: ShrinkTarget): ShrinkTarget {
   const { bug: _, ...changes } = target.changes;
   const { chosen, correctSystem = chosen.system } = target;
   return { ...target, changes, chosen: { ...chosen, system: correctSystem } };
@@ -95,7 +101,7 @@ function removeBug(target: Target): Target {
 
 /** Returns undefined if the script is not a valid run. */
 function runTrial(
-  target: Target,
+  target: ShrinkTarget,
   script: Script,
   options: TrialOptions,
   maxEvents: number | undefined,
@@ -133,6 +139,6 @@ function runTrial(
 }
 
 export const scriptOptions = (
-  { seed, changes }: Pick<Target, "seed" | "changes">,
+  { seed, changes }: Pick<ShrinkTarget, "seed" | "changes">,
   record: boolean,
 ): RunOptions => ({ seed, changes, mode: "fast", record });

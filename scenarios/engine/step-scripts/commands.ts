@@ -1,21 +1,24 @@
-/** Commands of step scripts that any protocol understands, and how a line is carried out. */
+/** The step-script commands that every protocol supports, and the code that executes a line. */
 
 import { tick, timer } from "./clock.ts";
-import type { Stage } from "./hand-kernel.ts";
 import { crash, disk, fetch, restart, wipe } from "./machines.ts";
+import type { Stage } from "./manual-kernel.ts";
 import { settle } from "./settle.ts";
 import { copy, deliver, drop, release } from "./traffic.ts";
 
 export interface Command {
   readonly example: string;
-  /** How many words may follow its name; absent: any number. */
+  /** Maximum number of arguments. Defaults to unlimited. */
   readonly most?: number;
   readonly run: (stage: Stage, words: readonly string[]) => void;
 }
 
 export type Commands = Readonly<Record<string, Command>>;
 
-/** What happens around a protocol's roles: a system adds its own, to set them up and to ask them. */
+/**
+ * Commands that control the network, disks, machines and time. Each system adds its own for setup
+ * and client requests.
+ */
 export const sharedCommands = {
   deliver: { example: "deliver a b 1", run: deliver },
   drop: { example: "drop a b", run: drop },
@@ -33,16 +36,20 @@ export const sharedCommands = {
   timer: { example: "timer b detect at 1200ms", most: 4, run: timer },
 } satisfies Commands;
 
-/** Carries out one line; `silent` before a command prints nothing of it. */
+/** Executes one line. Prefixing a command with `silent` suppresses its output. */
 export function runCommand(stage: Stage, commands: Commands, line: string): void {
   const words = line.split(/\s+/).filter((word) => word !== "");
-  if (words[0] !== "silent") return run(stage, commands, words);
+  if (words[0] !== "silent") return dispatch(stage, commands, words);
   const printed = stage.lines.length;
-  run(stage, commands, words.slice(1));
+  dispatch(stage, commands, words.slice(1));
   stage.lines.length = printed;
 }
 
-function run(stage: Stage, commands: Commands, [name = "", ...words]: readonly string[]): void {
+function dispatch(
+  stage: Stage,
+  commands: Commands,
+  [name = "", ...words]: readonly string[],
+): void {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (command === undefined) {
     const known = Object.keys(commands).join(", ");
@@ -50,6 +57,6 @@ function run(stage: Stage, commands: Commands, [name = "", ...words]: readonly s
   }
   const { example, most = Number.POSITIVE_INFINITY } = command;
   if (words.length > most)
-    throw new RangeError(`too many words: expected a line such as "${example}"`);
+    throw new RangeError(`too many arguments: expected a line such as "${example}"`);
   command.run(stage, words);
 }

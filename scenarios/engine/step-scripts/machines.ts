@@ -1,88 +1,94 @@
-/** Commands on machines: disk, fetch, crash, wipe, restart. */
+/** Step-script commands that control machines: `disk`, `fetch`, `crash`, `wipe` and `restart`. */
 
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { AnyMessage } from "../../../sim/kernel/role.ts";
-import { words as inWords } from "../runner/trace-printer.ts";
-import { type Actor, happen, type Stage, say, start } from "./hand-kernel.ts";
-import { loseAllTo } from "./traffic.ts";
-import { actorNamed, countAtEnd, isCount, runningActor } from "./words.ts";
+import { describeMessage as inWords } from "../runner/trace-printer.ts";
+import { findActor, findRunningActor, isCount, splitTrailingCount } from "./command-arguments.ts";
+import { type Actor, dispatchEvent, printLine, type Stage, startActor } from "./manual-kernel.ts";
+import { dropMessagesTo } from "./traffic.ts";
 
-/** `disk a`, `disk a b`, `disk a 1`: the disk finishes what it was asked, in order. */
+/** `disk a`, `disk a b` or `disk a 1` flushes pending disk writes in order. */
 export function disk(stage: Stage, words: readonly string[]): void {
-  const { names, count } = countAtEnd(words);
+  const { names, count } = splitTrailingCount(words);
   for (const name of names) {
-    const actor = runningActor(stage, name);
-    if (actor.writing.length === 0) say(stage, `${name}  disk has nothing to write`);
+    const actor = findRunningActor(stage, name);
+    if (actor.writing.length === 0) printLine(stage, `${name}  disk has nothing to write`);
     const due = Math.min(count, actor.writing.length);
-    for (let index = 0; index < due; index += 1) finishOne(stage, actor);
+    for (let index = 0; index < due; index += 1) flushOneRecord(stage, actor);
   }
 }
 
-function finishOne(stage: Stage, actor: Actor): void {
+function flushOneRecord(stage: Stage, actor: Actor): void {
   const record = actor.disk.flush(false) as AnyMessage;
   actor.writing.shift();
-  say(stage, `${actor.address}  persisted ${inWords(record, stage.role)}`);
-  happen(stage, actor, { kind: "persisted", record });
+  printLine(stage, `${actor.address}  persisted ${inWords(record, stage.role)}`);
+  dispatchEvent(stage, actor, { kind: "persisted", record });
 }
 
-/** `fetch a`: the pages asked for come from disk. */
+/** `fetch a` completes the pending page reads. */
 export function fetch(stage: Stage, words: readonly string[]): void {
-  const actor = runningActor(stage, words[0]);
-  if (actor.fetching.length === 0) say(stage, `${actor.address}  disk has no page to read`);
+  const actor = findRunningActor(stage, words[0]);
+  if (actor.fetching.length === 0) printLine(stage, `${actor.address}  disk has no page to read`);
   for (const ticket of actor.fetching.splice(0)) {
-    say(stage, `${actor.address}  fetched page for ticket ${ticket}`);
-    happen(stage, actor, { kind: "fetched", ticket });
+    printLine(stage, `${actor.address}  fetched page for ticket ${ticket}`);
+    dispatchEvent(stage, actor, { kind: "fetched", ticket });
   }
 }
 
 /**
- * `crash a`, `crash a keep=1`, `crash a torn`, `crash a keep=1 torn`: of what the disk had not
- * finished it keeps nothing, or so many records; the next may be torn.
+ * `crash a`, `crash a keep=1`, `crash a torn` or `crash a keep=1 torn` crashes a machine. Unflushed
+ * records are lost, except for the first `keep`. With `torn`, the next record is partially written.
  */
 export function crash(stage: Stage, [name, ...options]: readonly string[]): void {
-  const actor = runningActor(stage, name);
+  const actor = findRunningActor(stage, name);
   const { writing, disk: log, address } = actor;
   const torn = options.includes("torn");
   if (torn && writing.length === 0)
-    throw new RangeError("nothing is being written: nothing to tear");
-  const kept = keptOf(options, torn ? writing.length - 1 : writing.length);
+    throw new RangeError("cannot tear a write: no disk write is in progress");
+  const kept = parseKeepCount(options, torn ? writing.length - 1 : writing.length);
   for (const [index, record] of writing.entries()) {
     const fate = index < kept ? "keeps" : index === kept && torn ? "tears" : "loses";
-    say(stage, `${address}  ${fate} ${inWords(record, stage.role)}`);
+    printLine(stage, `${address}  ${fate} ${inWords(record, stage.role)}`);
   }
-  log.crash(torn ? "torn" : "drawn", always(kept));
-  loseAllTo(stage, address);
+  log.crash(torn ? "torn" : "drawn", constantStream(kept));
+  dropMessagesTo(stage, address);
   actor.state = undefined;
   actor.writing = [];
   actor.fetching = [];
   actor.timers = new Map();
 }
 
-function keptOf(options: readonly string[], most: number): number {
+function parseKeepCount(options: readonly string[], max: number): number {
   let kept = 0;
   for (const option of options) {
     if (option === "torn") continue;
     const count = option.replace(/^keep=/, "");
-    if (!isCount(count)) throw new RangeError(`"${option}": expected keep=1 or torn`);
+    if (!isCount(count))
+      throw new RangeError(
+        `invalid crash option "${option}": expected keep=N (such as keep=1) or torn`,
+      );
     kept = Number(count);
   }
-  if (kept <= most) return kept;
-  throw new RangeError(`cannot keep ${kept} records: expected at most ${most}`);
+  if (kept <= max) return kept;
+  throw new RangeError(`cannot keep ${kept} records: expected at most ${max}`);
 }
 
-/** The disk draws how many records survive; here the script says it. */
-const always = (count: number): RandomStream => ({ u32: () => count, below: () => count });
+/**
+ * The disk normally draws the number of surviving records at random. This stream returns the
+ * script's number instead.
+ */
+const constantStream = (count: number): RandomStream => ({ u32: () => count, below: () => count });
 
-/** `wipe a`: the disk of a machine that is down is lost. */
+/** `wipe a` erases the disk of a machine that is down. */
 export function wipe(stage: Stage, [name]: readonly string[]): void {
-  const actor = actorNamed(stage, name);
+  const actor = findActor(stage, name);
   if (actor.state !== undefined) throw new RangeError(`${name} is up: crash it first`);
   actor.disk.wipe();
 }
 
-/** `restart a`: starts again from what the disk holds. */
+/** `restart a` starts a machine from the contents of its disk. */
 export function restart(stage: Stage, [name]: readonly string[]): void {
-  const actor = actorNamed(stage, name);
+  const actor = findActor(stage, name);
   if (actor.state !== undefined) throw new RangeError(`${name} is up: crash it first`);
-  start(stage, actor);
+  startActor(stage, actor);
 }

@@ -1,5 +1,5 @@
 import test from "ava";
-import { commandsOf, formatScript, parseScript } from "./script.ts";
+import { formatScript, listCommands, parseScript } from "./script.ts";
 
 const text = `# A claim (a paper, §1)
 
@@ -15,11 +15,11 @@ state a
 a  down
 `;
 
-test("a script that is read and written is the same text", (t) => {
+test("parsing and formatting a script gives the same text", (t) => {
   t.is(formatScript(parseScript(text)), text);
 });
 
-test("a block has its commands, its transcript, and the number of its first line", (t) => {
+test("a block has its commands, its transcript and its first line number", (t) => {
   const blocks = parseScript(text).filter(({ kind }) => kind === "block");
   t.deepEqual(blocks, [
     { kind: "block", from: 3, commands: ["group a b c", "tick 1s"], transcript: ["now 1000 ms"] },
@@ -27,17 +27,17 @@ test("a block has its commands, its transcript, and the number of its first line
   ]);
 });
 
-test("commands without a transcript are a block whose transcript is still to come", (t) => {
+test("commands without a transcript form a block with an empty transcript", (t) => {
   t.is(
     formatScript(parseScript("disk a\ndisk b\n\nstate a")),
     "disk a\ndisk b\n----\n\nstate a\n----\n",
   );
 });
 
-test("the commands of a script are those of all its blocks, in order", (t) => {
-  t.deepEqual(commandsOf(parseScript(text)), ["group a b c", "tick 1s", "state a"]);
+test("a script's commands are those of all its blocks, in order", (t) => {
+  t.deepEqual(listCommands(parseScript(text)), ["group a b c", "tick 1s", "state a"]);
 });
 
-test("a transcript without a command is refused with its line", (t) => {
+test("a transcript without a command is rejected with its line number", (t) => {
   t.throws(() => parseScript("# x\n\n----\nok"), { message: /^line 3: expected a command/ });
 });

@@ -1,19 +1,19 @@
 /**
- * The form of a step script: blocks of commands, each followed by `----` and the exact transcript,
- * with lines of explanation between them. The idea is CockroachDB's `datadriven`, as etcd/raft uses
- * it for its protocol.
+ * The step-script format: blocks of commands, each followed by `----` and the exact transcript,
+ * with comments between the blocks. It is modeled on CockroachDB's `datadriven`, which etcd/raft
+ * uses to test its protocol.
  */
 
-/** What stands between blocks: empty lines, and lines that begin with `#`. */
+/** A line between blocks that is empty or starts with `#`. */
 export interface Remark {
   readonly kind: "remark";
   readonly line: string;
 }
 
-/** Commands that are carried out together, and what they are said to print. */
+/** Commands that run together, and their expected output. */
 export interface Block {
   readonly kind: "block";
-  /** Number of the first command's line, from 1. */
+  /** The 1-based line number of the first command. */
   readonly from: number;
   readonly commands: readonly string[];
   readonly transcript: readonly string[];
@@ -21,10 +21,10 @@ export interface Block {
 
 export type Script = readonly (Remark | Block)[];
 
-const rule = "----";
+const separator = "----";
 const isRemark = (line: string): boolean => line === "" || line.startsWith("#");
 
-/** A block may lack its transcript, as one just written does; it is then an empty one. */
+/** A block without a transcript, such as a newly written one, gets an empty transcript. */
 export function parseScript(text: string): Script {
   const lines = text.replace(/\n$/, "").split("\n");
   const script: (Remark | Block)[] = [];
@@ -37,30 +37,30 @@ export function parseScript(text: string): Script {
     }
     const length = lines.slice(index).indexOf("");
     const end = length === -1 ? lines.length : index + length;
-    script.push(blockOf(lines.slice(index, end), index + 1));
+    script.push(parseBlock(lines.slice(index, end), index + 1));
     index = end;
   }
   return script;
 }
 
-function blockOf(lines: readonly string[], from: number): Block {
-  const ruled = lines.indexOf(rule);
-  const end = ruled === -1 ? lines.length : ruled;
-  if (end === 0) throw new RangeError(`line ${from}: expected a command before "${rule}"`);
+function parseBlock(lines: readonly string[], from: number): Block {
+  const separatorIndex = lines.indexOf(separator);
+  const end = separatorIndex === -1 ? lines.length : separatorIndex;
+  if (end === 0) throw new RangeError(`line ${from}: expected a command before "${separator}"`);
   const commands = lines.slice(0, end);
   return { kind: "block", from, commands, transcript: lines.slice(end + 1) };
 }
 
-/** The text that `parseScript` reads as this script. */
+/** The inverse of `parseScript`. */
 export function formatScript(script: Script): string {
   const lines: string[] = [];
   for (const part of script) {
     if (part.kind === "remark") lines.push(part.line);
-    else lines.push(...part.commands, rule, ...part.transcript);
+    else lines.push(...part.commands, separator, ...part.transcript);
   }
   return `${lines.join("\n")}\n`;
 }
 
-/** All commands of a script, in order. */
-export const commandsOf = (script: Script): string[] =>
+/** Lists all commands of a script in order. */
+export const listCommands = (script: Script): string[] =>
   script.flatMap((part) => (part.kind === "block" ? part.commands : []));

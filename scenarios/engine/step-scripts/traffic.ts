@@ -1,69 +1,75 @@
-/** Commands on messages: deliver, drop, copy, release. */
+/** Step-script commands that control messages: `deliver`, `drop`, `copy` and `release`. */
 
-import { words as inWords } from "../runner/trace-printer.ts";
-import { type Flying, happen, type Stage, say } from "./hand-kernel.ts";
-import { actorNamed, countAtEnd, runningActor } from "./words.ts";
+import { describeMessage as inWords } from "../runner/trace-printer.ts";
+import { findActor, findRunningActor, splitTrailingCount } from "./command-arguments.ts";
+import { dispatchEvent, type InFlightMessage, printLine, type Stage } from "./manual-kernel.ts";
 
-/** `deliver b`, `deliver a b`, `deliver a b 1`: what flies to b, or from a to b; the oldest first. */
+/**
+ * `deliver b`, `deliver a b` or `deliver a b 1` delivers messages to b, or from a to b, oldest
+ * first.
+ */
 export function deliver(stage: Stage, words: readonly string[]): void {
-  for (const flying of takeOff(stage, words)) arrive(stage, flying);
+  for (const inFlight of takeMessages(stage, words)) deliverMessage(stage, inFlight);
 }
 
-function arrive(stage: Stage, flying: Flying): void {
-  const { from, to, message } = flying;
-  say(stage, text(stage, flying));
-  happen(stage, runningActor(stage, to), { kind: "message", from, message });
+function deliverMessage(stage: Stage, inFlight: InFlightMessage): void {
+  const { from, to, message } = inFlight;
+  printLine(stage, formatMessage(stage, inFlight));
+  dispatchEvent(stage, findRunningActor(stage, to), { kind: "message", from, message });
 }
 
-/** `drop a b`: the same messages, lost instead. */
+/** `drop a b` drops the messages that `deliver a b` would deliver. */
 export function drop(stage: Stage, words: readonly string[]): void {
-  for (const flying of takeOff(stage, words)) say(stage, `${text(stage, flying)}: lost`);
+  for (const inFlight of takeMessages(stage, words))
+    printLine(stage, `${formatMessage(stage, inFlight)}: lost`);
 }
 
-/** `copy a b 1`: the same messages are doubled; the copies arrive when they are released. */
+/** `copy a b 1` duplicates the selected messages. The duplicates are held until `release`. */
 export function copy(stage: Stage, words: readonly string[]): void {
-  for (const flying of chosen(stage, words)) {
-    stage.copies.push(flying);
-    say(stage, `${text(stage, flying)}: doubled`);
+  for (const inFlight of selectMessages(stage, words)) {
+    stage.copies.push(inFlight);
+    printLine(stage, `${formatMessage(stage, inFlight)}: doubled`);
   }
 }
 
-/** `release`: all copies arrive. */
+/** `release` delivers all duplicates. */
 export function release(stage: Stage): void {
   const { copies } = stage;
   stage.copies = [];
-  for (const flying of copies) arrive(stage, flying);
+  for (const inFlight of copies) deliverMessage(stage, inFlight);
 }
 
-/** A machine that crashes loses its connections, and what was on its way to it. */
-export function loseAllTo(stage: Stage, address: string): void {
-  for (const flying of stage.flying) {
-    if (flying.to === address) say(stage, `${text(stage, flying)}: lost`);
+/** Drops all messages in flight to a machine, because a crash closes its connections. */
+export function dropMessagesTo(stage: Stage, address: string): void {
+  for (const inFlight of stage.flying) {
+    if (inFlight.to === address) printLine(stage, `${formatMessage(stage, inFlight)}: lost`);
   }
   stage.flying = stage.flying.filter(({ to }) => to !== address);
   stage.copies = stage.copies.filter(({ to }) => to !== address);
 }
 
-function takeOff(stage: Stage, words: readonly string[]): readonly Flying[] {
-  const taken = chosen(stage, words);
-  stage.flying = stage.flying.filter((flying) => !taken.includes(flying));
+function takeMessages(stage: Stage, words: readonly string[]): readonly InFlightMessage[] {
+  const taken = selectMessages(stage, words);
+  stage.flying = stage.flying.filter((inFlight) => !taken.includes(inFlight));
   return taken;
 }
 
-function chosen(stage: Stage, words: readonly string[]): readonly Flying[] {
-  const { names, count } = countAtEnd(words);
-  for (const name of names) actorNamed(stage, name);
+function selectMessages(stage: Stage, words: readonly string[]): readonly InFlightMessage[] {
+  const { names, count } = splitTrailingCount(words);
+  for (const name of names) findActor(stage, name);
   if (names.length === 0 || names.length > 2) {
-    throw new RangeError(`expected "to" or "from to", got "${words.join(" ")}"`);
+    throw new RangeError(
+      `expected one replica name (receiver) or two (sender and receiver), got "${words.join(" ")}"`,
+    );
   }
   const [to, from] = names.toReversed();
   const found = stage.flying.filter(
-    (flying) => flying.to === to && (from === undefined || flying.from === from),
+    (inFlight) => inFlight.to === to && (from === undefined || inFlight.from === from),
   );
   const source = from === undefined ? "" : ` from ${from}`;
-  if (found.length === 0) say(stage, `no message to ${to}${source}`);
+  if (found.length === 0) printLine(stage, `no message to ${to}${source}`);
   return found.slice(0, count);
 }
 
-const text = ({ role }: Stage, { from, to, message }: Flying): string =>
+const formatMessage = ({ role }: Stage, { from, to, message }: InFlightMessage): string =>
   `${from} -> ${to}  ${inWords(message, role)}`;

@@ -3,43 +3,45 @@ import { prepare } from "../runner/prepare.ts";
 import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
 import { describeScript } from "../shrinking/script-text.ts";
 import { scriptedScenario } from "../shrinking/scripted-scenario.ts";
-import { type Shrunk, shrink } from "../shrinking/shrink.ts";
-import type { Target } from "../shrinking/trial.ts";
+import { type ShrinkResult, shrink } from "../shrinking/shrink.ts";
+import type { ShrinkTarget } from "../shrinking/trial.ts";
 
-/** What a run came to, and how it was asked for. */
-export interface Failing {
+/** A failed run and the inputs that produced it. */
+export interface FailedRun {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly changes: Readonly<Record<string, string>>;
   readonly result: RunResult;
-  /** Lines that say how to see it again. */
+  /** Lines that explain how to reproduce the failure. */
   readonly replay: readonly string[];
-  /** How many events the trials of shrinking may have. */
+  /** Event budget for shrinking. */
   readonly budget: number;
 }
 
-/** A check that broke, with the least that breaks it. */
+/**
+ * The error thrown when a check fails. It carries the minimal scenario that reproduces the failure.
+ */
 export class BrokenPromise extends Error {
   override readonly name = "BrokenPromise";
-  /** Its property. */
+  /** The name of the failed check. */
   readonly property: string;
   readonly seed: number;
   readonly changes: Readonly<Record<string, string>>;
-  /** The run in which it broke first. */
+  /** The original failing run. */
   readonly result: RunResult;
   /**
-   * The least scenario in which it still breaks, with the same seed and changes: a value to run, or to
-   * keep as a test of its own. The whole scenario, where it could not be shrunk.
+   * The minimal scenario that still fails with the same seed and changes. It can be run directly or
+   * kept as a regression test. If shrinking was not possible, this is the original scenario.
    */
   readonly least: Scenario;
 
-  constructor(failing: Failing, broken: Broken) {
+  constructor(failing: FailedRun, broken: FailedCheck) {
     const { row } = broken;
     const scenario = resolveScenario(failing.scenario, failing);
     const chosen = scenario.cases[failing.scenario.cases.indexOf(broken.chosen)] ?? broken.chosen;
     const target = { ...failing, scenario, chosen, property: row.name };
-    const shrunk = shrunkOf(target, row, failing.budget);
-    super(messageOf(failing, broken, shrunk));
+    const shrunk = shrinkFailure(target, row, failing.budget);
+    super(formatFailureMessage(failing, broken, shrunk));
     this.property = row.name;
     this.seed = failing.seed;
     this.changes = failing.changes;
@@ -51,13 +53,13 @@ export class BrokenPromise extends Error {
   }
 }
 
-export interface Broken {
+export interface FailedCheck {
   readonly chosen: Case;
   readonly row: PropertyResult;
 }
 
 /** The first unexpected failure. A result lists the check nearest to the cause first. */
-export function brokenIn(scenario: Scenario, result: RunResult): Broken | undefined {
+export function findFailedCheck(scenario: Scenario, result: RunResult): FailedCheck | undefined {
   const broken = result.cases.flatMap(({ properties }, index) =>
     properties
       .filter(({ expected, verdict }) => expected === "holds" && verdict === "broken")
@@ -66,20 +68,24 @@ export function brokenIn(scenario: Scenario, result: RunResult): Broken | undefi
   return broken[0];
 }
 
-function shrunkOf(target: Target, row: PropertyResult, budget: number): Shrunk | undefined {
+function shrinkFailure(
+  target: ShrinkTarget,
+  row: PropertyResult,
+  budget: number,
+): ShrinkResult | undefined {
   if (budget === 0) return undefined;
   const { scenario, chosen, seed, changes } = target;
   const [prepared] = prepare({ ...scenario, cases: [chosen] }, { seed, changes });
   return shrink(target, row.at ?? prepared!.assembled.phases.loadEnds, budget);
 }
 
-const messageOf = (
-  { scenario, seed, replay }: Failing,
-  { row }: Broken,
-  shrunk: Shrunk | undefined,
+const formatFailureMessage = (
+  { scenario, seed, replay }: FailedRun,
+  { row }: FailedCheck,
+  shrunk: ShrinkResult | undefined,
 ): string =>
   [
-    `${row.name} breaks on seed ${seed} of ${scenario.name}: ${(shrunk?.found ?? row).reason}.`,
+    `${row.name} fails on seed ${seed} of ${scenario.name}: ${(shrunk?.found ?? row).reason}.`,
     ...(shrunk === undefined
       ? []
       : describeScript(shrunk.script, shrunk.before, () => shrunk.isMinimal)),

@@ -1,4 +1,4 @@
-/** Every system of the house passes the same test. */
+/** Every built-in system passes the conformance suite. */
 
 import test from "ava";
 import {
@@ -15,7 +15,7 @@ import {
   type Role,
   type System,
 } from "../../../api/index.ts";
-import { driverOf, underTest } from "../../../properties/system-checks.ts";
+import { getSystemDriver, underTest } from "../../../properties/system-checks.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { listedSystems } from "../../systems/databases.ts";
 import { fleet } from "../../systems/dynamodb.ts";
@@ -33,7 +33,7 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
   "single-copy": [singleCopy()],
   "levels of consistency": [underTest(levelsStore(), { invariants: [] }, levelsDriver)],
   "transactions request by request": [lockingStore(), { seeds: 4 }],
-  // Runs are short: elections have to be quick.
+  // The runs are short, so elections must be fast.
   mongodb: [mongodb({ electionTimeout: seconds(1), heartbeatEvery: ms(200) })],
   "mongodb, sharded": [
     mongodb({ shards: 1, electionTimeout: seconds(1), heartbeatEvery: ms(200) }),
@@ -53,17 +53,17 @@ for (const [name, [system, options]] of Object.entries(systems)) {
   });
 }
 
-test("an isolation that promises more than it keeps does not conform", (t) => {
+test("an isolation level that is weaker than declared does not conform", (t) => {
   const store = lockingStore();
   const isolation = { "read-uncommitted": "linearizable" } as const;
-  const boasting = underTest(store, store.checks, { ...driverOf(store), isolation });
+  const boasting = underTest(store, store.checks, { ...getSystemDriver(store), isolation });
   const { verdict, reason } = conformanceOf(boasting, { seeds: 1 }).at(-1)!;
   t.is(verdict, "broken", reason);
   // Its unlocked writes are not logged either, so a crash makes it reuse their versions.
   t.regex(reason, /^(lost-update|duplicate-writes)/);
 });
 
-test("a store that answers before its disk has the write does not conform", (t) => {
+test("a store that acknowledges a write before flushing it does not conform", (t) => {
   const early = protocol({
     name: "early",
     deploy: ({ zones }) => ({

@@ -1,7 +1,7 @@
 /**
- * The test that every system passes, a protocol of one's own too: it answers each kind of request or
- * refuses it, repeats itself event for event, keeps what it acknowledged through a restart, and is as
- * consistent as it says.
+ * The conformance suite for every system, including user-written protocols. A system must serve or
+ * reject each kind of request, be deterministic, keep acknowledged writes across a restart, and
+ * provide the consistency that it declares.
  */
 
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
@@ -10,9 +10,9 @@ import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
-import { checksOf, driverOf, underTest } from "../../../properties/system-checks.ts";
+import { getSystemChecks, getSystemDriver, underTest } from "../../../properties/system-checks.ts";
 import type { Call } from "../../../sim/client/call.ts";
-import type { Promised } from "../../../sim/client/driver.ts";
+import type { ConsistencyGuarantee } from "../../../sim/client/driver.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import {
@@ -31,58 +31,65 @@ import { runScenario } from "../run.ts";
 import type { CaseFingerprint } from "../runner/case-fingerprint.ts";
 import { type Expectation, holds, scenario } from "../scenario.ts";
 
-/** One thing that was asked of the system. */
+/** The result of one conformance requirement. */
 export interface ConformanceResult {
   readonly name: string;
   readonly verdict: Verdict;
-  /** What was seen, in a sentence. */
+  /** One sentence that describes what was observed. */
   readonly reason: string;
 }
 
 export interface ConformanceOptions {
-  /** Storage machines of each of three zones. Default 1. */
+  /** Storage machines in each of the three zones. Default 1. */
   readonly machines?: number;
-  /** The table that is asked, where the system has several. */
+  /** The table to use, if the system has several. */
   readonly table?: string;
-  /** Runs with random faults. Default 10. */
+  /** Number of runs with random faults. Default 10. */
   readonly seeds?: number;
 }
 
-/** Runs the system under small loads and random faults; it conforms if each verdict is "holds". */
+/**
+ * Runs the system under small workloads and random faults. It conforms if every verdict is "holds".
+ */
 export function conformanceOf(
   system: System,
   options: ConformanceOptions = {},
 ): readonly ConformanceResult[] {
-  const run = runnerOf(system, options);
-  const rows = [answersEverything(run), repeatsItself(run), keepsWhatItHas(run), keepsItsWord(run)];
-  const { isolation = {} } = driverOf(system);
+  const run = createRunner(system, options);
+  const rows = [
+    checkResponds(run),
+    checkDeterminism(run),
+    checkDurability(run),
+    checkDeclaredConsistency(run),
+  ];
+  const { isolation = {} } = getSystemDriver(system);
   const levels = Object.keys(isolation).filter((name) => isolation[name] === "linearizable");
-  return [...rows, ...levels.map((level) => isolates(run, level))];
+  return [...rows, ...levels.map((level) => checkIsolation(run, level))];
 }
 
 interface Runner {
   readonly system: System;
   readonly options: ConformanceOptions;
-  /** The usual load, on so many keys. */
+  /** Creates the default workload over the given number of keys. */
   loadOn(keys: number): Workload;
-  run(asked: Asked): CaseRecording & { readonly fingerprint: CaseFingerprint };
+  run(asked: RunRequest): CaseRecording & { readonly fingerprint: CaseFingerprint };
 }
 
-interface Asked {
+interface RunRequest {
   readonly workload?: Workload;
-  /** Of the usual load. */
+  /** Consistency levels for the default workload. */
   readonly level?: Partial<Pick<DrawnWorkload, "reads" | "writeConsistency">>;
-  /** In place of the one that is examined. */
+  /** Replaces the system under test. */
   readonly system?: System;
   readonly faults?: readonly FaultSpec[];
   readonly expect?: readonly Expectation[];
-  /** Intensity of random faults. Absent: none. */
+  /** Intensity of random faults. Defaults to none. */
   readonly randomFaults?: number;
   readonly seed?: number;
   readonly mode?: "fast" | "check";
 }
 
-function runnerOf(system: System, options: ConformanceOptions): Runner {
+function createRunner(system: System, options: ConformanceOptions): Runner {
   const { machines = 1, table } = options;
   const loadOn = (keys: number): Workload =>
     openLoop({
@@ -102,7 +109,7 @@ function runnerOf(system: System, options: ConformanceOptions): Runner {
       const workload = asked.workload ?? { ...loadOn(8), ...level };
       const conformance = scenario({
         name: "conformance",
-        question: "Does the system do what is asked of every system?",
+        question: "Does the system meet the requirements that apply to every system?",
         source: "",
         claims: [],
         topology: {
@@ -123,32 +130,36 @@ function runnerOf(system: System, options: ConformanceOptions): Runner {
   };
 }
 
-/** Each kind of request once, and nothing goes wrong: whoever gets no answer at all has been forgotten. */
-function answersEverything({ run, system, options: { table } }: Runner): ConformanceResult {
+/** Sends each kind of request once, without faults. Every request must get a response. */
+function checkResponds({ run, system, options: { table } }: Runner): ConformanceResult {
   const item = table === undefined ? { key: "k" } : { key: "k", table };
-  const aimed = { ...item, bytes: 100, condition: undefined } as const;
+  const itemRequest = { ...item, bytes: 100, condition: undefined } as const;
   const paged = { ...item, bytes: 1, consistency: "strong", limit: undefined } as const;
   const page = { ...paged, startAfter: undefined, follow: false } as const;
-  const { reads, writes = {} } = driverOf(system);
+  const { reads, writes = {} } = getSystemDriver(system);
   const calls: readonly Call[] = [
-    { ...aimed, kind: "put" },
-    ...Object.keys(writes).map((consistency) => ({ ...aimed, kind: "put", consistency }) as const),
-    ...Object.keys(reads).map((consistency) => ({ ...aimed, kind: "get", consistency }) as const),
-    { ...aimed, kind: "put", condition: { kind: "absent" } },
-    { ...aimed, kind: "delete" },
-    { ...aimed, kind: "update", add: 1 },
+    { ...itemRequest, kind: "put" },
+    ...Object.keys(writes).map(
+      (consistency) => ({ ...itemRequest, kind: "put", consistency }) as const,
+    ),
+    ...Object.keys(reads).map(
+      (consistency) => ({ ...itemRequest, kind: "get", consistency }) as const,
+    ),
+    { ...itemRequest, kind: "put", condition: { kind: "absent" } },
+    { ...itemRequest, kind: "delete" },
+    { ...itemRequest, kind: "update", add: 1 },
     { ...page, kind: "query", wanted: { kind: "all" }, backwards: false },
     { ...page, kind: "scan", key: "" },
-    { ...aimed, key: "", kind: "transact-get", items: [item] },
+    { ...itemRequest, key: "", kind: "transact-get", items: [item] },
     {
-      ...aimed,
+      ...itemRequest,
       key: "",
       kind: "transact-write",
       token: false,
       actions: [{ ...item, kind: "put", bytes: 100, condition: undefined }],
     },
   ];
-  // Late enough for an election, and far enough apart for a retry or two.
+  // Start late enough for an election, and space the requests to allow a retry or two.
   const workload = writtenWorkload(
     calls.map((call, index) => ({ at: seconds(2) + ms(150) * index, client: 0, call })),
   );
@@ -159,28 +170,31 @@ function answersEverything({ run, system, options: { table } }: Runner): Conform
       .filter(({ outcome }) => outcome !== "info")
       .map(({ request, retryOf }) => retryOf ?? request),
   );
-  const silent = asked.filter(
+  const unanswered = asked.filter(
     ({ request, retryOf }) => retryOf === undefined && !settled.has(request),
   );
-  const kinds = [...new Set(silent.map(({ kind }) => kind))].join(", ");
+  const kinds = [...new Set(unanswered.map(({ kind }) => kind))].join(", ");
   const denied = asked.find(
     ({ kind, consistency, error }) =>
       kind === "get" && consistency !== undefined && error === "unsupported",
   );
-  const wrong =
+  const failure =
     denied === undefined
-      ? `no answer to ${kinds}`
-      : `declares the read consistency ${denied.consistency} and refuses it`;
-  const isFine = silent.length === 0 && denied === undefined;
+      ? `no response to ${kinds}`
+      : `declares the read consistency level ${denied.consistency} but rejects it`;
+  const passes = unanswered.length === 0 && denied === undefined;
   return {
-    name: "answers or refuses every kind of request",
-    verdict: isFine ? "holds" : "broken",
-    reason: isFine ? `${counted(settled.size, "request")} settled` : wrong,
+    name: "serves or rejects every kind of request",
+    verdict: passes ? "holds" : "broken",
+    reason: passes ? `${counted(settled.size, "request")} served or rejected` : failure,
   };
 }
 
-/** The same seed gives the same events; in check mode every event is handled twice, on frozen state. */
-function repeatsItself({ run }: Runner): ConformanceResult {
+/**
+ * The same seed must give the same events. Check mode also handles every event twice, on frozen
+ * state.
+ */
+function checkDeterminism({ run }: Runner): ConformanceResult {
   const runs = [run({}), run({}), run({ mode: "check" })];
   const [first, , checked] = runs.map(({ result }) => result);
   const isSame =
@@ -190,19 +204,19 @@ function repeatsItself({ run }: Runner): ConformanceResult {
     name: "gives the same events for the same seed",
     verdict: isSame ? "holds" : "broken",
     reason: isSame
-      ? `${first?.events} events, three times the same`
-      : (stopped?.reason ?? "the fingerprints of its runs differ"),
+      ? `three runs gave the same ${first?.events} events`
+      : (stopped?.reason ?? "runs with the same seed have different fingerprints"),
   };
 }
 
-/** All of its machines lose power at once, and come back with their disks. */
-function keepsWhatItHas({ run, loadOn, system }: Runner): ConformanceResult {
+/** All machines lose power at once and restart with their disks intact. */
+function checkDurability({ run, loadOn, system }: Runner): ConformanceResult {
   const zones = ["a", "b", "c"].map((name) => ({ name, machines: 1 }));
   const { machines } = system.deploy({ zones, clients: 6 });
   const faults = machines.map(({ name }) =>
     crash({ machine: name, from: seconds(2), until: seconds(2.5) }),
   );
-  // So many keys that most are written once: a later write would hide that one was lost.
+  // Use enough keys that most are written only once, because a later write would hide a lost one.
   const workload = loadOn(400);
   const { result } = run({ workload, faults, expect: [holds(acknowledgedWritesSurvive)] });
   const found = result.properties.find(({ name }) => name === acknowledgedWritesSurvive.name)!;
@@ -214,13 +228,17 @@ function keepsWhatItHas({ run, loadOn, system }: Runner): ConformanceResult {
 }
 
 /**
- * Whatever its driver calls linearizable is so on every seed; if that is not even its strongest read,
- * at least one seed shows why.
+ * Every level that the driver declares linearizable must be linearizable on every seed. If even the
+ * strongest read is declared weaker, at least one seed must show a violation.
  */
-function keepsItsWord({ run, system, options: { seeds = 10 } }: Runner): ConformanceResult {
-  const { reads, writes = {} } = driverOf(system);
+function checkDeclaredConsistency({
+  run,
+  system,
+  options: { seeds = 10 },
+}: Runner): ConformanceResult {
+  const { reads, writes = {} } = getSystemDriver(system);
   const isWeak = reads.strong === "weaker";
-  const strong = (levels: Readonly<Record<string, Promised>>): readonly string[] =>
+  const strong = (levels: Readonly<Record<string, ConsistencyGuarantee>>): readonly string[] =>
     Object.keys(levels).filter((name) => levels[name] === "linearizable");
   const levels = [
     ...(isWeak ? ["strong"] : strong(reads)).map((name) => ({ reads: name })),
@@ -233,28 +251,28 @@ function keepsItsWord({ run, system, options: { seeds = 10 } }: Runner): Conform
         seed: index + 1,
         randomFaults: 3,
         expect: [holds(linearizable)],
-        ...(isWeak && { system: claimingMore(system) }),
+        ...(isWeak && { system: declareLinearizable(system) }),
       });
-      const wrong = result.properties.find(({ verdict }) => verdict === "broken");
-      return { seed: index + 1, verdict: result.verdict, wrong };
+      const failure = result.properties.find(({ verdict }) => verdict === "broken");
+      return { seed: index + 1, verdict: result.verdict, wrong: failure };
     }),
   );
-  const broken = rows.find(({ wrong }) => wrong !== undefined);
+  const broken = rows.find(({ wrong: failure }) => failure !== undefined);
   const reason =
     broken === undefined
       ? `no check failed on ${seeds} seeds`
       : `seed ${broken.seed}: ${broken.wrong?.name}: ${broken.wrong?.reason}`;
   if (isWeak) {
-    const name = "is not linearizable, as it says";
+    const name = "is not linearizable, as declared";
     return { name, verdict: broken === undefined ? "unknown" : "holds", reason };
   }
-  const isJudged = rows.some(({ verdict }) => verdict === "holds");
-  const verdict = broken !== undefined ? "broken" : isJudged ? "holds" : "unknown";
+  const wasChecked = rows.some(({ verdict }) => verdict === "holds");
+  const verdict = broken !== undefined ? "broken" : wasChecked ? "holds" : "unknown";
   return { name: "is linearizable under random faults", verdict, reason };
 }
 
-/** Transfers with think time between reads and writes are as if one had run after the other. */
-function isolates({ run, options }: Runner, isolation: string): ConformanceResult {
+/** Transfers with think time between their reads and writes must be serializable. */
+function checkIsolation({ run, options }: Runner, isolation: string): ConformanceResult {
   const { seeds = 10, table } = options;
   const workload = closedLoop({
     mix: { transaction: 1 },
@@ -278,12 +296,15 @@ function isolates({ run, options }: Runner, isolation: string): ConformanceResul
     found.find(({ verdict }) => verdict === "holds") ??
     found[0]!;
   const { verdict, reason } = shown;
-  return { name: `keeps ${isolation} transactions apart under random faults`, verdict, reason };
+  return { name: `isolates ${isolation} transactions under random faults`, verdict, reason };
 }
 
-/** The same system, judged as if its strong reads and its writes were linearizable. */
-function claimingMore(system: System): System {
-  const driver = driverOf(system);
+/**
+ * Returns the same system with its strong reads declared linearizable, so that they are checked as
+ * such.
+ */
+function declareLinearizable(system: System): System {
+  const driver = getSystemDriver(system);
   const reads = { ...driver.reads, strong: "linearizable" } as const;
-  return underTest(system, checksOf(system), { ...driver, reads });
+  return underTest(system, getSystemChecks(system), { ...driver, reads });
 }

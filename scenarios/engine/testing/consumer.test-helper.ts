@@ -1,4 +1,7 @@
-/** For tests: a folder in which `import "quorate"` means these sources, by the package's own exports. */
+/**
+ * Creates a test folder in which `import "quorate"` resolves to these sources through the package's
+ * exports.
+ */
 
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -12,11 +15,11 @@ const root = fileURLToPath(new URL("../../../", import.meta.url));
 
 export interface Consumer {
   readonly directory: string;
-  /** Runs a module of that folder; what it printed and how it ended. */
+  /** Runs a module in the folder and returns its exit status and output. */
   run(file: string): { readonly status: number | null; readonly printed: string };
 }
 
-/** Gone when the test is over. */
+/** The folder is deleted when the test ends. */
 export function consumer(t: ExecutionContext): Consumer {
   const directory = mkdtempSync(join(tmpdir(), "quorate-consumer-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
@@ -34,7 +37,7 @@ export function consumer(t: ExecutionContext): Consumer {
       const { status, stdout, stderr } = spawnSync(process.execPath, [...loaderArguments, file], {
         cwd: directory,
         encoding: "utf8",
-        // A test runner within a test runner would report to its parent.
+        // Otherwise the nested test runner would report to its parent.
         env: { ...process.env, NODE_TEST_CONTEXT: undefined },
       });
       return { status, printed: stdout + stderr };
@@ -42,7 +45,7 @@ export function consumer(t: ExecutionContext): Consumer {
   };
 }
 
-/** The package's exports, leading to sources in place of what is compiled from them. */
+/** Returns the package's exports, pointing to source files instead of compiled files. */
 function packageOfSources() {
   const { name, type, exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   const toSource = (path: string): string =>

@@ -16,11 +16,11 @@ const of = (bug: string) =>
     faults: { intensity: 3 },
   });
 
-test("a sound system comes through", (t) => {
+test("a correct system passes", (t) => {
   t.notThrows(() => everyScenarioHolds(of(""), { runs: 4 }));
 });
 
-test("a mistake is found, shrunk to one write, and found again by seed and path", (t) => {
+test("a bug is found, shrunk to one write, and reproduced by seed and path", (t) => {
   const find = (options: { seed: number; path?: string }) =>
     t.throws(() => everyScenarioHolds(of("ack-before-quorum"), options), {
       instanceOf: BrokenPromise,
@@ -32,7 +32,7 @@ test("a mistake is found, shrunk to one write, and found again by seed and path"
   t.is(find({ seed: 2, path: path! }).message, error.message);
 });
 
-test("an error that is not a broken promise comes through as it is", (t) => {
+test("an error other than a failed check is rethrown unchanged", (t) => {
   const faults = [crash({ machine: "storage-z", from: ms(1), until: ms(2) })];
   const impossible = of("").map((scenario) => ({ ...scenario, faults }));
   t.throws(() => everyScenarioHolds(impossible, { runs: 1 }), {
@@ -41,7 +41,7 @@ test("an error that is not a broken promise comes through as it is", (t) => {
   });
 });
 
-test("runs in which nothing happens do not pass for a property", (t) => {
+test("runs in which nothing happens do not pass", (t) => {
   const idle = generatedScenarios({
     system: dynamodb(),
     promises: [linearizable],

@@ -9,7 +9,7 @@ import { BrokenPromise } from "./broken-promise.ts";
 import { everySeedHolds } from "./every-seed-holds.ts";
 import { simulate } from "./simulate.ts";
 
-/** A second of load, and nothing wrong with it. */
+/** One second of workload without faults. */
 const brief: Scenario = {
   ...leaderCrash,
   faults: [],
@@ -18,7 +18,7 @@ const brief: Scenario = {
   cases: [{ system: dynamodb(), expect: [holds(replicasConverge)] }],
 };
 
-test("where every promise holds, the results of all seeds come back", (t) => {
+test("the results of all seeds are returned if every check passes", (t) => {
   t.deepEqual(
     everySeedHolds(brief, { seeds: 2 }).map(({ seed, verdict }) => [seed, verdict]),
     [
@@ -28,7 +28,7 @@ test("where every promise holds, the results of all seeds come back", (t) => {
   );
 });
 
-test("a broken promise comes with the least that breaks it, and how to see it again", (t) => {
+test("a failed check is reported with its minimal run and replay instructions", (t) => {
   const changes = { bug: "ack-before-quorum" };
   const error = t.throws(() => everySeedHolds(brief, { seeds: [3], changes }), {
     instanceOf: BrokenPromise,
@@ -50,7 +50,7 @@ test("a broken promise comes with the least that breaks it, and how to see it ag
   t.is(simulate(error.least, { seed: error.seed }).verdict === "broken", false, "without the bug");
 });
 
-test("a promise about what never happened is not taken for one that holds", (t) => {
+test("a check of something that never happened does not pass", (t) => {
   const idle = {
     ...brief,
     cases: [{ system: dynamodb(), expect: [reached("nothing-of-the-kind")] }],
@@ -60,7 +60,7 @@ test("a promise about what never happened is not taken for one that holds", (t) 
   });
 });
 
-test("a control run that breaks on no seed fails the test", (t) => {
+test("a control run that fails on no seed fails the test", (t) => {
   const calm = breaks(outageAtMost(seconds(30)), "nothing is wrong here");
   const error =
     /^outage at most 30000 ms .dynamodb. of leader-crash was expected to fail on one of 2 seeds, and did not\.$/;
@@ -68,7 +68,7 @@ test("a control run that breaks on no seed fails the test", (t) => {
   t.throws(() => everySeedHolds(scenario, { seeds: 2 }), { message: error });
 });
 
-test("no seed at all is refused", (t) => {
+test("an empty list of seeds is rejected", (t) => {
   t.throws(() => everySeedHolds(brief, { seeds: [] }), {
     message: "expected at least one seed for leader-crash, got 0",
   });

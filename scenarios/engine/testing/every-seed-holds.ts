@@ -3,31 +3,33 @@ import type { RunResult } from "../../../properties/result.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { decideSearch, seedOutcome } from "../search-verdict.ts";
-import { BrokenPromise, brokenIn } from "./broken-promise.ts";
-import { inWeather, type SimulateOptions, simulate } from "./simulate.ts";
+import { BrokenPromise, findFailedCheck } from "./broken-promise.ts";
+import { applyRandomFaultOption, type SimulateOptions, simulate } from "./simulate.ts";
 
 export interface SeedOptions extends Omit<SimulateOptions, "seed"> {
-  /** How many, from the scenario's first on; or which ones. Default 10. */
+  /** The number of seeds, starting at the scenario's first, or a list of seeds. Default 10. */
   readonly seeds?: number | readonly number[];
-  /** How many events shrinking may take; 0: none. Default 5 million, some ten seconds. */
+  /** Event budget for shrinking, or 0 to disable it. Default 5 million, about ten seconds. */
   readonly shrinkBudget?: number;
 }
 
-export const usualShrinkBudget = 5_000_000;
+export const defaultShrinkBudget = 5_000_000;
 
 /**
- * Every check of a scenario holds on every seed, and what it says must break does on one of them.
- * Throws a `BrokenPromise`, whose message has the least that breaks it and how to see it again; or an
- * Error that says what no seed could show. Gives what the runs came to.
+ * Asserts that every check of a scenario passes on every seed, and that each expected failure
+ * occurs on at least one. Returns the results of all runs.
+ *
+ * @throws BrokenPromise with the minimal failing run and replay instructions
+ * @throws Error if the runs were inconclusive or an expected failure never occurred
  */
 export function everySeedHolds(
   scenario: Scenario,
   options: SeedOptions = {},
 ): readonly RunResult[] {
   const results = listSeeds(scenario, options).map((seed) =>
-    checkSeed(scenario, seed, options, replayOf(scenario, seed, options)),
+    checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options)),
   );
-  refuseWhatShowsNothing(scenario, results);
+  requireConclusiveResults(scenario, results);
   return results;
 }
 
@@ -38,34 +40,36 @@ export function checkSeed(
   options: SeedOptions,
   replay: readonly string[],
 ): RunResult {
-  const { shrinkBudget: budget = usualShrinkBudget, changes = {} } = options;
+  const { shrinkBudget: budget = defaultShrinkBudget, changes = {} } = options;
   const resolved = resolveScenario(source, { seed, changes });
   const result = simulate(resolved, { ...options, seed });
-  const scenario = inWeather(resolved, options);
-  const broken = brokenIn(scenario, result);
+  const scenario = applyRandomFaultOption(resolved, options);
+  const broken = findFailedCheck(scenario, result);
   if (broken === undefined) return result;
   throw new BrokenPromise({ scenario, seed, changes, result, replay, budget }, broken);
 }
 
 export function listSeeds(
-  { name, seeds: own }: Scenario,
+  { name, seeds: scenarioSeeds }: Scenario,
   { seeds = 10 }: SeedOptions,
 ): readonly number[] {
   const chosen =
     typeof seeds === "number"
-      ? Array.from({ length: seeds }, (_, index) => own.first + index)
+      ? Array.from({ length: seeds }, (_, index) => scenarioSeeds.first + index)
       : seeds;
   if (chosen.length > 0) return chosen;
   throw new RangeError(`expected at least one seed for ${name}, got 0`);
 }
 
-/** In a test; and from a shell, if it is one of the scenarios that come with the package. */
-function replayOf(
+/**
+ * Returns the replay lines: one for a test, and a shell command that works for built-in scenarios.
+ */
+function formatReplayLines(
   { name }: Scenario,
   seed: number,
   { changes = {}, weather }: SeedOptions,
 ): readonly string[] {
-  const given = [
+  const optionTexts = [
     `seeds: [${seed}]`,
     ...(Object.keys(changes).length === 0 ? [] : [`changes: ${JSON.stringify(changes)}`]),
     ...(weather === undefined ? [] : [`weather: ${weather}`]),
@@ -73,13 +77,13 @@ function replayOf(
   const sets = Object.entries(changes).map(([setting, text]) => ` --set ${setting}=${text}`);
   const faultFlag = weather === undefined ? "" : ` --faults random:${weather}`;
   return [
-    `everySeedHolds(scenario, { ${given.join(", ")} })`,
-    `npx quorate run ${name} --seed ${seed}${faultFlag}${sets.join("")} (a scenario of quorate's own)`,
+    `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
+    `npx quorate run ${name} --seed ${seed}${faultFlag}${sets.join("")} (built-in scenarios only)`,
   ];
 }
 
-/** A check that no run could judge, or a control run that never broke. */
-function refuseWhatShowsNothing({ name }: Scenario, results: readonly RunResult[]): void {
+/** Throws if a check was inconclusive or a control run never failed. */
+function requireConclusiveResults({ name }: Scenario, results: readonly RunResult[]): void {
   const { evidence, undecided, idle } = decideSearch(results.map(seedOutcome));
   const rows = results.flatMap(({ seed, cases }) =>
     cases.flatMap((each) => each.properties.map((row) => ({ seed, inCase: each.name, row }))),
@@ -88,14 +92,14 @@ function refuseWhatShowsNothing({ name }: Scenario, results: readonly RunResult[
   if (undecided > 0 && unknown !== undefined) {
     const { seed, inCase, row } = unknown;
     throw new Error(
-      `${row.name} is unknown on seed ${seed} of ${name} (${inCase}): ${row.reason}.`,
+      `The result of ${row.name} is unknown on seed ${seed} of ${name} (${inCase}): ${row.reason}.`,
     );
   }
   const empty = explainEmptySearch(evidence);
   if (empty !== undefined) throw new Error(`The result of ${name} is unknown: ${empty}`);
-  const [calm] = idle;
-  if (calm === undefined) return;
+  const [neverFailed] = idle;
+  if (neverFailed === undefined) return;
   throw new Error(
-    `${calm.property} (${calm.case}) of ${name} was expected to fail on one of ${counted(results.length, "seed")}, and did not.`,
+    `${neverFailed.property} (${neverFailed.case}) of ${name} was expected to fail on one of ${counted(results.length, "seed")}, and did not.`,
   );
 }

@@ -1,4 +1,4 @@
-/** The example project of `docs/example/` passes, as a user of the package would run it. */
+/** Runs the example project in `docs/example/` as a user of the package would. */
 
 import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

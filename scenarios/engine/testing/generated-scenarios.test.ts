@@ -1,6 +1,6 @@
 import test from "ava";
 import fc from "fast-check";
-import { lastCopyAtRisk } from "../../../properties/generators/fault-atlas.test-helper.ts";
+import { findLastCopyRisk } from "../../../properties/generators/fault-atlas.test-helper.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import minorityCut from "../../catalog/partitions/network-partition.ts";
@@ -17,7 +17,7 @@ const scenarios = generatedScenarios({
   faults: { intensity: 4 },
 });
 
-test("whatever is generated runs, and the same again", (t) => {
+test("every generated scenario runs and is deterministic", (t) => {
   for (const scenario of fc.sample(scenarios, { numRuns: 3, seed: 1 })) {
     const once = simulate(scenario, { seed: 5 });
     t.not(once.verdict, "broken", once.sentence);
@@ -25,7 +25,7 @@ test("whatever is generated runs, and the same again", (t) => {
   }
 });
 
-test("a topology has a client somewhere, and no more of them in a zone than asked for", (t) => {
+test("a topology has at least one client and respects the per-zone maximum", (t) => {
   for (const { zones } of fc.sample(topologies({ clients: 1 }), { numRuns: 50, seed: 1 })) {
     t.deepEqual(
       zones.map(({ name }) => name),
@@ -36,7 +36,7 @@ test("a topology has a client somewhere, and no more of them in a zone than aske
   }
 });
 
-test("random faults are of the scenario's machines, and leave a last copy unless asked [long]", (t) => {
+test("random faults target the scenario's machines and spare the last replica unless told otherwise [long]", (t) => {
   const schedules = fc.sample(randomFaults(minorityCut, { intensity: 5 }), {
     numRuns: 40,
     seed: 1,
@@ -46,20 +46,20 @@ test("random faults are of the scenario's machines, and leave a last copy unless
   );
   t.true(hit.has("storage-a") && hit.has("router-b"));
   for (const schedule of schedules) {
-    t.is(lastCopyAtRisk(schedule), undefined);
+    t.is(findLastCopyRisk(schedule), undefined);
     t.notThrows(() => simulate({ ...quick, faults: schedule }));
   }
   const ruthless = fc.sample(randomFaults(minorityCut, { intensity: 5, destructive: true }), {
     numRuns: 40,
     seed: 1,
   });
-  t.true(ruthless.some((schedule) => lastCopyAtRisk(schedule) !== undefined));
+  t.true(ruthless.some((schedule) => findLastCopyRisk(schedule) !== undefined));
 });
 
-/** Its machines, and next to nothing to do. */
+/** The same machines with a minimal workload. */
 const quick = { ...minorityCut, duration: seconds(0.01), settle: seconds(0.01) };
 
-test("a scenario prints in words, a line for each request and fault", (t) => {
+test("a scenario prints as text with one line for each request and fault", (t) => {
   const [scenario] = fc.sample(scenarios, { numRuns: 1, seed: 3 });
   const lines = fc.stringify(scenario).split("\n");
   const { workload, faults } = scenario!;

@@ -11,35 +11,36 @@ import type { System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { holds, type Scenario, scenario, type Topology } from "../scenario.ts";
 import { type RandomFaultOptions, randomFaults } from "./random-faults.ts";
-import { readable } from "./readable.ts";
+import { withReadableOutput } from "./scenario-printer.ts";
 import { topologies } from "./topologies.ts";
 
 export interface ScenarioOptions {
   readonly system: System;
-  /** What must hold in every run, beside the invariants, which watch all of them. */
+  /** Checks that must pass in every run. Invariants are always checked as well. */
   readonly promises: readonly Property[];
   /** Default: `topologies()`. */
   readonly topology?: fc.Arbitrary<Topology>;
   /** Default: `writtenWorkloads` of up to 60 requests. */
   readonly workload?: (options: LoadPlace) => fc.Arbitrary<Workload>;
-  /** Default: faults as often as usual, of any kind; "none" for none. */
+  /** Random fault options, or "none". Defaults to all kinds at normal intensity. */
   readonly faults?: RandomFaultOptions | "none";
-  /** Settings that may change. Default: none. */
+  /** Settings to vary. Defaults to none. */
   readonly settings?: ChangeOptions;
-  /** Of the load. Default 5 s. */
+  /** Length of the workload. Default 5 s. */
   readonly duration?: Duration;
 }
 
-/** What a load is made for. */
+/** The parameters for which a workload is generated. */
 export interface LoadPlace {
-  /** Clients in all. */
+  /** Total number of clients. */
   readonly clients: number;
   readonly duration: Duration;
 }
 
 /**
- * Whole scenarios: a topology, a load, faults and settings, each with some of its classes left out.
- * They print in words, and shrink to fewer requests and fewer, shorter faults.
+ * Generates complete scenarios: a topology, a workload, faults and settings, each drawn from a
+ * random subset of its kinds. They print as readable text, and shrink to fewer requests and fewer,
+ * shorter faults.
  */
 export function generatedScenarios(options: ScenarioOptions): fc.Arbitrary<Scenario> {
   const { system, settings } = options;
@@ -47,22 +48,26 @@ export function generatedScenarios(options: ScenarioOptions): fc.Arbitrary<Scena
   return fc
     .tuple(options.topology ?? topologies(), changes)
     .chain(([topology, texts]) => {
-      const bare = bareScenario(options, topology, system.with(texts));
-      return fc.tuple(fc.constant(bare), loadsOf(options, topology), faultsOf(options, bare));
+      const base = createBaseScenario(options, topology, system.with(texts));
+      return fc.tuple(
+        fc.constant(base),
+        generateWorkloads(options, topology),
+        generateFaults(options, base),
+      );
     })
-    .map(([bare, workload, faults]) => readable({ ...bare, workload, faults }));
+    .map(([base, workload, faults]) => withReadableOutput({ ...base, workload, faults }));
 }
 
-const usualDuration = seconds(5);
+const defaultDuration = seconds(5);
 
-function bareScenario(
-  { promises, duration = usualDuration }: ScenarioOptions,
+function createBaseScenario(
+  { promises, duration = defaultDuration }: ScenarioOptions,
   topology: Topology,
   system: System,
 ): Scenario {
   return scenario({
     name: "generated",
-    question: "Does a check fail, whatever the world, the load and the faults?",
+    question: "Does any check fail under a generated topology, workload and fault schedule?",
     source: "generated",
     claims: [],
     topology,
@@ -73,12 +78,15 @@ function bareScenario(
   });
 }
 
-function loadsOf(options: ScenarioOptions, { zones }: Topology): fc.Arbitrary<Workload> {
-  const { workload = writtenWorkloads, duration = usualDuration } = options;
+function generateWorkloads(options: ScenarioOptions, { zones }: Topology): fc.Arbitrary<Workload> {
+  const { workload = writtenWorkloads, duration = defaultDuration } = options;
   return workload({ clients: zones.reduce((sum, zone) => sum + (zone.clients ?? 0), 0), duration });
 }
 
-function faultsOf({ faults = {} }: ScenarioOptions, bare: Scenario): fc.Arbitrary<FaultSpec[]> {
+function generateFaults(
+  { faults = {} }: ScenarioOptions,
+  base: Scenario,
+): fc.Arbitrary<FaultSpec[]> {
   if (faults === "none") return fc.constant([]);
-  return randomFaults(bare, faults);
+  return randomFaults(base, faults);
 }

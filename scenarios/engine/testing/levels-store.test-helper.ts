@@ -1,6 +1,7 @@
 /**
- * One machine with two copies of every item, the second of which is 50 ms behind. Reads and writes name
- * which copy they mean, as those of Cassandra and MongoDB name how many.
+ * A single-machine store with two copies of every item, the second lagging by 50 ms. A request's
+ * consistency level selects the copy, much as it selects the number of replicas in Cassandra and
+ * MongoDB.
  */
 
 import { describeOperation } from "../../../sim/client/describe.ts";
@@ -25,11 +26,11 @@ export const levelsDriver: Driver = {
 interface State {
   readonly first: ItemStore;
   readonly second: ItemStore;
-  /** Writes that a copy has yet to carry out, by timer. */
+  /** Writes that a copy has not yet applied, by timer name. */
   readonly late: Map<string, { readonly write: Put; readonly copy: "first" | "second" }>;
 }
 
-/** What the disk keeps. */
+/** A disk record. */
 interface Logged {
   readonly client: Address;
   readonly write: Put;

@@ -1,4 +1,7 @@
-/** Consistency by names of the system's own: asked for, refused, and judged by what they promise. */
+/**
+ * Tests system-specific consistency levels: how they are requested, rejected, and checked against
+ * their guarantees.
+ */
 
 import test from "ava";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
@@ -55,7 +58,7 @@ function run(
   return { operations: recording!.operations, measures, verdict };
 }
 
-test("requests carry the name, and weak ones are judged by what they promise", (t) => {
+test("requests carry the level's name, and weak levels are checked against their own guarantees", (t) => {
   const quorum = run("QUORUM", "QUORUM");
   const asked = quorum.operations.filter(({ phase }) => phase === "load");
   t.true(asked.every(({ consistency }) => consistency === "QUORUM"));
@@ -67,13 +70,13 @@ test("requests carry the name, and weak ones are judged by what they promise", (
   t.true(one.measures.eventualReadOk!.value > 50);
 });
 
-test("a weak write may be seen late, and that breaks nothing that it promised", (t) => {
+test("a weak write may become visible late without violating its guarantee", (t) => {
   t.is(run("QUORUM", "ONE").verdict, "holds");
   const boasting = { ...levelsDriver, writes: { ONE: "linearizable" } } as const;
   t.is(run("QUORUM", "ONE", boasting).verdict, "broken");
 });
 
-test("a weak read that is called linearizable is found out", (t) => {
+test("a weak read that is declared linearizable is detected", (t) => {
   const boasting = {
     ...levelsDriver,
     reads: { ...levelsDriver.reads, ONE: "linearizable" },
@@ -81,7 +84,7 @@ test("a weak read that is called linearizable is found out", (t) => {
   t.is(run("ONE", "QUORUM", boasting).verdict, "broken");
 });
 
-test("a consistency that the system does not have is refused before the run, with the list", (t) => {
+test("an unsupported consistency level is rejected before the run, with a list of valid levels", (t) => {
   t.throws(() => run("QUORUN"), {
     instanceOf: RangeError,
     message:
@@ -96,7 +99,7 @@ test("a consistency that the system does not have is refused before the run, wit
   });
 });
 
-test("a system's clients retry as its driver says, and a scenario may say otherwise", (t) => {
+test("clients use the driver's retry policy unless the scenario overrides it", (t) => {
   const lost = (driver: Driver, attempts?: number): number =>
     Math.max(
       ...run("strong", undefined, driver, {

@@ -10,27 +10,41 @@ import type { Timing } from "../../../properties/timing.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import type { Deployment, Plan, System } from "../../../sim/kernel/system.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { defaults, type Settings, shownSettings, type Values } from "../../../sim/parts/setting.ts";
+import {
+  defaults,
+  listDisplayedSettings,
+  type Settings,
+  type Values,
+} from "../../../sim/parts/setting.ts";
 import { validateDeclarations } from "./validate-declarations.ts";
 
-/** What a protocol of one's own has to say; the rest has a default. */
+/** The definition of a user-written protocol. Only `name` and `deploy` are required. */
 export interface Protocol<Table extends Settings> {
   readonly name: string;
-  /** What `--set` can change: by name, each made by `onOff`, `duration`, `count` or `share`. */
+  /**
+   * The settings that `--set` can change, each created with `onOff`, `duration`, `count` or
+   * `share`.
+   */
   readonly settings?: Table;
-  /** Which role runs where. */
+  /** Decides which role runs on which machine. */
   deploy(plan: Plan, values: Values<Table>): Deployment;
-  /** What a role is at this moment, for the report's timeline. Default: it has no row. */
+  /** Returns a role's current status for the report's timeline. By default a role has no row. */
   readonly status?: SystemChecks["status"];
-  /** @deprecated `status` says more. */
+  /** @deprecated Use `status` instead. */
   readonly posture?: System["posture"];
-  /** What must hold of it after every step, and more. Default: what holds of any system. */
+  /**
+   * Invariants to check after every step, and other checks. Defaults to the checks that apply to
+   * every system.
+   */
   readonly checks?: SystemChecks;
   /** Checked at the end of every run, whatever the scenario expects. */
   readonly guarantees?: readonly Guarantee[];
   /** Its timeouts and clock tolerances. Random faults are scaled to them. */
   readonly timing?: Partial<Timing>;
-  /** What clients know of it: its names of consistency, and more. Default: strong and eventual reads. */
+  /**
+   * The client driver, which declares consistency levels and other client behavior. Defaults to
+   * strong and eventual reads.
+   */
   readonly driver?: Driver;
 }
 
@@ -41,7 +55,10 @@ const wholeDeployment: SmallGroup & { readonly isWholeDeployment: true } = {
   environment: clientEnvironment,
 };
 
-/** A protocol as a system that scenarios can run, with its settings read and shown. */
+/**
+ * Wraps a protocol as a system that scenarios can run, and handles parsing and displaying its
+ * settings.
+ */
 export function protocol<Table extends Settings = Record<never, never>>(
   spec: Protocol<Table>,
 ): SystemUnderTest {
@@ -49,10 +66,10 @@ export function protocol<Table extends Settings = Record<never, never>>(
   validateDeclarations(spec);
   const withValues = (values: Values<Table>): System => ({
     name,
-    settings: shownSettings(table, values),
+    settings: listDisplayedSettings(table, values),
     deploy: (plan) => spec.deploy(plan, values),
     ...(posture && { posture }),
-    with: (changes) => withValues({ ...values, ...read(name, table, changes) }),
+    with: (changes) => withValues({ ...values, ...parseSettingChanges(name, table, changes) }),
   });
   return underTest(
     withValues(defaults(table)),
@@ -70,8 +87,12 @@ export function protocol<Table extends Settings = Record<never, never>>(
   );
 }
 
-/** Throws a RangeError, whose message is a sentence, for a name or a value that does not exist. */
-function read(system: string, table: Settings, changes: Readonly<Record<string, string>>): object {
+/** @throws RangeError with a user-facing message for an unknown setting or an invalid value */
+function parseSettingChanges(
+  system: string,
+  table: Settings,
+  changes: Readonly<Record<string, string>>,
+): object {
   const entries = Object.entries(changes).map(([name, text]) => {
     const setting = Object.hasOwn(table, name) ? table[name] : undefined;
     if (setting === undefined) {
@@ -83,7 +104,9 @@ function read(system: string, table: Settings, changes: Readonly<Record<string, 
     }
     const parsed = setting.parse(text);
     if ("value" in parsed) return [name, parsed.value];
-    throw new RangeError(`setting ${name} is "${text}": expected ${parsed.expected}`);
+    throw new RangeError(
+      `invalid value "${text}" for setting ${name}: expected ${parsed.expected}`,
+    );
   });
   return Object.fromEntries(entries);
 }

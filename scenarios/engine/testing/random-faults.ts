@@ -1,34 +1,39 @@
 import type fc from "fast-check";
 import type { ScheduleOptions } from "../../../properties/generators/fault-schedule.ts";
 import { faultSchedules } from "../../../properties/generators/fault-schedules.ts";
-import { systemTiming } from "../../../properties/system-checks.ts";
+import { getSystemTiming } from "../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Scenario } from "../scenario.ts";
 
-/** See `ScheduleOptions`: how many faults, which kinds, and whether last copies may be destroyed. */
+/**
+ * See `ScheduleOptions`: how many faults, which kinds, and whether the last replica of an item may
+ * be destroyed.
+ */
 export type RandomFaultOptions = Pick<
   ScheduleOptions,
   "intensity" | "kinds" | "tail" | "destructive" | "wildClocks"
 >;
 
 /**
- * Schedules of faults for a scenario's machines, zones and length, to put in place of its own:
- * `{ ...scenario, faults }`. Each leaves out some of the kinds; no fault is shorter than its kind may
- * be; and the last copy of what was acknowledged stays, unless `destructive` is asked for.
+ * Generates fault schedules for a scenario's machines, zones and duration, to be used as `{
+ * ...scenario, faults }`. Each schedule uses a random subset of the fault kinds, and no fault is
+ * shorter than the minimum for its kind. The last replica of an acknowledged write is destroyed
+ * only if `destructive` is set.
  */
 export function randomFaults(
   scenario: Scenario,
   options: RandomFaultOptions = {},
 ): fc.Arbitrary<FaultSpec[]> {
   const [first] = scenario.cases;
-  if (first === undefined) throw new RangeError(`expected a case of ${scenario.name}, got none`);
+  if (first === undefined)
+    throw new RangeError(`scenario ${scenario.name} has no cases: expected at least one`);
   const { zones } = scenario.topology;
   const clients = zones.reduce((sum, zone) => sum + (zone.clients ?? 0), 0);
   return faultSchedules({
     machines: first.system.deploy({ zones, clients }).machines,
     zones: zones.map(({ name }) => name),
     duration: first.duration ?? scenario.duration,
-    timing: systemTiming(first.system),
+    timing: getSystemTiming(first.system),
     ...options,
   });
 }

@@ -1,4 +1,7 @@
-/** Whatever a setting is given, a run comes to a verdict, or one sentence refuses the value. */
+/**
+ * For any value of a setting, either the run reaches a verdict or the value is rejected with a
+ * one-sentence error.
+ */
 
 import test from "ava";
 import fc from "fast-check";
@@ -17,7 +20,10 @@ import { simulate } from "./simulate.ts";
 
 const sql: Scenario = scenario({ ...healthyDay, cases: [{ system: relational(), expect: [] }] });
 
-/** One of each system; the fleet has settings in force that a single partition has not. */
+/**
+ * One scenario per system. The fleet is included because it uses settings that a single partition
+ * does not.
+ */
 const worlds: readonly Scenario[] = [
   healthyDay,
   globalTable,
@@ -29,7 +35,7 @@ const worlds: readonly Scenario[] = [
   metadataStorm,
 ];
 
-/** Far more than any of these runs has, and soon over. */
+/** Far more events than any of these runs needs, but still quick to reach. */
 const maxEvents = 400_000;
 
 const ends: Readonly<Record<string, readonly string[]>> = {
@@ -52,7 +58,7 @@ for (const world of worlds) {
     { name: "client.attempts", unit: "count" },
   ].flatMap(({ name, unit }) => (ends[unit] ?? []).map((value) => ({ name, value })));
 
-  test(`${system.name} (${world.name}) ends whatever its settings are`, (t) => {
+  test(`${system.name} (${world.name}) terminates with extreme settings`, (t) => {
     t.true(tried.length > 10);
     fc.assert(
       fc.property(fc.constantFrom(...tried), ({ name, value }) => {

@@ -4,26 +4,32 @@ import { runScenario } from "../run.ts";
 import type { Scenario } from "../scenario.ts";
 
 export interface SimulateOptions {
-  /** Everything random comes from it. Default 1. */
+  /** The seed for all randomness. Default 1. */
   readonly seed?: number;
-  /** Settings as texts: { leaderLease: "1s", "client.timeout": "500ms" }; `bug` switches mistakes on. */
+  /**
+   * Setting overrides as strings, such as { leaderLease: "1s", "client.timeout": "500ms" }. `bug`
+   * injects a bug.
+   */
   readonly changes?: Readonly<Record<string, string>>;
-  /** Adds random faults of this intensity (1 is usual). Numeric expectations are then dropped. */
+  /** Adds random faults of this intensity (1 is normal). Numeric expectations are then dropped. */
   readonly weather?: number;
-  /** Every event twice, on frozen state: some fifty times slower, and it finds impure handlers. */
+  /**
+   * Handles every event twice, on frozen state, to detect impure handlers. About 50 times slower.
+   */
   readonly check?: boolean;
-  /** A run that has more is unknown. Default: no bound. */
+  /** A run that exceeds this many events has the verdict "unknown". Defaults to no limit. */
   readonly maxEvents?: number;
 }
 
 /**
- * Runs a scenario in this process, and judges it: no files, no clock, and the same result for the same
- * arguments on any machine. Throws a RangeError, whose message is a sentence, for a setting, a machine
- * or a load that cannot be.
+ * Runs a scenario in this process and checks it. It uses no files or clock, and the same arguments
+ * give the same result on any machine.
+ *
+ * @throws RangeError with a user-facing message for an invalid setting, machine or workload
  */
 export function simulate(scenario: Scenario, options: SimulateOptions = {}): RunResult {
   const { seed = 1, changes = {}, check = false, maxEvents } = options;
-  return runScenario(inWeather(scenario, options), {
+  return runScenario(applyRandomFaultOption(scenario, options), {
     seed,
     changes,
     mode: check ? "check" : "fast",
@@ -32,8 +38,8 @@ export function simulate(scenario: Scenario, options: SimulateOptions = {}): Run
   }).recording.result;
 }
 
-/** The scenario that these options run. */
-export const inWeather = (
+/** Adds random faults to the scenario if the `weather` option is set. */
+export const applyRandomFaultOption = (
   scenario: Scenario,
   { weather }: Pick<SimulateOptions, "weather">,
 ): Scenario => (weather === undefined ? scenario : underRandomFaults(scenario, weather));

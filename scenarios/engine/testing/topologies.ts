@@ -4,19 +4,19 @@ import { ms } from "../../../sim/kernel/time.ts";
 import type { Topology } from "../scenario.ts";
 
 export interface TopologyOptions {
-  /** Default a, b and c: a replication group has a replica in each of three zones. */
+  /** Defaults to a, b and c, because a replication group has a replica in each of three zones. */
   readonly zones?: readonly string[];
-  /** Storage machines of each zone. Default 1. */
+  /** Storage machines per zone. Default 1. */
   readonly machines?: number;
-  /** Most clients of a zone; there is at least one in all. Default 2. */
+  /** Maximum clients per zone. There is always at least one client in total. Default 2. */
   readonly clients?: number;
-  /** Delays between zones have their median from 0.2 ms to this, in ms. Default 5. */
+  /** Upper bound of the median delay between zones, in ms. The lower bound is 0.2. Default 5. */
   readonly apart?: number;
 }
 
 /**
- * Zones with their machines and clients, near and far from one another. The smallest has one client,
- * in the first zone, and the shortest delays.
+ * Generates zones with machines, clients and varying network delays. The minimal topology has the
+ * shortest delays and one client, in the first zone.
  */
 export function topologies({
   zones = ["a", "b", "c"],
@@ -31,20 +31,23 @@ export function topologies({
       across: fc.integer({ min: 2, max: Math.max(2, Math.round(apart * 10)) }),
     })
     .map(({ clients: counts, within, across }) => {
-      const nobody = counts.every((count) => count === 0);
+      const hasNoClients = counts.every((count) => count === 0);
       return {
         zones: zones.map((name, index) => ({
           name,
           machines,
-          clients: nobody && index === 0 ? 1 : counts[index]!,
+          clients: hasNoClients && index === 0 ? 1 : counts[index]!,
         })),
-        withinZone: delays(within),
-        acrossZones: delays(across),
+        withinZone: createDelay(within),
+        acrossZones: createDelay(across),
         bandwidth: 1_250_000_000,
       };
     });
 }
 
-/** One way, one message, in tenths of a ms; one in a hundred takes more than twice as long. */
-const delays = (tenths: number): Distribution =>
+/**
+ * Creates a one-way message delay with the given median, in tenths of a ms. The p99 is twice the
+ * median.
+ */
+const createDelay = (tenths: number): Distribution =>
   lognormal({ median: ms(tenths / 10), p99: ms(tenths / 5) });

@@ -1,4 +1,4 @@
-/** The code of `docs/property-testing.md` and `docs/fuzzing.md` runs as it stands. */
+/** The code in `docs/property-testing.md` and `docs/fuzzing.md` must run unmodified. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ const page = ["property-testing", "fuzzing"]
   .join("\n");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
-test("every block of the tutorial is a test that passes [long]", (t) => {
+test("every code block of the tutorial is a passing test [long]", (t) => {
   t.is(blocks.length, 5);
   const { directory, run } = consumer(t);
   for (const [index, code] of blocks.entries()) {
@@ -24,13 +24,13 @@ test("every block of the tutorial is a test that passes [long]", (t) => {
   t.regex(printed, /# fail 0\n/);
 });
 
-test("whatever the tutorial's table of arbitraries names is there", async (t) => {
+test("every arbitrary in the tutorial's table is exported", async (t) => {
   const api: Readonly<Record<string, unknown>> = { ...(await import("../../../api/index.ts")) };
   const rows = [...page.matchAll(/^\| `(\w+)\(/gm)].map(([, name = ""]) => name);
   t.true(rows.length >= 7);
   for (const name of rows) t.is(typeof api[name], "function", name);
 });
 
-test("the first property gives nothing back, as the types of node:test, vitest and jest demand", (t) => {
+test("the first property returns nothing, as the types of node:test, vitest and jest require", (t) => {
   t.regex(blocks[0]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

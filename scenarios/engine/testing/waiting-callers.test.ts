@@ -10,7 +10,7 @@ import {
   uniformKeys,
 } from "../../../api/index.ts";
 
-/** Twice what a table of 5 write units a second serves, for longer than saved capacity lasts. */
+/** Sends twice the capacity of a 5 WCU table, for longer than its burst capacity lasts. */
 const overload = (sdk: "javascript" | "java") =>
   simulate(
     scenario({
@@ -47,7 +47,7 @@ const overload = (sdk: "javascript" | "java") =>
     }),
   ).cases[0]!;
 
-test("what throttled callers waited is told with their retries, and who was refused comes first", (t) => {
+test("the latency of throttled requests includes their retries, and rejections are reported first", (t) => {
   const { measures, sentence } = overload("javascript");
   const value = (name: string) => measures[name]!.value;
   t.true(value("writeAttemptLatencyMax") < 20);
@@ -59,7 +59,7 @@ test("what throttled callers waited is told with their retries, and who was refu
   t.regex(sentence, /^\d+ of \d+ requests served, \d+ refused \(TableWriteProvisionedThroughput/);
 });
 
-test("retries go on behind the load: Java's bring through what JavaScript's give up", (t) => {
+test("retries continue after the workload ends, so the Java SDK completes requests that the JavaScript SDK abandons", (t) => {
   const [java, javascript] = [overload("java"), overload("javascript")].map(
     ({ measures }) => measures.requestsServed!.value,
   );

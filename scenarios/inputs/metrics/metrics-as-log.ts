@@ -1,54 +1,68 @@
 /**
- * The requests that a table's metrics stand for. A value says how much was consumed in its minute, and not by
- * whom: requests are spread over the minute and over keys, each of the size that is told or follows.
+ * Converts a table's CloudWatch metrics into a synthetic request log. A data point gives only the
+ * capacity consumed in its period, so requests are spread over that period and over keys. The item
+ * size is configured or inferred.
  */
 
 import { bytesText, countOf, countText } from "../../../properties/number-text.ts";
 import { chooseKeyName, type KeyChoice, zipf } from "../../../sim/client/workload/keys.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { readUnits, writeUnits } from "../../../sim/parts/capacity-units.ts";
 import type { Consumption, Metrics } from "./metrics-file.ts";
 
-/** What metrics do not say. */
-export interface Spread {
+/** The workload properties that metrics do not provide. */
+export interface WorkloadAssumptions {
   readonly keys?: KeyChoice | undefined;
   readonly itemBytes?: number | undefined;
 }
 
 export interface MetricsLog {
-  /** A request log, in pieces. */
+  /** The request log, in chunks. */
   readonly pieces: Iterable<string>;
-  /** What was taken for granted. */
+  /** The assumptions that the conversion made. */
   readonly remark: string;
 }
 
-/** As long as a log may be. */
-const mostRequests = 20_000_000;
+/** The maximum length of a request log. */
+const maxRequests = 20_000_000;
 
-const usualKeys = 10_000;
+const defaultKeyCount = 10_000;
 
-/** @throws RangeError, whose message is a sentence on the file, for more requests than a run can have */
-export function metricsAsLog(metrics: Metrics, { keys, itemBytes }: Spread): MetricsLog {
-  const bytes = itemBytes ?? sizeIn(metrics);
+/** @throws RangeError if the metrics imply more requests than a run supports */
+export function metricsAsLog(
+  metrics: Metrics,
+  { keys, itemBytes }: WorkloadAssumptions,
+): MetricsLog {
+  const bytes = itemBytes ?? inferItemSize(metrics);
   const perRequest = { get: readUnits(bytes, "eventual"), put: writeUnits(0, bytes) };
-  const minutes = minutesOf(metrics, perRequest);
-  const sum = (of: "get" | "put"): number => minutes.reduce((all, each) => all + each[of], 0);
+  const minutes = countRequestsByPeriod(metrics, perRequest);
+  const sum = (operation: "get" | "put"): number =>
+    minutes.reduce((all, each) => all + each[operation], 0);
   const [gets, puts] = [sum("get"), sum("put")];
-  if (gets + puts > mostRequests) {
+  if (gets + puts > maxRequests) {
     throw new RangeError(
-      `its metrics stand for ${countText(gets + puts)} requests; expected at most 20 million, such as those of its busiest minutes`,
+      `its metrics imply ${countText(gets + puts)} requests; expected at most 20 million, so export only the busiest minutes`,
     );
   }
   const spread =
-    keys === undefined ? `${countText(usualKeys)} keys by Zipf's law` : "the keys of --keys";
+    keys === undefined
+      ? `${countText(defaultKeyCount)} keys with a Zipf distribution`
+      : "the keys from --keys";
   return {
-    pieces: linesOf(minutes, keys ?? zipf({ keys: usualKeys, exponent: 0.99 }), bytes),
-    remark: `its units were taken for ${countOf(gets, "eventual read")} and ${countOf(puts, "write")} of items of ${bytesText(bytes)}, spread over ${spread}${itemBytes === undefined || keys === undefined ? "; --keys and --item-bytes say it better" : ""}`,
+    pieces: generateLogLines(
+      minutes,
+      keys ?? zipf({ keys: defaultKeyCount, exponent: 0.99 }),
+      bytes,
+    ),
+    remark: `its consumed capacity was converted to ${countOf(gets, "eventual read")} and ${countOf(puts, "write")} with an item size of ${bytesText(bytes)}, spread over ${spread}${itemBytes === undefined || keys === undefined ? "; set --keys and --item-bytes for a closer match" : ""}`,
   };
 }
 
-/** A write's mean size, where the file has the number of requests; else one unit's. */
-function sizeIn({ write }: Metrics): number {
+/**
+ * Infers the mean item size from the write request counts, if the file has them. Defaults to 1 KB,
+ * or one write unit.
+ */
+function inferItemSize({ write }: Metrics): number {
   const counted = write.filter(({ requests = 0 }) => requests > 0);
   const units = counted.reduce((sum, each) => sum + each.units, 0);
   const requests = counted.reduce((sum, each) => sum + each.requests!, 0);
@@ -56,23 +70,23 @@ function sizeIn({ write }: Metrics): number {
 }
 
 interface Minute {
-  /** µs */
+  /** Times in microseconds. */
   readonly from: number;
   readonly length: number;
   get: number;
   put: number;
 }
 
-function minutesOf(
+function countRequestsByPeriod(
   { read, write }: Metrics,
   perRequest: Readonly<Record<"get" | "put", number>>,
 ): readonly Minute[] {
-  const length = periodOf([...read, ...write]);
+  const length = findPeriod([...read, ...write]);
   const minutes = new Map<number, Minute>();
-  for (const [of, values] of [["get", read] as const, ["put", write] as const]) {
+  for (const [operation, values] of [["get", read] as const, ["put", write] as const]) {
     for (const { time, units } of values) {
       const minute = minutes.get(time) ?? { from: time, length, get: 0, put: 0 };
-      minute[of] += Math.round(units / perRequest[of]);
+      minute[operation] += Math.round(units / perRequest[operation]);
       minutes.set(time, minute);
     }
   }
@@ -81,15 +95,19 @@ function minutesOf(
 
 const minute = 60_000_000;
 
-/** From one value to the next: the shortest time between two. */
-function periodOf(values: readonly Consumption[]): number {
+/** Returns the metric period, which is the shortest interval between two data points. */
+function findPeriod(values: readonly Consumption[]): number {
   const times = [...new Set(values.map(({ time }) => time))].sort((one, other) => one - other);
   const gaps = times.slice(1).map((time, index) => time - times[index]!);
-  return gaps.reduce((least, gap) => Math.min(least, gap), gaps[0] ?? minute);
+  return gaps.reduce((shortest, gap) => Math.min(shortest, gap), gaps[0] ?? minute);
 }
 
-function* linesOf(minutes: readonly Minute[], keys: KeyChoice, bytes: number): Generator<string> {
-  const stream = streamsOf(0)("metrics");
+function* generateLogLines(
+  minutes: readonly Minute[],
+  keys: KeyChoice,
+  bytes: number,
+): Generator<string> {
+  const stream = createStreams(0)("metrics");
   const u32 = (): number => stream.u32();
   const state = { next: 0, stride: 1 };
   const begin = minutes[0]?.from ?? 0;
@@ -98,7 +116,8 @@ function* linesOf(minutes: readonly Minute[], keys: KeyChoice, bytes: number): G
     const count = get + put;
     let written = 0;
     for (let request = 0; request < count; request += 1) {
-      // Evenly mixed, and at a time of luck in its own part of the minute.
+      // Reads and writes are evenly interleaved. Each request gets a random time within its own
+      // slice of the period.
       const writes = Math.round(((request + 1) * put) / count) > written;
       if (writes) written += 1;
       const within = (request + u32() / 0x1_0000_0000) / count;

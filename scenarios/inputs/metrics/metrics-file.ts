@@ -1,16 +1,19 @@
-/** CloudWatch's metrics of a table's consumed units, as the AWS CLI prints them and the console saves them. */
+/**
+ * Parses CloudWatch metrics of a table's consumed capacity, from AWS CLI output or a console CSV
+ * export.
+ */
 
 import { parse } from "csv-parse/sync";
-import { kindOf } from "../file-kind.ts";
-import { isObject, jsonIn, type Part, partsIn } from "../parsing.ts";
-import { timeReader } from "../request-log/time-reader.ts";
+import { detectFileKind } from "../file-kind.ts";
+import { asObjectArray, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
+import { createTimeReader } from "../request-log/time-reader.ts";
 
-/** What was consumed from an instant on, until the next value. */
+/** The capacity consumed from one data point until the next. */
 export interface Consumption {
-  /** µs since an origin that is the file's own affair. */
+  /** Microseconds since an arbitrary origin. */
   readonly time: number;
   readonly units: number;
-  /** How many requests that was, where the file says. */
+  /** The number of requests, if the file provides it. */
   readonly requests?: number;
 }
 
@@ -23,61 +26,70 @@ type Direction = keyof Metrics;
 
 export const looksLikeMetrics = (beginning: string): boolean =>
   /^\s*[{[]/.test(beginning)
-    ? kindOf(beginning)?.is === "CloudWatch metrics"
-    : directionIn(beginning) !== undefined;
+    ? detectFileKind(beginning)?.is === "CloudWatch metrics"
+    : parseDirection(beginning) !== undefined;
 
-/** @throws RangeError, whose message is a sentence on the file, for metrics that tell no load */
+/** @throws RangeError if the file has no consumed capacity metrics */
 export function readMetrics(text: string): Metrics {
-  const found: Record<Direction, Consumption[]> = { read: [], write: [] };
-  const document = jsonIn(text);
-  if (isObject(document)) addDocument(document, found);
-  else addTable(text, found);
-  if (found.read.length + found.write.length === 0) {
+  const metrics: Record<Direction, Consumption[]> = { read: [], write: [] };
+  const document = tryParseJson(text);
+  if (isObject(document)) addDocument(document, metrics);
+  else addCsv(text, metrics);
+  if (metrics.read.length + metrics.write.length === 0) {
     throw new RangeError(
-      "its metrics tell no load; expected the Sum of ConsumedReadCapacityUnits or ConsumedWriteCapacityUnits",
+      "it has no consumed capacity data; expected the Sum of ConsumedReadCapacityUnits or ConsumedWriteCapacityUnits",
     );
   }
-  for (const each of [found.read, found.write]) each.sort((one, other) => one.time - other.time);
-  return found;
+  for (const each of [metrics.read, metrics.write])
+    each.sort((one, other) => one.time - other.time);
+  return metrics;
 }
 
-function directionIn(label: unknown): Direction | undefined {
+function parseDirection(label: unknown): Direction | undefined {
   const [, direction] = /Consumed(Read|Write)CapacityUnits/i.exec(String(label)) ?? [];
   return direction?.toLowerCase() as Direction | undefined;
 }
 
-function addDocument(document: Part, found: Record<Direction, Consumption[]>): void {
-  const direction = directionIn(document.Label);
-  for (const point of partsIn(document.Datapoints)) {
+function addDocument(document: JsonObject, metrics: Record<Direction, Consumption[]>): void {
+  const direction = parseDirection(document.Label);
+  for (const point of asObjectArray(document.Datapoints)) {
     const { Timestamp, Sum, SampleCount } = point;
-    if (direction !== undefined) add(found[direction], Timestamp, Sum, SampleCount);
+    if (direction !== undefined) addDataPoint(metrics[direction], Timestamp, Sum, SampleCount);
   }
-  for (const { Label, Id, Timestamps, Values } of partsIn(document.MetricDataResults)) {
-    const of = directionIn(Label) ?? directionIn(Id);
+  for (const { Label, Id, Timestamps, Values } of asObjectArray(document.MetricDataResults)) {
+    const of = parseDirection(Label) ?? parseDirection(Id);
     if (of === undefined || !Array.isArray(Timestamps) || !Array.isArray(Values)) continue;
     Timestamps.forEach((time, index) => {
-      add(found[of], time, Values[index]);
+      addDataPoint(metrics[of], time, Values[index]);
     });
   }
 }
 
-/** Lines above the values name each column's metric; the first column has the times. */
-function addTable(text: string, found: Record<Direction, Consumption[]>): void {
+/**
+ * Parses a CSV export. Its header rows name each column's metric, and the first column holds the
+ * timestamps.
+ */
+function addCsv(text: string, metrics: Record<Direction, Consumption[]>): void {
   const rows = parse(text, { relax_column_count: true, relax_quotes: true, trim: true });
   const columns: (Direction | undefined)[] = [];
   for (const [time = "", ...values] of rows) {
     values.forEach((value, column) => {
-      columns[column] ??= directionIn(value);
+      columns[column] ??= parseDirection(value);
       const of = columns[column];
-      if (of !== undefined && value !== "") add(found[of], time, Number(value));
+      if (of !== undefined && value !== "") addDataPoint(metrics[of], time, Number(value));
     });
   }
 }
 
-const timeOf = timeReader(false);
+const parseTime = createTimeReader(false);
 
-function add(to: Consumption[], written: unknown, units: unknown, requests?: unknown): void {
-  const time = timeOf(String(written), typeof written === "number" ? "s" : undefined);
+function addDataPoint(
+  to: Consumption[],
+  timestamp: unknown,
+  units: unknown,
+  requests?: unknown,
+): void {
+  const time = parseTime(String(timestamp), typeof timestamp === "number" ? "s" : undefined);
   if (typeof time !== "number" || typeof units !== "number" || !(units >= 0)) return;
   to.push({ time, units, ...(typeof requests === "number" ? { requests } : {}) });
 }

@@ -1,19 +1,19 @@
 import test from "ava";
-import { columnNamed, columnsAmong } from "./columns.ts";
+import { matchColumns, recognizeColumn } from "./columns.ts";
 
-/** What a name stands for, without how sure that is. */
+/** Returns the column that a name refers to, without its rank. */
 const meaning = (name: string) => {
-  const { column, unit } = columnNamed(name) ?? {};
+  const { column, unit } = recognizeColumn(name) ?? {};
   return { column, unit };
 };
 
-test("letter case, spaces and punctuation of a name do not matter", (t) => {
+test("case, spaces and punctuation in a name are ignored", (t) => {
   for (const name of ["value_size", "Value size", "valueSize", "VALUE-SIZE"]) {
     t.deepEqual(meaning(name), { column: "valueBytes", unit: undefined }, name);
   }
 });
 
-test("a time's name may end in its unit", (t) => {
+test("the name of a time column may end in its unit", (t) => {
   t.deepEqual(meaning("timestamp"), { column: "time", unit: undefined });
   t.deepEqual(meaning("ts"), { column: "time", unit: undefined });
   t.deepEqual(meaning("time_ms"), { column: "time", unit: "ms" });
@@ -22,14 +22,14 @@ test("a time's name may end in its unit", (t) => {
   t.deepEqual(meaning("atNanoseconds"), { column: "time", unit: "ns" });
 });
 
-test("other names stand for nothing", (t) => {
+test("unknown names match no column", (t) => {
   for (const name of ["", "timezone", "constructor", "timeconstructor", "1584662400", "get"]) {
-    t.is(columnNamed(name), undefined, name);
+    t.is(recognizeColumn(name), undefined, name);
   }
 });
 
-test("a column's own name goes before others that would do", (t) => {
-  const taken = (...names: string[]) => names[columnsAmong(names).get("key")?.at ?? -1];
+test("a column's canonical name takes precedence over its aliases", (t) => {
+  const taken = (...names: string[]) => names[matchColumns(names).get("key")?.at ?? -1];
   t.is(taken("id", "time", "pk"), "pk");
   t.is(taken("id", "pk", "key"), "key");
   t.is(taken("id", "time"), "id");

@@ -1,20 +1,20 @@
-/** The columns of a request log, under the names that people give them. */
+/** Recognizes the columns of a request log by their common names. */
 
 import type { Column } from "../../../sim/client/request-log/recorded-log.ts";
 
 import type { TimeUnit } from "./timestamp.ts";
 
-/** What a header's name, or a JSON property's, stands for. */
+/** The column that a header name or JSON property refers to. */
 export interface NamedColumn {
   readonly column: Column;
-  /** The unit that a time's name ends in: "time_ms". */
+  /** The unit suffix of a time column, as in "time_ms". */
   readonly unit: TimeUnit | undefined;
-  /** From 0, the column's own name. Where two names would do, the lower one is taken. */
+  /** 0 is the column's canonical name. If two names match the same column, the lower rank wins. */
   readonly rank: number;
 }
 
-/** The surest name first: an "id" is the key only where nothing else is. */
-const names: Readonly<Record<Exclude<Column, "time" | "date">, readonly string[]>> = {
+/** Names in order of preference. For example, "id" is the key only if no other name matches. */
+const columnNames: Readonly<Record<Exclude<Column, "time" | "date">, readonly string[]>> = {
   operation: [
     ...["operation", "op", "operationname", "eventname", "apioperation", "api"],
     ...["command", "cmd", "verb", "method", "action", "request", "kind", "type"],
@@ -38,8 +38,8 @@ const names: Readonly<Record<Exclude<Column, "time" | "date">, readonly string[]
 };
 
 const columns = new Map<string, NamedColumn>(
-  (Object.keys(names) as (keyof typeof names)[]).flatMap((column) =>
-    names[column].map((name, rank) => [name, { column, unit: undefined, rank }] as const),
+  (Object.keys(columnNames) as (keyof typeof columnNames)[]).flatMap((column) =>
+    columnNames[column].map((name, rank) => [name, { column, unit: undefined, rank }] as const),
   ),
 );
 
@@ -60,40 +60,40 @@ const units: ReadonlyMap<string, TimeUnit> = new Map([
   ["nanoseconds", "ns"],
 ]);
 
-/** Letter case, spaces and punctuation do not matter: "Value size" is "value_size". */
-export function columnNamed(name: string): NamedColumn | undefined {
-  const plain = name.toLowerCase().replace(/[^a-z0-9]/g, "");
-  return columns.get(plain) ?? timeNamed(plain);
+/** Ignores case, spaces and punctuation, so "Value size" matches "value_size". */
+export function recognizeColumn(name: string): NamedColumn | undefined {
+  const normalized = name.toLowerCase().replace(/[^a-z0-9]/g, "");
+  return columns.get(normalized) ?? recognizeTimeColumn(normalized);
 }
 
-function timeNamed(plain: string): NamedColumn | undefined {
+function recognizeTimeColumn(normalized: string): NamedColumn | undefined {
   for (const [rank, name] of timeNames.entries()) {
-    if (!plain.startsWith(name)) continue;
-    const unitName = plain.slice(name.length);
+    if (!normalized.startsWith(name)) continue;
+    const unitName = normalized.slice(name.length);
     const unit = units.get(unitName);
     if (unitName === "" || unit !== undefined) return { column: "time", unit, rank };
   }
   return undefined;
 }
 
-/** Of each column the surest name, and of two as sure the first. */
-export function columnsAmong(
-  given: readonly string[],
+/** Finds the best-ranked name for each column. On a tie, the first one wins. */
+export function matchColumns(
+  headers: readonly string[],
 ): ReadonlyMap<Column, { readonly at: number; readonly named: NamedColumn }> {
   const found = new Map<Column, { readonly at: number; readonly named: NamedColumn }>();
-  given.forEach((name, at) => {
-    const named = columnNamed(name);
+  headers.forEach((name, at) => {
+    const named = recognizeColumn(name);
     if (named === undefined) return;
     const before = found.get(named.column);
     if (before === undefined || named.rank < before.named.rank)
       found.set(named.column, { at, named });
   });
   const time = found.get("time");
-  const date = given.findIndex((name) => /^\s*date\s*$/i.test(name));
+  const date = headers.findIndex((name) => /^\s*date\s*$/i.test(name));
   if (time !== undefined && date >= 0 && date !== time.at)
     found.set("date", { at: date, named: time.named });
   return found;
 }
 
-/** A log without these is no log of requests. */
+/** Every request log must have these columns. */
 export const requiredColumns: readonly Column[] = ["time", "operation", "key"];

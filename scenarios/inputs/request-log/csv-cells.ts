@@ -1,24 +1,27 @@
-/** Lines of a table as cells (RFC 4180, any separator). */
+/** Splits the lines of a CSV file into cells (RFC 4180, with any separator). */
 
 import { parse } from "csv-parse/sync";
 
 export interface TableRow {
-  /** From 1, blank lines counted; the first, where a quoted field goes over several. */
+  /**
+   * The 1-based line number, counting blank lines. For a multi-line row, this is its first line.
+   */
   readonly line: number;
   readonly text: string;
-  /** Undefined when a quote is not closed where its field ends. */
+  /** Undefined if a quoted field is not closed. */
   readonly cells: readonly string[] | undefined;
 }
 
-/** A quoted field that goes on for longer was never meant to: its quote is a mistake. */
-const mostLines = 50;
+/** A quoted field that spans more lines than this is treated as a stray quote. */
+const maxLinesPerRow = 50;
 
 /**
- * A table's rows, blank lines left out. A quote that nothing closes costs its own line and no other.
+ * Yields the rows of a table, skipping blank lines. An unclosed quote invalidates only its own
+ * line.
  *
- * @param expected how many cells a row has
+ * @param expected the number of cells in a row
  */
-export function* tableRows(
+export function* readTableRows(
   batches: Iterable<readonly string[]>,
   separator: string,
   expected: number,
@@ -27,32 +30,32 @@ export function* tableRows(
   let waiting: readonly string[] = [];
   for (const batch of batches) {
     const lines = waiting.length === 0 ? batch : [...waiting, ...batch];
-    const read = rowsIn(lines, line, separator, expected, false);
+    const read = parseBatch(lines, line, separator, expected, false);
     yield* read.rows;
     waiting = lines.slice(read.used);
     line += read.used;
   }
-  yield* rowsIn(waiting, line, separator, expected, true).rows;
+  yield* parseBatch(waiting, line, separator, expected, true).rows;
 }
 
-function rowsIn(
+function parseBatch(
   lines: readonly string[],
   first: number,
   separator: string,
   expected: number,
   isLast: boolean,
 ): { readonly rows: readonly TableRow[]; readonly used: number } {
-  const cells = cellsOf(lines, separator);
+  const cells = splitIntoCells(lines, separator);
   const rows: TableRow[] = [];
   let at = 0;
   while (at < lines.length) {
     const text = lines[at]!;
-    const own = cells[at];
+    const lineCells = cells[at];
     let used = 1;
-    let row: TableRow = { line: first + at, text, cells: own };
-    if (own === undefined) {
-      const joined = joinedRow(lines, at, separator, expected);
-      if (joined === undefined && !isLast && lines.length - at < mostLines) break;
+    let row: TableRow = { line: first + at, text, cells: lineCells };
+    if (lineCells === undefined) {
+      const joined = parseMultilineRow(lines, at, separator, expected);
+      if (joined === undefined && !isLast && lines.length - at < maxLinesPerRow) break;
       if (joined !== undefined) {
         row = { ...row, cells: joined.cells };
         used = joined.lines;
@@ -64,24 +67,32 @@ function rowsIn(
   return { rows, used: at };
 }
 
-/** A row whose quoted field has line breaks in it; undefined when no number of lines makes one. */
-function joinedRow(lines: readonly string[], at: number, separator: string, expected: number) {
-  for (let end = at + 1; end < Math.min(lines.length, at + mostLines); end += 1) {
+/**
+ * Parses a row whose quoted field contains line breaks. Returns undefined if the following lines do
+ * not complete a valid row.
+ */
+function parseMultilineRow(
+  lines: readonly string[],
+  at: number,
+  separator: string,
+  expected: number,
+) {
+  for (let end = at + 1; end < Math.min(lines.length, at + maxLinesPerRow); end += 1) {
     if (!lines[end]!.includes('"')) continue;
-    const cells = quotedCells(lines.slice(at, end + 1).join("\n"), separator);
+    const cells = parseQuotedRow(lines.slice(at, end + 1).join("\n"), separator);
     if (cells?.length === expected) return { cells, lines: end + 1 - at };
     if (cells !== undefined) return undefined;
   }
   return undefined;
 }
 
-/** The cells of each line, read by itself. */
-export function cellsOf(
+/** Splits each line into cells independently of the other lines. */
+export function splitIntoCells(
   lines: readonly string[],
   separator: string,
 ): readonly (readonly string[] | undefined)[] {
   const quoted = lines.filter((line) => line.includes('"'));
-  const parsed = quoted.length === 0 ? [] : parsedTogether(quoted, separator);
+  const parsed = quoted.length === 0 ? [] : parseQuotedLines(quoted, separator);
   let next = 0;
   return lines.map((line) => {
     if (line.includes('"')) return parsed[next++];
@@ -90,8 +101,11 @@ export function cellsOf(
   });
 }
 
-/** Many lines in one go are a tenth of the work; where one of them is damaged, each goes by itself. */
-function parsedTogether(
+/**
+ * Parsing many lines in one call is about ten times faster. If any line is malformed, each is
+ * parsed separately.
+ */
+function parseQuotedLines(
   lines: readonly string[],
   separator: string,
 ): readonly (readonly string[] | undefined)[] {
@@ -99,12 +113,12 @@ function parsedTogether(
     const rows = parseRows(lines.join("\n"), separator);
     if (rows.length === lines.length) return rows;
   } catch {
-    // One of them is damaged, or goes on in the next line.
+    // One of the lines is malformed or continues on the next line.
   }
-  return lines.map((line) => quotedCells(line, separator));
+  return lines.map((line) => parseQuotedRow(line, separator));
 }
 
-function quotedCells(text: string, separator: string): readonly string[] | undefined {
+function parseQuotedRow(text: string, separator: string): readonly string[] | undefined {
   try {
     return parseRows(text, separator)[0];
   } catch {
@@ -117,7 +131,7 @@ const parseRows = (text: string, separator: string): string[][] =>
     delimiter: separator,
     record_delimiter: "\n",
     relax_column_count: true,
-    // 5" is a key like any other, if its field does not begin with a quote.
+    // A key such as 5" is valid as long as the field does not start with a quote.
     relax_quotes: true,
     trim: true,
   });

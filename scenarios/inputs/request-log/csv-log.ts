@@ -1,17 +1,17 @@
 import type { Column, RejectedLine } from "../../../sim/client/request-log/recorded-log.ts";
 import { counted } from "../../../sim/parts/counted.ts";
-import { columnsAmong, requiredColumns } from "./columns.ts";
-import { cellsOf, tableRows } from "./csv-cells.ts";
-import { entryOf, type LogEntry, operationNamed, type Spelling } from "./log-entry.ts";
-import type { LogReading } from "./parsed-log.ts";
-import { timeReader } from "./time-reader.ts";
+import { matchColumns, requiredColumns } from "./columns.ts";
+import { readTableRows, splitIntoCells } from "./csv-cells.ts";
+import { type LogEntry, type LogFormats, parseLogEntry, parseOperationName } from "./log-entry.ts";
+import type { ParsedLog } from "./parsed-log.ts";
+import { createTimeReader } from "./time-reader.ts";
 import type { TimeUnit } from "./timestamp.ts";
 
-/** How the table of one log is laid out. */
+/** The layout of a CSV request log. */
 interface Layout {
   readonly format: "twitter" | "csv";
   readonly separator: string;
-  /** Lines above the first request: titles and the header. */
+  /** Number of lines above the first request, including titles and the header. */
   readonly above: number;
   readonly names: readonly string[];
   readonly positions: Partial<Record<Column, number>>;
@@ -20,71 +20,73 @@ interface Layout {
 
 const separators = [",", ";", "\t", "|"];
 const twitterColumns = ["time", "key", "key_bytes", "value_bytes", "client", "operation", "ttl"];
-/** What a table without a header is taken for, if it fits. */
-const usualColumns = ["time", "operation", "key", "bytes", "client"];
+/** The columns assumed for a table without a header. */
+const defaultColumns = ["time", "operation", "key", "bytes", "client"];
 
 /**
- * Reads a log that is a table. Its separator, and the header below titles, are told by the first lines.
+ * Reads a CSV request log. The separator and the header, which may follow title lines, are detected
+ * from the first lines.
  *
- * @throws RangeError for a table without the columns that every request needs
+ * @throws RangeError if a required column is missing
  */
 export function readTable(
   sample: readonly string[],
   batches: Iterable<readonly string[]>,
-): LogReading {
-  const layout = headedLayout(sample) ?? bareLayout(sample);
+): ParsedLog {
+  const layout = detectLayoutFromHeader(sample) ?? detectHeaderlessLayout(sample);
   const { names, positions, separator, above, format } = layout;
   const remarks: string[] = [];
-  if (above === 2) remarks.push("the line above the header was left out");
-  if (above > 2) remarks.push(`the ${above - 1} lines above the header were left out`);
-  if (above === 0) remarks.push(`it has no header: its columns were taken for ${names.join(", ")}`);
-  const cells = cellsOf(sample, separator).slice(above);
+  if (above === 2) remarks.push("the line above the header was skipped");
+  if (above > 2) remarks.push(`the ${above - 1} lines above the header were skipped`);
+  if (above === 0)
+    remarks.push(`the log has no header, so its columns are assumed to be ${names.join(", ")}`);
+  const cells = splitIntoCells(sample, separator).slice(above);
   const decimalComma = separator === ";";
   const times = cells.map((each) => each?.[positions.time ?? -1] ?? "");
-  const spelling = { time: timeReader(decimalComma, times), decimalComma };
+  const spelling = { time: createTimeReader(decimalComma, times), decimalComma };
   return {
     format,
     columns: (Object.keys(positions) as Column[]).map((column) => {
       return { column, name: names[positions[column]!]!.trim() };
     }),
     remarks,
-    entries: entriesIn(layout, batches, spelling),
+    entries: parseEntries(layout, batches, spelling),
   };
 }
 
-function* entriesIn(
+function* parseEntries(
   { separator, above, names, positions, unit }: Layout,
   batches: Iterable<readonly string[]>,
-  spelling: Spelling,
+  spelling: LogFormats,
 ): Generator<LogEntry | RejectedLine> {
   let toSkip = above;
   const expected = `${counted(names.length, "column")}${above > 0 ? ", as in the header" : ""}`;
-  for (const { line, text, cells } of tableRows(batches, separator, names.length)) {
+  for (const { line, text, cells } of readTableRows(batches, separator, names.length)) {
     if (toSkip > 0) {
       toSkip -= 1;
       continue;
     }
-    // Spreadsheets save rows without anything, and logs put together repeat their header.
+    // Spreadsheets export empty rows, and concatenated logs repeat their header.
     if (cells?.every((cell, at) => cell === "" || cell === names[at])) continue;
     const entry = readCells(line, cells);
     yield typeof entry === "string" ? { line, text: text.slice(0, 80), why: entry } : entry;
   }
 
   function readCells(line: number, cells: readonly string[] | undefined): LogEntry | string {
-    if (cells === undefined) return "a quote is not closed where its field ends";
-    // Spreadsheets put separators behind the last column.
+    if (cells === undefined) return "a quoted field is not closed";
+    // Spreadsheets add separators after the last column.
     const tooMany = cells.length > names.length && cells.slice(names.length).some((cell) => cell);
     if (tooMany || cells.length < names.length) return `expected ${expected}, got ${cells.length}`;
-    return entryOf(line, (column) => cells[positions[column] ?? -1], unit, spelling);
+    return parseLogEntry(line, (column) => cells[positions[column] ?? -1], unit, spelling);
   }
 }
 
-function headedLayout(sample: readonly string[]): Layout | undefined {
+function detectLayoutFromHeader(sample: readonly string[]): Layout | undefined {
   let nearest: string | undefined;
   for (const separator of separators) {
-    for (const [index, cells = []] of cellsOf(sample, separator).entries()) {
-      const names = withoutEmptyEnd(cells);
-      const found = columnsAmong(names);
+    for (const [index, cells = []] of splitIntoCells(sample, separator).entries()) {
+      const names = trimTrailingEmptyCells(cells);
+      const found = matchColumns(names);
       if (requiredColumns.every((column) => found.has(column))) {
         const positions = Object.fromEntries([...found].map(([column, { at }]) => [column, at]));
         const unit = found.get("time")?.named.unit;
@@ -93,42 +95,45 @@ function headedLayout(sample: readonly string[]): Layout | undefined {
       if (found.size >= 2) nearest ??= sample[index];
     }
   }
-  if (nearest !== undefined) throw noHeader(nearest);
+  if (nearest !== undefined) throw missingHeaderError(nearest);
   return undefined;
 }
 
-function withoutEmptyEnd(cells: readonly string[]): readonly string[] {
+function trimTrailingEmptyCells(cells: readonly string[]): readonly string[] {
   const last = cells.findLastIndex((cell) => cell.trim() !== "");
   return cells.slice(0, last + 1);
 }
 
-/** A table without a header is known by its operations: Twitter's has them sixth, the usual one second. */
-function bareLayout(sample: readonly string[]): Layout {
+/**
+ * Detects a table without a header by its operation column, which is sixth in Twitter's format and
+ * second in the default format.
+ */
+function detectHeaderlessLayout(sample: readonly string[]): Layout {
   for (const separator of separators) {
-    for (const cells of cellsOf(sample, separator)) {
-      const isTwitter = cells?.length === 7 && operationNamed(cells[5] ?? "") !== undefined;
-      if (isTwitter) return bare("twitter", separator, twitterColumns, "s");
+    for (const cells of splitIntoCells(sample, separator)) {
+      const isTwitter = cells?.length === 7 && parseOperationName(cells[5] ?? "") !== undefined;
+      if (isTwitter) return createHeaderlessLayout("twitter", separator, twitterColumns, "s");
       const count = cells?.length ?? 0;
-      if (count < 3 || count > 5 || operationNamed(cells?.[1] ?? "") === undefined) continue;
-      return bare("csv", separator, usualColumns.slice(0, count), undefined);
+      if (count < 3 || count > 5 || parseOperationName(cells?.[1] ?? "") === undefined) continue;
+      return createHeaderlessLayout("csv", separator, defaultColumns.slice(0, count), undefined);
     }
   }
-  throw noHeader(sample[0] ?? "");
+  throw missingHeaderError(sample[0] ?? "");
 }
 
-const bare = (
+const createHeaderlessLayout = (
   format: Layout["format"],
   separator: string,
   names: readonly string[],
   unit: TimeUnit | undefined,
 ): Layout => {
   const positions = Object.fromEntries(
-    [...columnsAmong(names)].map(([column, { at }]) => [column, at]),
+    [...matchColumns(names)].map(([column, { at }]) => [column, at]),
   );
   return { format, separator, above: 0, names, positions, unit };
 };
 
-const noHeader = (line: string): RangeError =>
+const missingHeaderError = (line: string): RangeError =>
   new RangeError(
-    `expected a header that names ${requiredColumns.join(", ")}, got "${line.slice(0, 80)}"`,
+    `expected a header with the columns ${requiredColumns.join(", ")}, got "${line.slice(0, 80)}"`,
   );

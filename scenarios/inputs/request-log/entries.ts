@@ -1,21 +1,21 @@
-import { linesIn } from "../../../sim/parts/lines.ts";
+import { splitIntoLines } from "../../../sim/parts/lines.ts";
 import { readTable } from "./csv-log.ts";
 import { isDocument, isJsonLines, readJsonDocument, readJsonLines } from "./json-log.ts";
-import type { LogReading } from "./parsed-log.ts";
+import type { ParsedLog } from "./parsed-log.ts";
 
-/** Lines by which a log is recognised: enough that a few damaged ones do not matter. */
+/** Number of lines used to detect the format, enough to tolerate a few malformed ones. */
 const sampleSize = 20;
-/** Nobody's table has lines so long that fewer of them are in so many characters. */
+/** Maximum number of characters to sample, which holds `sampleSize` lines of any realistic log. */
 const sampleLength = 1 << 16;
 
 /**
- * Reads a request log from its text, which comes in pieces that may end anywhere: a table, with any
- * usual separator, or JSON. They are told apart by their first lines.
+ * Reads a request log from chunks of text that may be split anywhere. The format, either CSV with
+ * any common separator or JSON, is detected from the first lines.
  *
- * @throws RangeError for a table without the columns that every request needs
+ * @throws RangeError if a required column is missing
  */
-export function readEntries(pieces: Iterable<string>): LogReading {
-  const iterator = pieces[Symbol.iterator]();
+export function readEntries(chunks: Iterable<string>): ParsedLog {
+  const iterator = chunks[Symbol.iterator]();
   const first: string[] = [];
   let length = 0;
   let lines = 0;
@@ -27,21 +27,21 @@ export function readEntries(pieces: Iterable<string>): LogReading {
     length += text.length;
     if (/\S/.test(text)) lines += text.split(/\r\n?|\n/).length - 1;
   }
-  const sample = linesOf(first);
-  const all = behind(first, { [Symbol.iterator]: () => iterator });
+  const sample = takeSampleLines(first);
+  const all = concat(first, { [Symbol.iterator]: () => iterator });
   if (sample.length === 0) return { format: "csv", columns: [], remarks: [], entries: [] };
-  if (isJsonLines(sample)) return readJsonLines(linesIn(all));
+  if (isJsonLines(sample)) return readJsonLines(splitIntoLines(all));
   if (isDocument(sample)) return readJsonDocument(sample, all);
-  return readTable(sample, linesIn(all));
+  return readTable(sample, splitIntoLines(all));
 }
 
-const linesOf = (pieces: readonly string[]): readonly string[] =>
-  [...linesIn(pieces)]
+const takeSampleLines = (chunks: readonly string[]): readonly string[] =>
+  [...splitIntoLines(chunks)]
     .flat()
     .filter((line) => line.trim() !== "")
     .slice(0, sampleSize);
 
-function* behind<Item>(first: readonly Item[], rest: Iterable<Item>): Generator<Item> {
+function* concat<Item>(first: readonly Item[], rest: Iterable<Item>): Generator<Item> {
   yield* first;
   yield* rest;
 }

@@ -1,21 +1,21 @@
 import type { LogEntry } from "./log-entry.ts";
 
 /**
- * How large the item of each entry is. Where some have no size, it is the first that the log gives the
- * item elsewhere, and only where it never does, that of the key.
+ * Creates a function that returns an entry's item size. An entry without a size uses the first size
+ * that the log gives for the same key, or the key's size if there is none.
  */
-export function itemSizes(
+export function createItemSizeLookup(
   entries: Iterable<LogEntry>,
   hasGaps: boolean,
-  numberOf: (key: string) => number,
+  getKeyIndex: (key: string) => number,
 ): (entry: LogEntry) => number {
   if (!hasGaps) return ({ bytes }) => bytes;
   const sizes: (number | undefined)[] = [];
   for (const { key, bytes, hasSize } of entries) {
-    const number = numberOf(key);
-    // A size of nothing says that there was no item.
-    if (hasSize && bytes > 0) sizes[number] ??= bytes;
-    else if (number >= sizes.length) sizes.push(undefined);
+    const keyIndex = getKeyIndex(key);
+    // A size of 0 means that the item did not exist.
+    if (hasSize && bytes > 0) sizes[keyIndex] ??= bytes;
+    else if (keyIndex >= sizes.length) sizes.push(undefined);
   }
-  return ({ key, bytes, hasSize }) => (hasSize ? bytes : (sizes[numberOf(key)] ?? bytes));
+  return ({ key, bytes, hasSize }) => (hasSize ? bytes : (sizes[getKeyIndex(key)] ?? bytes));
 }

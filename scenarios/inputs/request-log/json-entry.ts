@@ -1,37 +1,42 @@
-import type { Column, ColumnTaken } from "../../../sim/client/request-log/recorded-log.ts";
-import { columnNamed, type NamedColumn } from "./columns.ts";
-import { entryOf, type LogEntry } from "./log-entry.ts";
-import { timeReader } from "./time-reader.ts";
+import type { Column, ColumnMapping } from "../../../sim/client/request-log/recorded-log.ts";
+import { type NamedColumn, recognizeColumn } from "./columns.ts";
+import { type LogEntry, parseLogEntry } from "./log-entry.ts";
+import { createTimeReader } from "./time-reader.ts";
 
-interface Taken {
+interface MatchedField {
   readonly name: string;
   readonly named: NamedColumn;
   readonly text: string;
 }
 
-/** Objects that hold what a request was about, as CloudTrail and the SDKs' own logs have them. */
-const inner = /^(?:requestparameters|parameters|params|input|detail|_source|fields)$/i;
+/** Properties that hold a request's parameters in CloudTrail and SDK logs. */
+const nestedParameterNames =
+  /^(?:requestparameters|parameters|params|input|detail|_source|fields)$/i;
 
-/** Reads objects of one log as requests; remembers what each name stands for. */
-export function objectReader(): {
-  readonly columns: readonly ColumnTaken[];
+/**
+ * Creates a reader that converts a log's JSON objects to requests, and caches the column for each
+ * property name.
+ */
+export function createObjectReader(): {
+  readonly columns: readonly ColumnMapping[];
   read(line: number, object: object): LogEntry | string;
 } {
-  const known = new Map<string, NamedColumn | undefined>();
-  const taken = new Map<Column, string>();
-  const spelling = { time: timeReader(false), decimalComma: false };
+  const columnCache = new Map<string, NamedColumn | undefined>();
+  const usedNames = new Map<Column, string>();
+  const spelling = { time: createTimeReader(false), decimalComma: false };
 
-  function namedAs(name: string): NamedColumn | undefined {
-    if (!known.has(name)) known.set(name, columnNamed(name));
-    return known.get(name);
+  function lookUpColumn(name: string): NamedColumn | undefined {
+    if (!columnCache.has(name)) columnCache.set(name, recognizeColumn(name));
+    return columnCache.get(name);
   }
 
-  function collect(object: object, fields: Map<Column, Taken>): void {
+  function collect(object: object, fields: Map<Column, MatchedField>): void {
     for (const [name, value] of Object.entries(object)) {
-      const named = namedAs(name);
-      const text = named?.column === "key" ? keyText(value, namedAs) : plainText(value);
+      const named = lookUpColumn(name);
+      const text =
+        named?.column === "key" ? extractPartitionKey(value, lookUpColumn) : scalarToString(value);
       if (text === undefined) {
-        if (isObject(value) && inner.test(name)) collect(value, fields);
+        if (isObject(value) && nestedParameterNames.test(name)) collect(value, fields);
       } else if (named !== undefined) {
         const before = fields.get(named.column);
         if (before === undefined || named.rank < before.named.rank) {
@@ -43,14 +48,15 @@ export function objectReader(): {
 
   return {
     get columns() {
-      return [...taken].map(([column, name]) => ({ column, name }));
+      return [...usedNames].map(([column, name]) => ({ column, name }));
     },
     read(line, object) {
-      const fields = new Map<Column, Taken>();
+      const fields = new Map<Column, MatchedField>();
       collect(object, fields);
-      for (const [column, { name }] of fields) if (!taken.has(column)) taken.set(column, name);
+      for (const [column, { name }] of fields)
+        if (!usedNames.has(column)) usedNames.set(column, name);
       const unit = fields.get("time")?.named.unit;
-      return entryOf(line, (column) => fields.get(column)?.text, unit, spelling);
+      return parseLogEntry(line, (column) => fields.get(column)?.text, unit, spelling);
     },
   };
 }
@@ -58,22 +64,22 @@ export function objectReader(): {
 const isObject = (value: unknown): value is object =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-const plainText = (value: unknown): string | undefined =>
+const scalarToString = (value: unknown): string | undefined =>
   typeof value === "string" || typeof value === "number" || typeof value === "boolean"
     ? String(value)
     : undefined;
 
 /**
- * A key may be an item's whole primary key, {"pk": "a", "sk": 7} or {"pk": {"S": "a"}}: the partition
- * key is the attribute that is called so, or else the first.
+ * A key may be a full primary key, such as {"pk": "a", "sk": 7} or {"pk": {"S": "a"}}. The
+ * partition key is then the attribute with a recognized key name, or otherwise the first attribute.
  */
-function keyText(
+function extractPartitionKey(
   value: unknown,
-  namedAs: (name: string) => NamedColumn | undefined,
+  lookUpColumn: (name: string) => NamedColumn | undefined,
 ): string | undefined {
-  if (!isObject(value)) return plainText(value);
+  if (!isObject(value)) return scalarToString(value);
   const attributes = Object.entries(value);
   const [, chosen] =
-    attributes.find(([name]) => namedAs(name)?.column === "key") ?? attributes[0] ?? [];
-  return isObject(chosen) ? plainText(Object.values(chosen)[0]) : plainText(chosen);
+    attributes.find(([name]) => lookUpColumn(name)?.column === "key") ?? attributes[0] ?? [];
+  return isObject(chosen) ? scalarToString(Object.values(chosen)[0]) : scalarToString(chosen);
 }

@@ -1,37 +1,42 @@
-/** Whole numbers as people and spreadsheets write them: 1300, "1,300", "1 300", 1300.0. */
+/**
+ * Parses whole numbers in the formats that people and spreadsheets use: 1300, "1,300", "1 300",
+ * 1300.0.
+ */
 
 const grouped = /^\d{1,3}(?:([ \u00a0\u202f'’_])\d{3})(?:\1\d{3})*$/;
 const severalGroups = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
 const noFraction = /^(\d+)[.,]0+$/;
 
 /**
- * The number, or why there is none. One point or comma before three digits may set thousands apart or
- * a fraction: where fields are set apart by semicolons, a comma is the decimal one and a point sets
- * thousands apart; elsewhere it is the comma that does.
+ * Returns the number, an error message, or "" if the text is not a whole number. A single point or
+ * comma before three digits could be a thousands separator or a decimal mark. In
+ * semicolon-separated files the thousands separator is the point, and elsewhere it is the comma.
  */
-export function parseWhole(text: string, decimalComma: boolean): number | string {
+export function parseWholeNumber(text: string, decimalComma: boolean): number | string {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   if (grouped.test(text) || severalGroups.test(text)) return Number(text.replace(/\D/g, ""));
-  const [, whole = "", mark, thousandth = ""] = /^(\d{1,3})([.,])(\d{3})$/.exec(text) ?? [];
-  if (mark !== undefined) {
-    const thousands = Number(whole + thousandth);
-    if (mark === (decimalComma ? "." : ",")) return thousands;
-    return `"${text}" may be ${thousands} or a fraction: expected it without "${mark}"`;
+  const [, whole = "", separator, lastDigits = ""] = /^(\d{1,3})([.,])(\d{3})$/.exec(text) ?? [];
+  if (separator !== undefined) {
+    const thousands = Number(whole + lastDigits);
+    if (separator === (decimalComma ? "." : ",")) return thousands;
+    return `ambiguous number "${text}": it could be ${thousands} or a decimal fraction; write it without "${separator}"`;
   }
   const [, digits] = noFraction.exec(text) ?? [];
   if (digits !== undefined) return Number(digits);
-  if (lostDigits(text)) return digitsAreLost(text);
-  const written = exponential.test(text) ? Number(text.replace(",", ".")) : Number.NaN;
-  return Number.isSafeInteger(written) ? written : "";
+  if (hasLostDigits(text)) return formatLostDigitsError(text);
+  const value = exponential.test(text) ? Number(text.replace(",", ".")) : Number.NaN;
+  return Number.isSafeInteger(value) ? value : "";
 }
 
 const exponential = /^\d(?:[.,](\d*))?e\+?(\d+)$/i;
 
-/** "1.7975E+12" says nothing of its last eight digits. */
-export function lostDigits(text: string): boolean {
+/**
+ * True if scientific notation has dropped digits. For example, "1.7975E+12" lacks its last eight.
+ */
+export function hasLostDigits(text: string): boolean {
   const [, fraction = "", exponent] = exponential.exec(text) ?? [];
   return exponent !== undefined && Number(exponent) > fraction.length;
 }
 
-export const digitsAreLost = (text: string): string =>
-  `"${text}" has lost its last digits: expected the whole number, as a spreadsheet saves it from a column of type number`;
+export const formatLostDigitsError = (text: string): string =>
+  `"${text}" lost its last digits in scientific notation: format the spreadsheet column as a number and export it again`;

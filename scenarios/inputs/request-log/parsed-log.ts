@@ -1,21 +1,24 @@
-/** What reading a request log gives, whatever it is written in. */
+/** The result of parsing a request log, independent of its format. */
 
 import type {
-  ColumnTaken,
+  ColumnMapping,
   LogFormat,
   RejectedLine,
 } from "../../../sim/client/request-log/recorded-log.ts";
 import type { LogEntry } from "./log-entry.ts";
 
-/** A log that is being read. */
-export interface LogReading {
+/** A log whose entries are parsed lazily. */
+export interface ParsedLog {
   readonly format: LogFormat;
-  /** Which of its names were taken for what; of JSON complete only when all entries are read. */
-  readonly columns: readonly ColumnTaken[];
-  /** What else was taken for granted, in words that fit behind "FILE: ". */
+  /**
+   * Which header or property name was used for each column. For JSON, this is complete only after
+   * all entries are read.
+   */
+  readonly columns: readonly ColumnMapping[];
+  /** Assumptions that the parser made, phrased to follow "FILE: ". */
   readonly remarks: readonly string[];
-  /** Once, in the order of the log, of which only a few lines are in memory at a time. */
+  /** Can be iterated once, in file order. Only a few lines are in memory at a time. */
   readonly entries: Iterable<LogEntry | RejectedLine>;
 }
 
-export const isRejected = (one: LogEntry | RejectedLine): one is RejectedLine => "why" in one;
+export const isRejected = (entry: LogEntry | RejectedLine): entry is RejectedLine => "why" in entry;

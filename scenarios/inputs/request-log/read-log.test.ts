@@ -1,11 +1,11 @@
 import test from "ava";
 import type { RecordedLog } from "../../../sim/client/request-log/recorded-log.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { scratchInMemory } from "../../../sim/kernel/scratch.test-helper.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { readRequestLog } from "./read-log.ts";
 
-/** The entries in words: time in ms, operation, key, bytes, client. */
+/** Formats each entry as its time in ms, operation, key, bytes and client. */
 const entries = (log: RecordedLog): string[] =>
   log.times.map((time, at) =>
     [
@@ -19,7 +19,7 @@ const entries = (log: RecordedLog): string[] =>
 
 const whys = (log: RecordedLog): string[] => log.rejected.map(({ line, why }) => `${line}: ${why}`);
 
-test("Twitter's columns need no header", (t) => {
+test("a log in Twitter's format needs no header", (t) => {
   const log = readRequestLog([
     "100,anon-a,20,300,7,get,0",
     "100,anon-b,20,0,9,set,3600",
@@ -34,7 +34,7 @@ test("Twitter's columns need no header", (t) => {
   t.is(log.rejectedCount, 0);
 });
 
-test("every operation of Twitter's logs has its meaning here", (t) => {
+test("every operation in Twitter's logs is recognized", (t) => {
   const said = "get gets set add replace cas append prepend delete incr decr".split(" ");
   const log = readRequestLog(said.map((operation, at) => `${at},k,1,2,0,${operation},0`));
   t.deepEqual(log.operations, [
@@ -62,7 +62,7 @@ test("a header names CSV columns in any order, case and spelling", (t) => {
   t.deepEqual(entries(log), ["0 put user#1 120 0", '2.5 get a "b", c 8 1']);
 });
 
-test("JSON lines use the same names", (t) => {
+test("JSON Lines logs use the same column names", (t) => {
   const log = readRequestLog([
     '{"time":"2026-11-22T10:00:00.250Z","op":"get","key":"k1"}',
     '{"time":"2026-11-22T10:00:01Z","op":"set","key":42,"valueBytes":10,"client":"c"}',
@@ -71,7 +71,7 @@ test("JSON lines use the same names", (t) => {
   t.deepEqual(entries(log), ["0 get k1 2 -1", "750 put 42 12 0"]);
 });
 
-test("each damaged line is named with its number, its text and what is wrong with it", (t) => {
+test("each malformed line is reported with its number, text and reason", (t) => {
   const log = readRequestLog([
     "100,k,1,2,0,get,0",
     "100,k,1,2,0,get",
@@ -104,7 +104,7 @@ test("each damaged line is named with its number, its text and what is wrong wit
   t.deepEqual(entries(log), ["0 get k 3 0", "10000 get k 3 0", "12000 get k 3 0"]);
 });
 
-test("damaged JSON lines are named too", (t) => {
+test("malformed JSON lines are reported too", (t) => {
   const good = '{"time":1,"op":"get","key":"k"}';
   const log = readRequestLog([good, "{", "[1]", '{"op":"get","key":"k"}', '{"time":2}', good]);
   t.deepEqual(whys(log), [
@@ -116,14 +116,14 @@ test("damaged JSON lines are named too", (t) => {
   t.is(log.times.length, 2);
 });
 
-test("a list with an entry a line is its entries", (t) => {
+test("a JSON array with one entry per line is read as its entries", (t) => {
   const lines = ["[", '{"time":1,"op":"get","key":"k"},', '{"time":2,"op":"get","key":"l"}', "]"];
   const log = readRequestLog(lines);
   t.is(log.times.length, 2);
   t.deepEqual(whys(log), []);
 });
 
-test("a log is recognised even when its first line is damaged", (t) => {
+test("the format is detected even if the first line is malformed", (t) => {
   const json = Array.from({ length: 5 }, (_, at) => `{"time":${at},"op":"get","key":"k"}`);
   const log = readRequestLog(["%%%", ...json]);
   t.is(log.format, "jsonl");
@@ -131,21 +131,21 @@ test("a log is recognised even when its first line is damaged", (t) => {
   t.deepEqual(whys(log), ["1: not a JSON object"]);
 });
 
-test("a header without a column that requests need is refused", (t) => {
+test("a header without a required column is rejected", (t) => {
   t.throws(() => readRequestLog(["time,key,bytes", "1,k,2"]), {
     instanceOf: RangeError,
     message: 'expected a header that names time, operation, key, got "time,key,bytes"',
   });
 });
 
-test("a log is put in the order of its times, unless a step back is to be borne with", (t) => {
+test("a log is sorted by time, except that backward steps within the tolerance are clamped", (t) => {
   const lines = ["10,k,1,1,0,get,0", "9.5,k,1,1,0,get,0", "7,k,1,1,0,get,0", "11,k,1,1,0,get,0"];
   t.deepEqual(readRequestLog(lines).times, [0, 2_500_000, 3_000_000, 4_000_000]);
   const patient = readRequestLog(lines, { tolerance: seconds(5) });
   t.deepEqual(patient.times, [0, 0, 0, 1_000_000]);
 });
 
-test("only the first ten thousand rejected lines are listed, all are counted", (t) => {
+test("only the first 10,000 rejected lines are listed, but all are counted", (t) => {
   const damaged = Array.from({ length: 12_000 }, () => "not a request");
   const log = readRequestLog(["100,k,1,2,0,get,0", ...damaged]);
   t.is(log.rejected.length, 10_000);
@@ -153,14 +153,14 @@ test("only the first ten thousand rejected lines are listed, all are counted", (
   t.is(log.rejectedCount, 12_000);
 });
 
-test("an empty log has no entries, and marks of editors do not matter", (t) => {
+test("an empty log has no entries, and characters added by editors are ignored", (t) => {
   t.is(readRequestLog([]).times.length, 0);
   const log = readRequestLog(["\uFEFFtime,op,key\r", "1,get,k\r", "\r", "2,get,k\r"]);
   t.deepEqual([log.times.length, log.rejectedCount], [2, 0]);
 });
 
-test("a hundred thousand lines, one in a hundred damaged: every good one is kept", (t) => {
-  const random = streamsOf(1)("recorded-log.test");
+test("all valid lines are kept from 100,000 lines of which 1% are malformed", (t) => {
+  const random = createStreams(1)("recorded-log.test");
   function* lines(): Generator<string> {
     for (let line = 0; line < 100_000; line += 1) {
       const text = `${Math.floor(line / 500)},key-${random.below(5_000)},20,300,${random.below(50)},get,0`;
@@ -173,7 +173,7 @@ test("a hundred thousand lines, one in a hundred damaged: every good one is kept
   t.true(log.rejected.every(({ line }) => line % 100 === 51));
 });
 
-test("a request without a size is for an item as large as elsewhere in the log", (t) => {
+test("a request without a size uses the item's size from elsewhere in the log", (t) => {
   const lines = [
     "time,operation,key,bytes",
     "0,get,a,",
@@ -192,7 +192,7 @@ test("a request without a size is for an item as large as elsewhere in the log",
   t.deepEqual(long.remarks, log.remarks);
 });
 
-test("a log that gives no size at all needs no remark on single requests", (t) => {
+test("a log with no sizes at all gets no remark about missing sizes", (t) => {
   const { remarks, bytes } = readRequestLog(["time,operation,key", "0,get,abc"]);
   t.deepEqual([...bytes], [3]);
   t.deepEqual(remarks, []);

@@ -3,93 +3,104 @@ import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { storedList } from "../../../sim/parts/stored-list.ts";
 import { readEntries } from "./entries.ts";
-import { itemSizes } from "./item-sizes.ts";
+import { createItemSizeLookup } from "./item-sizes.ts";
 import type { LogEntry } from "./log-entry.ts";
-import { columnsOutside, LongLog } from "./long-log.ts";
+import { buildExternalColumns, LongLog } from "./long-log.ts";
 import { isRejected } from "./parsed-log.ts";
-import { strayTimes } from "./time-outliers.ts";
+import { findTimeOutliers } from "./time-outliers.ts";
 
-interface Options {
-  /** How far a time may step back from the latest before it and be taken for the latest. Default 0. */
+interface ReadLogOptions {
+  /**
+   * A timestamp that goes backward by at most this much is raised to the latest earlier timestamp.
+   * Default 0.
+   */
   readonly tolerance?: Duration;
-  /** Room for a log that is too long for memory; absent: all of it is held there. */
+  /**
+   * External storage for a log that does not fit in memory. By default the whole log is kept in
+   * memory.
+   */
   readonly scratch?: Scratch;
 }
 
-const shownRejections = 10_000;
+const maxListedRejections = 10_000;
 
-/** Reads a request log from its lines: see `readLogText`. */
-export const readRequestLog = (lines: Iterable<string>, options: Options = {}): RecordedLog =>
-  readLogText(withEnds(lines), options);
+/** Reads a request log from its lines. See `readLogText`. */
+export const readRequestLog = (
+  lines: Iterable<string>,
+  options: ReadLogOptions = {},
+): RecordedLog => readLogText(withNewlines(lines), options);
 
-function* withEnds(lines: Iterable<string>): Generator<string> {
+function* withNewlines(lines: Iterable<string>): Generator<string> {
   for (const line of lines) yield `${line}\n`;
 }
 
 /**
- * Reads a whole request log, in the order of its times, from its text, which comes in pieces. Keeps
- * every good line and counts the others.
+ * Reads a whole request log from chunks of text and sorts it by time. It keeps every valid line and
+ * counts the invalid ones.
  *
- * @throws RangeError for a table without the columns that every request needs
+ * @throws RangeError if a required column is missing
  */
-export function readLogText(pieces: Iterable<string>, options: Options = {}): RecordedLog {
+export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = {}): RecordedLog {
   const { tolerance, scratch } = options;
-  const reading = readEntries(pieces);
+  const reading = readEntries(chunks);
   const rejected: RejectedLine[] = [];
   let rejectedCount = 0;
-  const timely = patience(tolerance);
+  const clampTime = createTimeClamp(tolerance);
   let entries: LogEntry[] = [];
-  let long: LongLog | undefined;
+  let longLog: LongLog | undefined;
   const sizes = { given: 0, missing: 0 };
-  for (const one of reading.entries) {
-    if (!isRejected(one)) {
-      sizes[one.hasSize ? "given" : "missing"] += 1;
-      (long ?? entries).push(timely(one));
+  for (const parsed of reading.entries) {
+    if (!isRejected(parsed)) {
+      sizes[parsed.hasSize ? "given" : "missing"] += 1;
+      (longLog ?? entries).push(clampTime(parsed));
       if (scratch === undefined || entries.length <= scratch.held) continue;
-      long = new LongLog(scratch);
-      for (const entry of entries) long.push(entry);
+      longLog = new LongLog(scratch);
+      for (const entry of entries) longLog.push(entry);
       entries = [];
     } else {
       rejectedCount += 1;
-      if (rejected.length < shownRejections) rejected.push(one);
+      if (rejected.length < maxListedRejections) rejected.push(parsed);
     }
   }
-  const inOrder = long?.sorted() ?? orderedByTime(entries);
+  const inOrder = longLog?.sorted() ?? sortByTime(entries);
   const { length } = inOrder;
-  const strays = strayTimes(storedList({ length, at: (place) => inOrder[place]!.time }));
-  const isStray = (at: number) => strays.some(({ from, below }) => at >= from && at < below);
-  for (const { from, below, why } of strays) {
+  const outliers = findTimeOutliers(storedList({ length, at: (index) => inOrder[index]!.time }));
+  const isOutlier = (at: number) => outliers.some(({ from, below }) => at >= from && at < below);
+  for (const { from, below, why } of outliers) {
     rejectedCount += below - from;
     rejected.push(...inOrder.slice(from, below).map(({ line }) => ({ line, text: "", why })));
   }
   rejected.sort((a, b) => a.line - b.line);
   const { format, columns, remarks } = reading;
   const hasGaps = sizes.given > 0 && sizes.missing > 0;
-  const good = strays.length === 0 ? inOrder : inOrder.filter((_, at) => !isStray(at));
+  const validEntries = outliers.length === 0 ? inOrder : inOrder.filter((_, at) => !isOutlier(at));
   return {
     format,
-    ...(long === undefined || scratch === undefined
-      ? columnsOf(good, hasGaps)
-      : columnsOutside(good, hasGaps, scratch)),
-    rejected: rejected.slice(0, shownRejections),
+    ...(longLog === undefined || scratch === undefined
+      ? buildColumns(validEntries, hasGaps)
+      : buildExternalColumns(validEntries, hasGaps, scratch)),
+    rejected: rejected.slice(0, maxListedRejections),
     rejectedCount,
     columns,
-    remarks: hasGaps ? [...remarks, withoutSize(sizes.missing)] : remarks,
+    remarks: hasGaps ? [...remarks, formatMissingSizeRemark(sizes.missing)] : remarks,
   };
 }
 
-const withoutSize = (count: number): string =>
-  `${count} of its requests ${count === 1 ? "has" : "have"} no size: their items are taken to be as ` +
-  "large as elsewhere in the log, or else as their keys";
+const formatMissingSizeRemark = (count: number): string =>
+  `${count} of the requests ${count === 1 ? "has" : "have"} no size, so the item size is taken from ` +
+  "another request for the same key, or else from the size of the key";
 
-/** Two lines of one time stay as they are. */
-function orderedByTime(entries: readonly LogEntry[]): readonly LogEntry[] {
+/** The sort is stable. */
+function sortByTime(entries: readonly LogEntry[]): readonly LogEntry[] {
   const isInOrder = entries.every(({ time }, at) => at === 0 || entries[at - 1]!.time <= time);
   return isInOrder ? entries : [...entries].sort((a, b) => a.time - b.time);
 }
 
-/** Takes a time that steps back by no more than this for the latest before it. */
-function patience(tolerance = 0): (entry: LogEntry) => LogEntry {
+/**
+ * Creates a function that raises a timestamp to the latest one so far if it is behind by at most
+ * `tolerance`.
+ */
+function createTimeClamp(tolerance = 0): (entry: LogEntry) => LogEntry {
   let latest = Number.NEGATIVE_INFINITY;
   return (entry) => {
     if (entry.time < latest && latest - entry.time <= tolerance) return { ...entry, time: latest };
@@ -100,25 +111,25 @@ function patience(tolerance = 0): (entry: LogEntry) => LogEntry {
 
 type Columns = Omit<RecordedLog, "format" | "calls" | "rejected" | "rejectedCount">;
 
-function columnsOf(entries: readonly LogEntry[], hasGaps: boolean): Columns {
-  const keys = numbering();
-  const sizeOf = itemSizes(entries, hasGaps, keys.numberOf);
-  const clients = numbering();
+function buildColumns(entries: readonly LogEntry[], hasGaps: boolean): Columns {
+  const keys = createNameIndex();
+  const sizeOf = createItemSizeLookup(entries, hasGaps, keys.numberOf);
+  const clients = createNameIndex();
   const start = entries[0]?.time ?? 0;
-  const says = entries.some(({ consistency }) => consistency !== undefined);
+  const hasConsistency = entries.some(({ consistency }) => consistency !== undefined);
   return {
     times: entries.map(({ time }) => time - start),
     operations: entries.map(({ operation }) => operation),
     keys: entries.map(({ key }) => keys.numberOf(key)),
     bytes: entries.map(sizeOf),
     clients: entries.map(({ client }) => (client === undefined ? -1 : clients.numberOf(client))),
-    ...(says ? { consistencies: entries.map(({ consistency }) => consistency) } : {}),
+    ...(hasConsistency ? { consistencies: entries.map(({ consistency }) => consistency) } : {}),
     keyNames: keys.names,
   };
 }
 
-/** Numbers names from 0, in the order in which they are first asked for. */
-function numbering(): { readonly names: readonly string[]; numberOf(name: string): number } {
+/** Assigns numbers to names, starting at 0, in order of first use. */
+function createNameIndex(): { readonly names: readonly string[]; numberOf(name: string): number } {
   const names: string[] = [];
   const numbers = new Map<string, number>();
   return {

@@ -1,4 +1,4 @@
-/** Logs as Windows, spreadsheets and services save them: the same requests in other clothes. */
+/** Tests the same requests in the formats that Windows, spreadsheets and services export. */
 
 import test from "ava";
 import type { RecordedLog } from "../../../sim/client/request-log/recorded-log.ts";
@@ -6,7 +6,7 @@ import { readLogText } from "./read-log.ts";
 
 const read = (...lines: string[]): RecordedLog => readLogText([lines.join("\n")]);
 
-/** Time in ms, operation, key, bytes. */
+/** Formats each entry as its time in ms, operation, key and bytes. */
 const entries = (log: RecordedLog): string[] =>
   log.times.map((time, at) =>
     [time / 1_000, log.operations[at], log.keyNames[log.keys[at]!], log.bytes[at]].join(" "),
@@ -28,21 +28,21 @@ for (const [name, separator] of Object.entries({
   tabs: "\t",
   pipes: " | ",
 })) {
-  test(`${name} set columns apart`, (t) => {
+  test(`${name} separate columns`, (t) => {
     const log = read(...table(separator));
     t.deepEqual(entries(log), requests);
     t.is(log.rejectedCount, 0);
   });
 }
 
-test("titles above the header and empty rows are no requests, and the titles are told", (t) => {
+test("title lines and empty rows are skipped, and skipped titles are reported", (t) => {
   const log = read("Requests of 17 December 2026", "", ...table(","), ",,,,");
   t.deepEqual(entries(log), requests);
   t.is(log.rejectedCount, 0);
   t.deepEqual(log.remarks, ["the line above the header was left out"]);
 });
 
-test("a table without a header has the usual columns, and says so", (t) => {
+test("a table without a header uses the default columns and reports that", (t) => {
   const log = read(...table(",").slice(1));
   t.deepEqual(entries(log), requests);
   t.deepEqual(log.remarks, [
@@ -51,7 +51,7 @@ test("a table without a header has the usual columns, and says so", (t) => {
   t.throws(() => read("a,b,c", "1,2,3"), { message: /expected a header that names time/ });
 });
 
-test("an exact name goes before an alias, and what was taken is told", (t) => {
+test("a canonical column name takes precedence over an alias, and the choice is reported", (t) => {
   const log = read("id,time,operation,pk,size_bytes", "r1,0,PutItem,a,4000", "r2,1,PutItem,a,4000");
   t.deepEqual(entries(log), ["0 put a 4000", "1000 put a 4000"]);
   t.deepEqual(
@@ -60,7 +60,7 @@ test("an exact name goes before an alias, and what was taken is told", (t) => {
   );
 });
 
-test("thousands may be set apart; where a number has two meanings, it is refused", (t) => {
+test("thousands separators are accepted, and ambiguous numbers are rejected", (t) => {
   const sizes = (separator: string, ...texts: string[]) =>
     read(
       ["time", "op", "key", "bytes"].join(separator),
@@ -77,26 +77,26 @@ test("thousands may be set apart; where a number has two meanings, it is refused
   ]);
 });
 
-test("an item has at most 400 KB", (t) => {
+test("an item larger than 400 KB is rejected", (t) => {
   const log = read("time,op,key,bytes", "0,put,a,409600", "1,put,b,409601");
   t.deepEqual(entries(log), ["0 put a 409600"]);
   t.deepEqual(whys(log), ["3: expected an item of at most 400 KB, got 409601 bytes"]);
 });
 
-test("newest first, or one log behind another: all requests are there, in the order of time", (t) => {
+test("reversed and concatenated logs keep all requests, sorted by time", (t) => {
   const log = (...times: number[]) =>
     read("time,op,key", ...times.map((time) => `${time},get,at-${time}`));
   t.deepEqual(log(3, 2, 1).keyNames, ["at-1", "at-2", "at-3"]);
   t.deepEqual(log(1, 3, 1, 2).times, [0, 0, 1_000_000, 2_000_000]);
 });
 
-test("a last line that is a year late is refused", (t) => {
+test("a last line whose timestamp is a year later is rejected", (t) => {
   const log = read(...table(","), "2027-12-17T09:00:01.500Z,GetItem,user-4,1300,web-2");
   t.deepEqual(entries(log), requests);
   t.deepEqual(whys(log), ["4: the time is 365 days after the other lines"]);
 });
 
-test("JSON is read as lines, as a list, over several lines, and as CloudTrail has it", (t) => {
+test("JSON is accepted as lines, as an array, across several lines, and in CloudTrail format", (t) => {
   const objects = rows.map(([time, operation, key, bytes]) => ({ time, operation, key, bytes }));
   const records = rows.map(([eventTime, eventName, pk]) => ({
     eventTime,
@@ -122,14 +122,14 @@ test("JSON is read as lines, as a list, over several lines, and as CloudTrail ha
   }
 });
 
-test("ids of 64 bits stay apart", (t) => {
+test("64-bit IDs remain distinct", (t) => {
   const ids = ["1318271943928471552", "1318271943928471553", "1318271943928471600"];
   const lines = ids.map((id, at) => `{"time":${at},"operation":"PutItem","key":${id}}`);
   t.deepEqual(read(...lines).keyNames, ids);
   t.deepEqual(read("[", lines.join(",\n"), "]").keyNames, ids);
 });
 
-test("a damaged JSON document keeps what stands before the damage, and says where it is", (t) => {
+test("a malformed JSON document keeps the entries before the error and reports its position", (t) => {
   const good = '{"time":1,"op":"get","key":"k"}';
   const log = read("[", `${good},`, `${good},`, "}", good, "]");
   t.is(log.times.length, 2);
@@ -139,7 +139,7 @@ test("a damaged JSON document keeps what stands before the damage, and says wher
   ]);
 });
 
-test("quoted fields may hold separators, quotes and line breaks", (t) => {
+test("quoted fields may contain separators, quotes and line breaks", (t) => {
   const log = read(
     "time,op,key,comment",
     '0,get,"a,b","two',
@@ -151,7 +151,7 @@ test("quoted fields may hold separators, quotes and line breaks", (t) => {
   t.is(log.rejectedCount, 0);
 });
 
-test("reads say whether they are strong", (t) => {
+test("a log can specify whether each read is strongly consistent", (t) => {
   const log = read(
     "time,op,key,consistent",
     "0,get,k,true",

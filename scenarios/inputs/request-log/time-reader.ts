@@ -1,23 +1,27 @@
-import { type DateOrder, orderIn, parseWrittenDate } from "./parse-date.ts";
-import { digitsAreLost, lostDigits } from "./parse-number.ts";
+import { type DateOrder, inferDateOrder, parseWrittenDate } from "./parse-date.ts";
+import { formatLostDigitsError, hasLostDigits } from "./parse-number.ts";
 import { parseTimestamp, type TimeUnit } from "./timestamp.ts";
 
-/** µs since an origin that is the log's own affair, or why there are none. */
+/** Returns µs since the log's time origin, or an error message. */
 export type TimeReader = (text: string, unit: TimeUnit | undefined) => number | string;
 
 /**
- * Reads the times of one log. Which of the numbers in "01/02/2024" is the day, a log says in another
- * line: `sample` are some of its times, and every one that is read tells more.
+ * Creates a parser for the timestamps of one log. Whether "01/02/2024" has the day or the month
+ * first is inferred from other lines: first from `sample`, and then from each timestamp that is
+ * parsed.
  */
-export function timeReader(decimalComma: boolean, sample: readonly string[] = []): TimeReader {
+export function createTimeReader(
+  decimalComma: boolean,
+  sample: readonly string[] = [],
+): TimeReader {
   let order: DateOrder | undefined;
-  for (const text of sample) order ??= orderIn(text.trim());
+  for (const text of sample) order ??= inferDateOrder(text.trim());
   return (text, unit) => {
-    if (lostDigits(text)) return digitsAreLost(text);
+    if (hasLostDigits(text)) return formatLostDigitsError(text);
     const time = parseTimestamp(text, unit);
     if (time !== undefined) return time;
-    if (/^\d+,\d+$/.test(text)) return withComma(text, unit, decimalComma);
-    order ??= orderIn(text);
+    if (/^\d+,\d+$/.test(text)) return parseTimeWithComma(text, unit, decimalComma);
+    order ??= inferDateOrder(text);
     const written = parseWrittenDate(text, order);
     if (written !== "") return written;
     if (/^\d\d?:\d\d/.test(text)) return `the time "${text.slice(0, 40)}" has no date`;
@@ -26,10 +30,10 @@ export function timeReader(decimalComma: boolean, sample: readonly string[] = []
   };
 }
 
-/** "1,300" may be 1.3 or 1300; "1,5" and "0,300" have a decimal comma. */
-function withComma(text: string, unit: TimeUnit | undefined, decimalComma: boolean) {
+/** "1,300" could mean 1.3 or 1300, but "1,5" and "0,300" clearly have a decimal comma. */
+function parseTimeWithComma(text: string, unit: TimeUnit | undefined, decimalComma: boolean) {
   if (!decimalComma && /^[1-9]\d{0,2},\d{3}$/.test(text)) {
-    return `"${text}" may be ${text.replace(",", "")} or ${text.replace(",", ".")}: expected it without ","`;
+    return `ambiguous time "${text}": it could be ${text.replace(",", "")} or ${text.replace(",", ".")}; write it without ","`;
   }
   return parseTimestamp(text.replace(",", "."), unit) ?? `expected a time, got "${text}"`;
 }

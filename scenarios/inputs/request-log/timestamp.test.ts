@@ -2,7 +2,7 @@ import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
 import { parseTimestamp } from "./timestamp.ts";
 
-test("a number has the unit that its column says", (t) => {
+test("a number uses the unit of its column", (t) => {
   t.is(parseTimestamp("1.5", "s"), 1_500_000);
   t.is(parseTimestamp("1.5", "ms"), 1_500);
   t.is(parseTimestamp("1584662400000", "us"), 1_584_662_400_000);
@@ -25,7 +25,7 @@ testProp("an ISO 8601 time is what Date says it is", [sinceEpoch], (t, millis) =
   t.is(parseTimestamp(new Date(millis).toISOString(), undefined), millis * 1_000);
 });
 
-test("an offset from UTC is taken off, and microseconds are kept", (t) => {
+test("a UTC offset is subtracted, and microseconds are kept", (t) => {
   const noon = parseTimestamp("2026-11-22T12:00:00Z", undefined);
   t.is(parseTimestamp("2026-11-22T13:30:00+01:30", undefined), noon);
   t.is(parseTimestamp("2026-11-22 07:00:00-0500", undefined), noon);
@@ -33,7 +33,7 @@ test("an offset from UTC is taken off, and microseconds are kept", (t) => {
   t.is(parseTimestamp("2026-11-22T12:00:00.000001Z", undefined), (noon ?? 0) + 1);
 });
 
-test("what is no time is not taken for one", (t) => {
+test("text that is not a timestamp is rejected", (t) => {
   const wrong = [
     "",
     "-1",

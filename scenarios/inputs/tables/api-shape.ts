@@ -1,7 +1,4 @@
-/**
- * A table as DynamoDB's API has it: what `describe-table` prints and `create-table` takes, and what a
- * CloudFormation template writes down. Other formats are brought into this shape first.
- */
+/** An unvalidated JSON object from a table definition. */
 
 import type {
   DescribedCapacity,
@@ -9,60 +6,69 @@ import type {
   DescribedTable,
   StreamView,
 } from "../../engine/described-table.ts";
-import { InputError, isObject, type Part, partOf, partsIn } from "../parsing.ts";
+import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
 
 /** @throws InputError for a part that is there and cannot be read, by its name */
-export function tableOfShape(shape: Part, where: string): DescribedTable {
-  const name = nameIn(shape.TableName) ?? "my-table";
+export function parseTableDefinition(shape: JsonObject, where: string): DescribedTable {
+  const name = sanitizeName(shape.TableName) ?? "my-table";
   const at = `${where}, ${name}`;
-  const keys = keysIn(shape.KeySchema);
+  const keys = parseKeySchema(shape.KeySchema);
   if (keys.partitionKey === undefined) {
-    throw new InputError(`${at}: it has no partition key: expected a KeySchema with one of HASH`);
+    throw new InputError(
+      `${at}: the table has no partition key: expected a KeySchema with a HASH key`,
+    );
   }
-  const mode = modeOf(shape);
-  const capacity = capacityOf(shape, mode, at);
-  const bytes = numberOf(shape.TableSizeBytes, "TableSizeBytes", at);
-  const stream = streamOf(shape.StreamSpecification);
-  const expiry = expiryOf(shape.TimeToLiveSpecification);
+  const mode = parseBillingMode(shape);
+  const capacity = parseCapacity(shape, mode, at);
+  const bytes = parseOptionalNumber(shape.TableSizeBytes, "TableSizeBytes", at);
+  const stream = parseStreamView(shape.StreamSpecification);
+  const expiry = parseTtlAttribute(shape.TimeToLiveSpecification);
   return {
     name,
     partitionKey: keys.partitionKey,
     ...(keys.sortKey === undefined ? {} : { sortKey: keys.sortKey }),
     capacity,
     indexes: [
-      ...partsIn(shape.GlobalSecondaryIndexes).map((index) => indexOf(index, "global", mode, at)),
-      ...partsIn(shape.LocalSecondaryIndexes).map((index) => indexOf(index, "local", mode, at)),
+      ...asObjectArray(shape.GlobalSecondaryIndexes).map((index) =>
+        parseIndex(index, "global", mode, at),
+      ),
+      ...asObjectArray(shape.LocalSecondaryIndexes).map((index) =>
+        parseIndex(index, "local", mode, at),
+      ),
     ],
     ...(bytes === undefined ? {} : { bytes }),
     ...(stream === undefined ? {} : { stream }),
     ...(expiry === undefined ? {} : { expiry }),
-    ...regionsOf(shape),
+    ...parseRegions(shape),
   };
 }
 
-/** A name as AWS allows it: what a template could not fill in, as in "${Stage}-orders", is left out. */
-export function nameIn(value: unknown): string | undefined {
-  const filled = textOf(value)?.replaceAll(/\$\{[^}]*\}/g, "");
-  return textOf(filled?.replaceAll(/[^\w.-]+/g, "-").replaceAll(/^[-.]+|[-.]+$/g, ""));
+/**
+ * Converts a value to a name that AWS allows. Unresolved template variables, as in
+ * "${Stage}-orders", are removed.
+ */
+export function sanitizeName(value: unknown): string | undefined {
+  const filled = asNonEmptyString(value)?.replaceAll(/\$\{[^}]*\}/g, "");
+  return asNonEmptyString(filled?.replaceAll(/[^\w.-]+/g, "-").replaceAll(/^[-.]+|[-.]+$/g, ""));
 }
 
-export const textOf = (value: unknown): string | undefined =>
+export const asNonEmptyString = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" ? value : undefined;
 
-/** Templates write numbers as texts, too. */
-export function numberOf(value: unknown, name: string, at: string): number | undefined {
+/** Also accepts numeric strings, which templates may use. */
+export function parseOptionalNumber(value: unknown, name: string, at: string): number | undefined {
   if (value === undefined || value === null) return undefined;
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
   if (typeof number === "number" && Number.isFinite(number)) return number;
   throw new InputError(
-    `${at}: ${name} is ${JSON.stringify(value).slice(0, 60)}: expected a number, or a parameter with a default`,
+    `${at}: invalid ${name} ${JSON.stringify(value).slice(0, 60)}: expected a number, or a parameter with a default`,
   );
 }
 
-function keysIn(schema: unknown): { partitionKey?: string; sortKey?: string } {
-  // An index may have several attributes of each kind.
+function parseKeySchema(schema: unknown): { partitionKey?: string; sortKey?: string } {
+  // An index key may consist of several attributes of each key type.
   const named = (type: string): string | undefined =>
-    partsIn(schema)
+    asObjectArray(schema)
       .filter(({ KeyType }) => KeyType === type)
       .map(({ AttributeName }) => AttributeName)
       .join("+") || undefined;
@@ -72,65 +78,80 @@ function keysIn(schema: unknown): { partitionKey?: string; sortKey?: string } {
 
 type Mode = DescribedCapacity["mode"];
 
-/** Nothing said is PROVISIONED to the API; without units it cannot be. */
-function modeOf(shape: Part): Mode {
-  const said = shape.BillingMode ?? partOf(shape.BillingModeSummary).BillingMode;
-  if (said !== undefined) return said === "PAY_PER_REQUEST" ? "on-demand" : "provisioned";
+/**
+ * The API's default billing mode is PROVISIONED, but a table without provisioned throughput must be
+ * on demand.
+ */
+function parseBillingMode(shape: JsonObject): Mode {
+  const billingMode = shape.BillingMode ?? asObject(shape.BillingModeSummary).BillingMode;
+  if (billingMode !== undefined)
+    return billingMode === "PAY_PER_REQUEST" ? "on-demand" : "provisioned";
   return isObject(shape.ProvisionedThroughput) ? "provisioned" : "on-demand";
 }
 
-function capacityOf(shape: Part, mode: Mode, at: string): DescribedCapacity {
-  const warm = partOf(shape.WarmThroughput);
+function parseCapacity(shape: JsonObject, mode: Mode, at: string): DescribedCapacity {
+  const warm = asObject(shape.WarmThroughput);
   const found: Record<string, number | undefined> = {
-    warmRead: numberOf(warm.ReadUnitsPerSecond, "ReadUnitsPerSecond", at),
-    warmWrite: numberOf(warm.WriteUnitsPerSecond, "WriteUnitsPerSecond", at),
+    warmRead: parseOptionalNumber(warm.ReadUnitsPerSecond, "ReadUnitsPerSecond", at),
+    warmWrite: parseOptionalNumber(warm.WriteUnitsPerSecond, "WriteUnitsPerSecond", at),
   };
   if (mode === "provisioned") {
-    const bought = partOf(shape.ProvisionedThroughput);
-    found.read = numberOf(bought.ReadCapacityUnits, "ReadCapacityUnits", at);
-    found.write = numberOf(bought.WriteCapacityUnits, "WriteCapacityUnits", at);
+    const provisioned = asObject(shape.ProvisionedThroughput);
+    found.read = parseOptionalNumber(provisioned.ReadCapacityUnits, "ReadCapacityUnits", at);
+    found.write = parseOptionalNumber(provisioned.WriteCapacityUnits, "WriteCapacityUnits", at);
     if (!(found.read! >= 1 && found.write! >= 1)) {
       throw new InputError(
-        `${at}: it is provisioned, and its units are missing: expected ReadCapacityUnits and WriteCapacityUnits from 1`,
+        `${at}: provisioned capacity is missing: expected ReadCapacityUnits and WriteCapacityUnits of at least 1`,
       );
     }
   } else {
-    const most = partOf(shape.OnDemandThroughput);
-    found.maxRead = numberOf(most.MaxReadRequestUnits, "MaxReadRequestUnits", at);
-    found.maxWrite = numberOf(most.MaxWriteRequestUnits, "MaxWriteRequestUnits", at);
+    const maxThroughput = asObject(shape.OnDemandThroughput);
+    found.maxRead = parseOptionalNumber(
+      maxThroughput.MaxReadRequestUnits,
+      "MaxReadRequestUnits",
+      at,
+    );
+    found.maxWrite = parseOptionalNumber(
+      maxThroughput.MaxWriteRequestUnits,
+      "MaxWriteRequestUnits",
+      at,
+    );
   }
-  // -1 says that there is no maximum.
+  // A value of -1 means no maximum.
   const known = Object.entries(found).filter(([, units]) => units !== undefined && units > 0);
   return { mode, ...Object.fromEntries(known) };
 }
 
-/** A global index has the mode of its table. */
-function indexOf(
-  index: Part,
+/** A GSI has the same capacity mode as its table. */
+function parseIndex(
+  index: JsonObject,
   kind: DescribedIndex["kind"],
   mode: Mode,
   at: string,
 ): DescribedIndex {
-  const name = nameIn(index.IndexName) ?? "index";
-  const { partitionKey, sortKey } = keysIn(index.KeySchema);
+  const name = sanitizeName(index.IndexName) ?? "index";
+  const { partitionKey, sortKey } = parseKeySchema(index.KeySchema);
   return {
     name,
     kind,
     ...(kind === "local" || partitionKey === undefined ? {} : { partitionKey }),
     ...(sortKey === undefined ? {} : { sortKey }),
-    projection: projectionOf(partOf(index.Projection)),
-    ...(kind === "local" ? {} : { capacity: capacityOf(index, mode, `${at}, ${name}`) }),
+    projection: parseProjection(asObject(index.Projection)),
+    ...(kind === "local" ? {} : { capacity: parseCapacity(index, mode, `${at}, ${name}`) }),
   };
 }
 
-function projectionOf({ ProjectionType, NonKeyAttributes }: Part): DescribedIndex["projection"] {
+function parseProjection({
+  ProjectionType,
+  NonKeyAttributes,
+}: JsonObject): DescribedIndex["projection"] {
   if (ProjectionType === "KEYS_ONLY") return "keys-only";
   if (ProjectionType !== "INCLUDE") return "all";
   return Array.isArray(NonKeyAttributes) ? NonKeyAttributes.map(String) : [];
 }
 
-function streamOf(specification: unknown): StreamView | undefined {
-  const { StreamEnabled = true, StreamViewType } = partOf(specification);
+function parseStreamView(specification: unknown): StreamView | undefined {
+  const { StreamEnabled = true, StreamViewType } = asObject(specification);
   if (StreamEnabled === false) return undefined;
   return views[String(StreamViewType)];
 }
@@ -142,19 +163,24 @@ const views: Readonly<Record<string, StreamView>> = {
   NEW_AND_OLD_IMAGES: "new-and-old-images",
 };
 
-function expiryOf(specification: unknown): string | undefined {
-  const { Enabled = true, AttributeName } = partOf(specification);
-  return Enabled === false || Enabled === "false" ? undefined : textOf(AttributeName);
+function parseTtlAttribute(specification: unknown): string | undefined {
+  const { Enabled = true, AttributeName } = asObject(specification);
+  return Enabled === false || Enabled === "false" ? undefined : asNonEmptyString(AttributeName);
 }
 
-function regionsOf(shape: Part): Pick<DescribedTable, "regions" | "strong"> {
-  // "arn:aws:dynamodb:eu-west-1:000000000000:table/orders"
-  const own = textOf(shape.TableArn)?.split(":")[3];
+function parseRegions(shape: JsonObject): Pick<DescribedTable, "regions" | "strong"> {
+  // The Region is the fourth field of the ARN:
+  // "arn:aws:dynamodb:eu-west-1:000000000000:table/orders".
+  const homeRegion = asNonEmptyString(shape.TableArn)?.split(":")[3];
   const named = (parts: unknown) =>
-    partsIn(parts).flatMap(({ RegionName }) => textOf(RegionName) ?? []);
+    asObjectArray(parts).flatMap(({ RegionName }) => asNonEmptyString(RegionName) ?? []);
   const [witness] = named(shape.GlobalTableWitnesses);
   const regions = [
-    ...new Set([...(own ? [own] : []), ...named(shape.Replicas), ...(witness ? [witness] : [])]),
+    ...new Set([
+      ...(homeRegion ? [homeRegion] : []),
+      ...named(shape.Replicas),
+      ...(witness ? [witness] : []),
+    ]),
   ];
   if (regions.length < 2) return {};
   if (shape.MultiRegionConsistency !== "STRONG") return { regions };

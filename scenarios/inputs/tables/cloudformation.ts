@@ -1,31 +1,34 @@
-/** Tables of a CloudFormation template: written by hand, for SAM, or synthesised by the CDK. */
+/**
+ * Extracts tables from a CloudFormation template, whether it is handwritten, written for SAM or
+ * synthesized by the CDK.
+ */
 
-import { isObject, type Part, partOf, partsIn } from "../parsing.ts";
+import { asObject, asObjectArray, isObject, type JsonObject } from "../parsing.ts";
 
-/** A table in the shape of the API, and the name by which its file knows it. */
-export interface FoundTable {
+/** A table definition in the API's format, with its logical ID in the source file. */
+export interface TableResource {
   readonly id: string;
-  readonly shape: Part;
+  readonly shape: JsonObject;
 }
 
-export function tablesInTemplate(template: Part): readonly FoundTable[] {
-  const resolve = resolverOf(template);
-  return Object.entries(partOf(template.Resources)).flatMap(([id, resource]) => {
-    const { Type, Properties } = partOf(resource);
-    const shapeOf = shapes[String(Type)];
-    if (shapeOf === undefined) return [];
-    const properties = partOf(resolve(Properties));
-    const shape = shapeOf(properties);
+export function findTemplateTables(template: JsonObject): readonly TableResource[] {
+  const resolve = createResolver(template);
+  return Object.entries(asObject(template.Resources)).flatMap(([id, resource]) => {
+    const { Type, Properties } = asObject(resource);
+    const convert = converters[String(Type)];
+    if (convert === undefined) return [];
+    const properties = asObject(resolve(Properties));
+    const shape = convert(properties);
     const named = typeof shape.TableName === "string" ? {} : { TableName: id };
     return [{ id, shape: { ...shape, ...named } }];
   });
 }
 
-const shapes: Readonly<Record<string, (properties: Part) => Part>> = {
+const converters: Readonly<Record<string, (properties: JsonObject) => JsonObject>> = {
   "AWS::DynamoDB::Table": (properties) => properties,
-  "AWS::DynamoDB::GlobalTable": globalTable,
+  "AWS::DynamoDB::GlobalTable": convertGlobalTable,
   "AWS::Serverless::SimpleTable": ({ PrimaryKey, ...properties }) => {
-    const { Name = "id", Type = "String" } = partOf(PrimaryKey);
+    const { Name = "id", Type = "String" } = asObject(PrimaryKey);
     return {
       ...properties,
       // SAM writes String, Number and Binary for S, N and B.
@@ -35,87 +38,91 @@ const shapes: Readonly<Record<string, (properties: Part) => Part>> = {
   },
 };
 
-/** Writes are the table's, reads those of its first replica; of auto scaling, the least. */
-function globalTable(properties: Part): Part {
+/**
+ * Converts a global table. Write capacity comes from the table and read capacity from its first
+ * replica. With auto scaling, the minimum capacity is used.
+ */
+function convertGlobalTable(properties: JsonObject): JsonObject {
   const { GlobalSecondaryIndexes, Replicas, ...rest } = properties;
-  const replicas = partsIn(Replicas);
+  const replicas = asObjectArray(Replicas);
   const [first = {}] = replicas;
-  const readsOf = (name: unknown): Part =>
-    partsIn(first.GlobalSecondaryIndexes).find(({ IndexName }) => IndexName === name) ?? {};
+  const findReplicaIndex = (name: unknown): JsonObject =>
+    asObjectArray(first.GlobalSecondaryIndexes).find(({ IndexName }) => IndexName === name) ?? {};
   return {
     ...rest,
-    ...throughputOf(properties, first),
+    ...convertThroughput(properties, first),
     ...(GlobalSecondaryIndexes === undefined
       ? {}
       : {
-          GlobalSecondaryIndexes: partsIn(GlobalSecondaryIndexes).map((index) => ({
+          GlobalSecondaryIndexes: asObjectArray(GlobalSecondaryIndexes).map((index) => ({
             ...index,
-            ...throughputOf(index, readsOf(index.IndexName)),
+            ...convertThroughput(index, findReplicaIndex(index.IndexName)),
           })),
         }),
     Replicas: replicas.map(({ Region }) => ({ RegionName: Region })),
-    GlobalTableWitnesses: partsIn(properties.GlobalTableWitnesses).map(({ Region }) => ({
+    GlobalTableWitnesses: asObjectArray(properties.GlobalTableWitnesses).map(({ Region }) => ({
       RegionName: Region,
     })),
   };
 }
 
-function throughputOf(writes: Part, reads: Part): Part {
-  const written = partOf(writes.WriteProvisionedThroughputSettings);
-  const read = partOf(reads.ReadProvisionedThroughputSettings);
-  const least = (scaling: unknown): unknown => partOf(scaling).MinCapacity;
-  const WriteCapacityUnits = least(written.WriteCapacityAutoScalingSettings);
-  const ReadCapacityUnits = read.ReadCapacityUnits ?? least(read.ReadCapacityAutoScalingSettings);
-  const most = {
-    ...partOf(writes.WriteOnDemandThroughputSettings),
-    ...partOf(reads.ReadOnDemandThroughputSettings),
+function convertThroughput(writes: JsonObject, reads: JsonObject): JsonObject {
+  const written = asObject(writes.WriteProvisionedThroughputSettings);
+  const read = asObject(reads.ReadProvisionedThroughputSettings);
+  const minCapacity = (scaling: unknown): unknown => asObject(scaling).MinCapacity;
+  const WriteCapacityUnits = minCapacity(written.WriteCapacityAutoScalingSettings);
+  const ReadCapacityUnits =
+    read.ReadCapacityUnits ?? minCapacity(read.ReadCapacityAutoScalingSettings);
+  const maxThroughput = {
+    ...asObject(writes.WriteOnDemandThroughputSettings),
+    ...asObject(reads.ReadOnDemandThroughputSettings),
   };
   return {
     ...(isObject(writes.WriteProvisionedThroughputSettings)
       ? { ProvisionedThroughput: { ReadCapacityUnits, WriteCapacityUnits } }
       : {}),
-    OnDemandThroughput: most,
+    OnDemandThroughput: maxThroughput,
   };
 }
 
 type Resolve = (value: unknown) => unknown;
 
-/** What "AWS::NoValue" leaves: a property that is not there. */
+/** "AWS::NoValue" resolves to an absent property. */
 const nothing = undefined;
 
 /**
- * CloudFormation's functions, as far as a template itself says what they come to: parameters by their
- * defaults, conditions, mappings. What depends on anything else stays as it is written.
+ * Resolves the CloudFormation intrinsic functions that the template alone determines: parameter
+ * defaults, conditions and mappings. Anything else is left unresolved.
  */
-function resolverOf(template: Part): Resolve {
+function createResolver(template: JsonObject): Resolve {
   const conditions = new Map<string, boolean>();
 
   function referred(name: string): unknown {
     if (name === "AWS::NoValue") return nothing;
-    // Where a stack is created, no template says.
+    // A template does not specify the Region of its stack.
     if (name === "AWS::Region") return "this-region";
-    const parameter = partOf(template.Parameters)[name];
-    if (parameter === undefined) return name in partOf(template.Resources) ? name : { Ref: name };
-    return partOf(parameter).Default ?? { Ref: name };
+    const parameter = asObject(template.Parameters)[name];
+    if (parameter === undefined) return name in asObject(template.Resources) ? name : { Ref: name };
+    return asObject(parameter).Default ?? { Ref: name };
   }
 
   function isTrue(condition: unknown): boolean {
-    const name = typeof condition === "string" ? condition : partOf(condition).Condition;
+    const name = typeof condition === "string" ? condition : asObject(condition).Condition;
     if (typeof name !== "string") return truth(condition);
     const known = conditions.get(name);
     if (known !== undefined) return known;
-    // Before it is known: one that leads to itself is false.
+    // Set a provisional value, so that a circular condition evaluates to false.
     conditions.set(name, false);
-    const found = truth(partOf(template.Conditions)[name]);
+    const found = truth(asObject(template.Conditions)[name]);
     conditions.set(name, found);
     return found;
   }
 
   function truth(written: unknown): boolean {
-    const [[name, given] = []] = Object.entries(partOf(written));
+    const [[name, given] = []] = Object.entries(asObject(written));
     const list = Array.isArray(given) ? given : [];
     if (name === "Fn::Equals") {
-      const [one, other] = list.map((each) => JSON.stringify(textual(resolve(each))));
+      const [one, other] = list.map((each) => JSON.stringify(normalizeScalar(resolve(each))));
       return one === other;
     }
     if (name === "Fn::Not") return !isTrue(list[0]);
@@ -133,13 +140,13 @@ function resolverOf(template: Part): Resolve {
       const [map, first, second] = (Array.isArray(given) ? given : []).map((each) =>
         String(resolve(each)),
       );
-      const found = partOf(partOf(partOf(template.Mappings)[map!])[first!])[second!];
+      const found = asObject(asObject(asObject(template.Mappings)[map!])[first!])[second!];
       return found ?? { "Fn::FindInMap": given };
     },
     "Fn::Sub": (given) => {
       const [text, own] = Array.isArray(given) ? given : [given];
       return String(text).replaceAll(/\$\{([^!}][^}]*)\}/g, (written, name: string) => {
-        const value = resolve(partOf(own)[name] ?? { Ref: name });
+        const value = resolve(asObject(own)[name] ?? { Ref: name });
         return isObject(value) || value === undefined ? written : String(value);
       });
     },
@@ -164,5 +171,5 @@ function resolverOf(template: Part): Resolve {
   return resolve;
 }
 
-/** "true" and true are equal to CloudFormation. */
-const textual = (value: unknown): unknown => (isObject(value) ? value : String(value));
+/** CloudFormation treats "true" and true as equal. */
+const normalizeScalar = (value: unknown): unknown => (isObject(value) ? value : String(value));

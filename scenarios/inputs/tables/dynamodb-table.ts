@@ -1,10 +1,16 @@
-/** What DynamoDB makes of a described table, and what its clients write so that its indexes have entries. */
+/**
+ * Converts a user's table description to a simulated DynamoDB table, with the topology, stream
+ * consumers and item attributes that it needs.
+ */
 
-import type { AttributeChoice, Instants } from "../../../sim/client/workload/attributes.ts";
+import type {
+  AttributeChoice,
+  RelativeTimeRange,
+} from "../../../sim/client/workload/attributes.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { TableChange } from "../../../sim/systems/dynamodb/control-plane/table-changes.ts";
-import { overRegions, region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { createMultiRegionTopology, region } from "../../../sim/systems/dynamodb/hardware.ts";
 import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import {
   type Capacity,
@@ -19,19 +25,21 @@ import type {
 } from "../../engine/described-table.ts";
 import type { Tenant } from "../../engine/scenario.ts";
 
-/** Of an attribute that an index takes, name and value; nobody's description says it. */
+/**
+ * Assumed size of a projected attribute (name and value), which table descriptions do not specify.
+ */
 const attributeBytes = 100;
 
-export function tableSpecOf(table: DescribedTable): TableSpec {
+export function buildTableSpec(table: DescribedTable): TableSpec {
   const { name, sortKey, bytes = 0, indexes, stream, expiry, strong } = table;
   const regions = table.regions?.map(regionName);
   const view = regions === undefined || strong !== undefined ? stream : "new-and-old-images";
   return {
     name,
-    capacity: capacityOf(table.capacity),
+    capacity: toCapacity(table.capacity),
     bytes,
     sorted: sortKey !== undefined,
-    ...(indexes.length === 0 ? {} : { indexes: indexes.map(indexSpecOf) }),
+    ...(indexes.length === 0 ? {} : { indexes: indexes.map(buildIndexSpec) }),
     ...(view === undefined ? {} : { stream: { view } }),
     ...(expiry === undefined ? {} : { expiry: { attribute: expiry } }),
     ...(strong === undefined
@@ -40,19 +48,24 @@ export function tableSpecOf(table: DescribedTable): TableSpec {
   };
 }
 
-/** What is asked of the control plane. Indexes follow the table's capacity mode, not its units. */
-export function changesOf(table: DescribedTable): readonly TableChange[] {
+/**
+ * Lists the UpdateTable requests for the control plane. GSIs follow a change of the table's
+ * capacity mode, but not of its capacity units.
+ */
+export function listTableChanges(table: DescribedTable): readonly TableChange[] {
   const { name, regions, strong, indexes, updates = [] } = table;
-  const isEach = regions !== undefined && strong === undefined;
-  const names = isEach ? regions.map((region) => `${regionName(region)}:${name}`) : [name];
+  const hasTablePerRegion = regions !== undefined && strong === undefined;
+  const names = hasTablePerRegion
+    ? regions.map((region) => `${regionName(region)}:${name}`)
+    : [name];
   let { mode } = table.capacity;
   return updates.flatMap((update): readonly TableChange[] => {
     const next = "onDemand" in update ? "on-demand" : "provisioned";
     const isSwitched = next !== mode;
     mode = next;
-    const followers = indexes.filter(({ kind }) => kind === "global" && isSwitched);
+    const affectedIndexes = indexes.filter(({ kind }) => kind === "global" && isSwitched);
     return names.flatMap((one) =>
-      [one, ...followers.map((index) => indexTable(one, index.name))].map((each) => ({
+      [one, ...affectedIndexes.map((index) => indexTable(one, index.name))].map((each) => ({
         table: each,
         ...update,
       })),
@@ -60,53 +73,64 @@ export function changesOf(table: DescribedTable): readonly TableChange[] {
   });
 }
 
-/** A zone's name begins with its Region's, up to the first "-". */
+/** Replaces hyphens, because the Region is the part of a zone name before the first "-". */
 const regionName = (region: string): string => region.replaceAll("-", "_");
 
-/** Where clients in the first Region find the table, and in which zones everything is. */
-export function placesOf({ name, regions, strong, everywhere }: DescribedTable) {
+/** Returns the zones, the network, and the table name that clients in the first Region use. */
+export function buildTableTopology({ name, regions, strong, everywhere }: DescribedTable) {
   const zones = ["a", "b", "c"];
   if (regions === undefined) {
-    return { table: name, ...region, zones: zones.map((zone) => ({ name: zone, ...usual })) };
+    return {
+      table: name,
+      ...region,
+      zones: zones.map((zone) => ({ name: zone, ...zoneDefaults })),
+    };
   }
   const named = regions.map(regionName);
-  const { zones: all, ...network } = overRegions(
+  const { zones: all, ...network } = createMultiRegionTopology(
     Object.fromEntries(named.map((one) => [one, zones.map((zone) => `${one}-${zone}`)])),
   );
   return {
     table: strong === undefined ? `${named[0]}:${name}` : name,
     ...network,
     zones: all.map((zone) => ({
-      ...usual,
+      ...zoneDefaults,
       name: zone.name,
-      clients: !everywhere && zone.name.startsWith(`${named[0]}-`) ? usual.clients : 0,
+      clients: !everywhere && zone.name.startsWith(`${named[0]}-`) ? zoneDefaults.clients : 0,
     })),
   };
 }
 
-/** Who asks in each Region for the replica there, of a table whose clients are everywhere; else nobody. */
-export function askersOf(
+/**
+ * Creates one tenant per Region, each using its local replica. Returns none unless `everywhere` is
+ * set.
+ */
+export function createRegionalTenants(
   { name, regions = [], strong, everywhere }: DescribedTable,
   load: DrawnWorkload,
 ): readonly Tenant[] {
   if (everywhere === undefined) return [];
   if (regions.length < 2 || strong !== undefined) {
-    throw new RangeError("--all-regions is about a global table: expected a --table with Regions");
+    throw new RangeError(
+      "--all-regions requires an eventually consistent global table: use a --table with at least two Regions",
+    );
   }
   return regions.map(regionName).map((region) => ({
     name: region,
     workload: { ...load, table: `${region}:${name}` },
-    zones: Object.fromEntries(["a", "b", "c"].map((zone) => [`${region}-${zone}`, usual.clients])),
+    zones: Object.fromEntries(
+      ["a", "b", "c"].map((zone) => [`${region}-${zone}`, zoneDefaults.clients]),
+    ),
   }));
 }
 
-/** Of a zone. */
-const usual = { machines: 4, clients: 2 };
+/** Machines and clients per zone. */
+const zoneDefaults = { machines: 4, clients: 2 };
 
-const capacityOf = ({ mode, read = 1, write = 1, ...more }: DescribedCapacity): Capacity =>
-  mode === "provisioned" ? { mode, read, write, ...more } : { mode, ...more };
+const toCapacity = ({ mode, read = 1, write = 1, ...rest }: DescribedCapacity): Capacity =>
+  mode === "provisioned" ? { mode, read, write, ...rest } : { mode, ...rest };
 
-function indexSpecOf({
+function buildIndexSpec({
   name,
   kind,
   partitionKey,
@@ -117,33 +141,33 @@ function indexSpecOf({
   return {
     name,
     kind,
-    ...(kind === "local" || partitionKey === undefined ? {} : { key: keyOf(partitionKey) }),
-    ...(sortKey === undefined ? {} : { sort: keyOf(sortKey) }),
+    ...(kind === "local" || partitionKey === undefined ? {} : { key: toIndexKey(partitionKey) }),
+    ...(sortKey === undefined ? {} : { sort: toIndexKey(sortKey) }),
     projection:
       typeof projection === "string" ? projection : { bytes: projection.length * attributeBytes },
-    ...(capacity === undefined ? {} : { capacity: capacityOf(capacity) }),
+    ...(capacity === undefined ? {} : { capacity: toCapacity(capacity) }),
   };
 }
 
-/** Several attributes are described as "state+shard". */
-const attributesIn = (key: string): readonly string[] => key.split("+");
+/** A multi-attribute key is written as "state+shard". */
+const splitKeyAttributes = (key: string): readonly string[] => key.split("+");
 
-function keyOf(key: string): string | readonly string[] {
-  const names = attributesIn(key);
+function toIndexKey(key: string): string | readonly string[] {
+  const names = splitKeyAttributes(key);
   return names.length === 1 ? key : names;
 }
 
-/** Somebody follows a stream, or nobody would pay for it: one Lambda function, say. */
-export const readersOf = (table: DescribedTable): readonly ConsumerSpec[] =>
+/** A table with a stream is assumed to have one consumer, such as a Lambda function. */
+export const createStreamConsumers = (table: DescribedTable): readonly ConsumerSpec[] =>
   table.stream === undefined || table.regions !== undefined
     ? []
     : [{ name: "reader", table: table.name, zone: "a", kind: "aggregate", ...table.reader }];
 
-/** How many values an attribute has that an index is by, unless somebody says it. */
-const usualValues = 10_000;
+/** Default number of distinct values of an index key attribute. */
+const defaultCardinality = 10_000;
 
-/** One for each attribute that an index is by and the table is not. */
-export function attributesOf({
+/** Creates an attribute for each index key that is not a table key, and one for the TTL. */
+export function buildItemAttributes({
   partitionKey: key,
   sortKey: sort,
   indexes,
@@ -152,15 +176,15 @@ export function attributesOf({
   const names = new Set(
     indexes.flatMap((index) =>
       [index.partitionKey, index.sortKey].flatMap((one) =>
-        one === undefined ? [] : attributesIn(one),
+        one === undefined ? [] : splitKeyAttributes(one),
       ),
     ),
   );
-  const by = [...names].filter((name) => name !== key && name !== sort && name !== expiry);
+  const indexKeys = [...names].filter((name) => name !== key && name !== sort && name !== expiry);
   return [
-    ...by.map((name) => ({
+    ...indexKeys.map((name) => ({
       name,
-      values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: usualValues }) }),
+      values: prefixed({ prefix: `${name}-`, keys: uniformKeys({ keys: defaultCardinality }) }),
       stays: true,
     })),
     ...(expiry === undefined
@@ -169,4 +193,4 @@ export function attributesOf({
   ];
 }
 
-const aDayFromNow: Instants = { kind: "instants", from: 86_400, below: 86_401 };
+const aDayFromNow: RelativeTimeRange = { kind: "instants", from: 86_400, below: 86_401 };

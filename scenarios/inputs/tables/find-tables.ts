@@ -3,12 +3,12 @@
 import type { Node } from "yaml";
 import { countOf } from "../../../properties/number-text.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { kindOf } from "../file-kind.ts";
-import { InputError, isObject, jsonIn, type Part, partOf } from "../parsing.ts";
-import { nameIn } from "./api-shape.ts";
-import { type FoundTable, tablesInTemplate } from "./cloudformation.ts";
-import { isTerraform, tablesInTerraform } from "./terraform.ts";
-import { isWorkbench, tablesInModel } from "./workbench.ts";
+import { detectFileKind } from "../file-kind.ts";
+import { asObject, InputError, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
+import { sanitizeName } from "./api-shape.ts";
+import { findTemplateTables, type TableResource } from "./cloudformation.ts";
+import { findTerraformTables, isTerraform } from "./terraform.ts";
+import { findWorkbenchTables, isWorkbench } from "./workbench.ts";
 
 type YamlLoader = () => typeof import("yaml");
 
@@ -25,48 +25,51 @@ export function findTables(
   text: string,
   from: string,
   loadYaml: YamlLoader,
-): readonly FoundTable[] {
-  const document = documentIn(text, loadYaml);
+): readonly TableResource[] {
+  const document = parseDocument(text, loadYaml);
   const found = document === undefined ? [] : tablesIn(document);
-  if (found.length === 0) throw new InputError(`${from} ${whyNone(text, document)}`);
+  if (found.length === 0) throw new InputError(`${from} ${explainNoTables(text, document)}`);
   return found;
 }
 
-/** JSON or YAML; undefined for what is neither. */
-function documentIn(text: string, loadYaml: YamlLoader): Part | undefined {
-  const json = jsonIn(text);
+/** Parses JSON or YAML. Returns undefined unless the text is an object in one of these formats. */
+function parseDocument(text: string, loadYaml: YamlLoader): JsonObject | undefined {
+  const json = tryParseJson(text);
   if (json !== undefined) return isObject(json) ? json : undefined;
-  const value = yamlIn(text, loadYaml);
+  const value = tryParseYaml(text, loadYaml);
   return isObject(value) ? value : undefined;
 }
 
-function tablesIn(document: Part): readonly FoundTable[] {
-  if (isTerraform(document)) return tablesInTerraform(document);
-  if (isWorkbench(document)) return tablesInModel(document);
-  if (isObject(document.Resources)) return tablesInTemplate(document);
-  // describe-table, create-table and update-table print it within, create-table also takes it bare.
-  const shape = partOf(document.Table ?? document.TableDescription ?? document);
+function tablesIn(document: JsonObject): readonly TableResource[] {
+  if (isTerraform(document)) return findTerraformTables(document);
+  if (isWorkbench(document)) return findWorkbenchTables(document);
+  if (isObject(document.Resources)) return findTemplateTables(document);
+  // describe-table, create-table and update-table wrap the definition in their output. The input of
+  // create-table is unwrapped.
+  const shape = asObject(document.Table ?? document.TableDescription ?? document);
   return Array.isArray(shape.KeySchema) ? [{ id: String(shape.TableName), shape }] : [];
 }
 
-function whyNone(text: string, document: Part | undefined): string {
-  const kind = kindOf(text.slice(0, 20_000));
+function explainNoTables(text: string, document: JsonObject | undefined): string {
+  const kind = detectFileKind(text.slice(0, 20_000));
   if (kind?.flag === "--table" && document !== undefined) {
-    return `is ${kind.is} without a DynamoDB table: expected one that has some`;
+    return `is ${kind.is} but contains no DynamoDB table: expected at least one`;
   }
-  if (kind?.flag === "--table") return `is ${kind.is} and damaged: expected JSON or YAML`;
-  const isDamaged = document === undefined && /^\s*[{[]/.test(text) && jsonIn(text) === undefined;
-  if (isDamaged && kind === undefined) return `is damaged JSON: expected ${expected}`;
-  if (kind === undefined) return `describes no table: expected ${expected}`;
+  if (kind?.flag === "--table")
+    return `looks like ${kind.is} but cannot be parsed: expected valid JSON or YAML`;
+  const isDamaged =
+    document === undefined && /^\s*[{[]/.test(text) && tryParseJson(text) === undefined;
+  if (isDamaged && kind === undefined) return `is not valid JSON: expected ${expected}`;
+  if (kind === undefined) return `contains no table definition: expected ${expected}`;
   return `is ${kind.is}: expected ${kind.flag === undefined && !kind.instead.includes("--table") ? expected : kind.instead}`;
 }
 
-export function chosenOf(
-  found: readonly FoundTable[],
+export function selectTable(
+  found: readonly TableResource[],
   from: string,
   wanted: string | undefined,
-): FoundTable {
-  const nameOf = ({ id, shape }: FoundTable): string => nameIn(shape.TableName) ?? id;
+): TableResource {
+  const nameOf = ({ id, shape }: TableResource): string => sanitizeName(shape.TableName) ?? id;
   const names = found.map(nameOf);
   if (wanted !== undefined) {
     const chosen = found.find((each) => nameOf(each) === wanted || each.id === wanted);
@@ -75,19 +78,21 @@ export function chosenOf(
   }
   if (found.length === 1) return found[0]!;
   throw new InputError(
-    `${from} describes ${countOf(found.length, "table")}: expected one of them, as in --table ${from}#${names[0]}`,
+    `${from} defines ${countOf(found.length, "table")}: select one, as in --table ${from}#${names[0]}`,
   );
 }
 
 /**
- * What a YAML text says, with CloudFormation's short tags written out; undefined for a text that is
- * none. The parser is loaded when somebody has such a file: every command would wait for it.
+ * Parses YAML and expands CloudFormation's short-form tags. Returns undefined for invalid YAML. The
+ * parser is loaded lazily, so that it does not slow down every command.
  */
-function yamlIn(text: string, loadYaml: YamlLoader): unknown {
+function tryParseYaml(text: string, loadYaml: YamlLoader): unknown {
   const yaml = loadYaml();
 
-  /** `!Ref Name` is short for `{ Ref: Name }`, `!If [...]` for `{ "Fn::If": [...] }`. */
-  function writtenOut(node: Node) {
+  /**
+   * `!Ref Name` is short for `{ Ref: Name }`, and `!If [...]` is short for `{ "Fn::If": [...] }`.
+   */
+  function expandShortTag(node: Node) {
     const tag = yaml.isAlias(node) ? undefined : node.tag;
     const [, name] = /^!(\w+)$/.exec(tag ?? "") ?? [];
     if (name === undefined || yaml.isAlias(node)) return undefined;
@@ -101,10 +106,10 @@ function yamlIn(text: string, loadYaml: YamlLoader): unknown {
   try {
     const document = yaml.parseDocument(text, { logLevel: "silent" });
     if (document.errors.length > 0) return undefined;
-    yaml.visit(document, { Node: (_, node) => writtenOut(node) });
+    yaml.visit(document, { Node: (_, node) => expandShortTag(node) });
     return document.toJS();
   } catch {
-    // Aliases of aliases, which would fill the memory.
+    // The parser throws on deeply nested aliases, which would exhaust memory.
     return undefined;
   }
 }

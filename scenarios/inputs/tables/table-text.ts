@@ -5,49 +5,59 @@ import type {
   DescribedTable,
 } from "../../engine/described-table.ts";
 
-/** What was understood of a table, a line for it and one for each of its indexes. */
-export function tableLines(table: DescribedTable): readonly string[] {
+/** Describes a parsed table, with one line for the table and one for each index. */
+export function formatTableLines(table: DescribedTable): readonly string[] {
   const { name, bytes, stream, expiry, regions, strong, indexes } = table;
   const facts = [
-    `key ${keysText(table)}`,
-    capacityText(table.capacity),
+    `key ${formatKeys(table)}`,
+    formatCapacity(table.capacity),
     ...(bytes === undefined || bytes === 0 ? [] : [`${bytesText(bytes)} stored`]),
-    ...(stream === undefined ? [] : [`stream of ${stream.replaceAll("-", " ")}`]),
-    ...(expiry === undefined ? [] : [`items expire by ${expiry}`]),
-    ...(regions === undefined ? [] : [`${strong ? "strong over" : "in"} ${regions.join(", ")}`]),
+    ...(stream === undefined ? [] : [`stream with ${stream.replaceAll("-", " ")}`]),
+    ...(expiry === undefined ? [] : [`TTL attribute ${expiry}`]),
+    ...(regions === undefined
+      ? []
+      : [`${strong ? "strongly consistent across" : "in"} ${regions.join(", ")}`]),
   ];
-  return [`${name}: ${facts.join("; ")}`, ...indexes.map(indexText)];
+  return [`${name}: ${facts.join("; ")}`, ...indexes.map(formatIndex)];
 }
 
-function indexText(index: DescribedIndex): string {
+function formatIndex(index: DescribedIndex): string {
   const { name, kind, projection, capacity } = index;
-  const shown =
+  const projected =
     typeof projection === "string" ? projection.replace("-", " ") : projection.join(", ");
-  const units = capacity === undefined ? "" : `; ${capacityText(capacity)}`;
-  return `${kind} index ${name}: key ${keysText(index)}; shows ${shown || "keys only"}${units}`;
+  const units = capacity === undefined ? "" : `; ${formatCapacity(capacity)}`;
+  return `${kind} index ${name}: key ${formatKeys(index)}; projection ${projected || "keys only"}${units}`;
 }
 
-const keysText = ({
+const formatKeys = ({
   partitionKey,
   sortKey,
 }: Pick<DescribedIndex, "partitionKey" | "sortKey">): string =>
-  [partitionKey ?? "of the table", sortKey].filter((key) => key !== undefined).join(", ");
+  [partitionKey ?? "the table's partition key", sortKey]
+    .filter((key) => key !== undefined)
+    .join(", ");
 
-function capacityText(capacity: DescribedCapacity): string {
+function formatCapacity(capacity: DescribedCapacity): string {
   const { mode, read, write, scaling, maxRead, maxWrite, warmRead, warmWrite } = capacity;
-  const pair = (what: string, reads: number | undefined, writes: number | undefined): string =>
+  const formatPair = (
+    prefix: string,
+    reads: number | undefined,
+    writes: number | undefined,
+  ): string =>
     reads === undefined && writes === undefined
       ? ""
-      : `, ${what}${[[reads, "read"] as const, [writes, "write"] as const]
+      : `, ${prefix}${[[reads, "read"] as const, [writes, "write"] as const]
           .flatMap(([units, of]) => (units === undefined ? [] : [`${countText(units)} ${of}`]))
-          .join(" and ")} units a second`;
-  const bought =
-    mode === "provisioned" ? pair("", read, write) : pair("at most ", maxRead, maxWrite);
+          .join(" and ")} units per second`;
+  const throughput =
+    mode === "provisioned"
+      ? formatPair("", read, write)
+      : formatPair("at most ", maxRead, maxWrite);
   const scaled = (["read", "write"] as const).flatMap((kind) => {
     const policy = scaling?.[kind];
     if (policy === undefined) return [];
     const { least, most, target = 0.7 } = policy;
-    return `, ${kind} units scaled from ${countText(least)} to ${countText(most)} at ${plainText(target * 100)} % use`;
+    return `, ${kind} capacity auto scaled from ${countText(least)} to ${countText(most)} at ${plainText(target * 100)} % utilization`;
   });
-  return `${mode.replace("-", " ")}${bought}${scaled.join("")}${pair("warm for ", warmRead, warmWrite)}`;
+  return `${mode.replace("-", " ")}${throughput}${scaled.join("")}${formatPair("warm throughput ", warmRead, warmWrite)}`;
 }

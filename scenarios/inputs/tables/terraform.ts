@@ -1,18 +1,21 @@
-/** Tables of Terraform, as `terraform show -json` has a plan or a state, or as a state file keeps them. */
+/**
+ * Extracts tables from a Terraform plan or state, as printed by `terraform show -json` or stored in
+ * a state file.
+ */
 
-import { type Part, partOf, partsIn } from "../parsing.ts";
-import type { FoundTable } from "./cloudformation.ts";
+import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
+import type { TableResource } from "./cloudformation.ts";
 
-export const isTerraform = (document: Part): boolean =>
+export const isTerraform = (document: JsonObject): boolean =>
   "terraform_version" in document || "planned_values" in document;
 
-export function tablesInTerraform(document: Part): readonly FoundTable[] {
+export function findTerraformTables(document: JsonObject): readonly TableResource[] {
   const { planned_values: planned, values, resources } = document;
-  const found: readonly Part[] =
+  const found: readonly JsonObject[] =
     resources === undefined
-      ? resourcesIn(partOf(partOf(planned ?? values).root_module))
-      : partsIn(resources).flatMap((resource) =>
-          partsIn(resource.instances).map((instance) => ({
+      ? listResources(asObject(asObject(planned ?? values).root_module))
+      : asObjectArray(resources).flatMap((resource) =>
+          asObjectArray(resource.instances).map((instance) => ({
             ...resource,
             values: instance.attributes,
           })),
@@ -21,31 +24,31 @@ export function tablesInTerraform(document: Part): readonly FoundTable[] {
     .filter(({ type, mode = "managed" }) => type === "aws_dynamodb_table" && mode === "managed")
     .map(({ name, values: attributes }) => ({
       id: String(name),
-      shape: shapeOf(partOf(attributes), String(name)),
+      shape: convertTable(asObject(attributes), String(name)),
     }));
 }
 
-const resourcesIn = (module: Part): readonly Part[] => [
-  ...partsIn(module.resources),
-  ...partsIn(module.child_modules).flatMap(resourcesIn),
+const listResources = (module: JsonObject): readonly JsonObject[] => [
+  ...asObjectArray(module.resources),
+  ...asObjectArray(module.child_modules).flatMap(listResources),
 ];
 
-function shapeOf(table: Part, name: string): Part {
-  const [ttl] = partsIn(table.ttl);
-  const replicas = partsIn(table.replica);
+function convertTable(table: JsonObject, name: string): JsonObject {
+  const [ttl] = asObjectArray(table.ttl);
+  const replicas = asObjectArray(table.replica);
   const isStrong = replicas.some(({ consistency_mode: mode }) => mode === "STRONG");
   return {
     TableName: table.name ?? name,
     TableArn: table.arn,
-    ...commonOf(table),
-    AttributeDefinitions: partsIn(table.attribute).map((each) => ({
+    ...convertCommonFields(table),
+    AttributeDefinitions: asObjectArray(table.attribute).map((each) => ({
       AttributeName: each.name,
       AttributeType: each.type,
     })),
     BillingMode: table.billing_mode ?? "PROVISIONED",
-    GlobalSecondaryIndexes: partsIn(table.global_secondary_index).map(indexOf),
-    LocalSecondaryIndexes: partsIn(table.local_secondary_index).map((index) =>
-      indexOf({ hash_key: table.hash_key, ...index }),
+    GlobalSecondaryIndexes: asObjectArray(table.global_secondary_index).map(convertIndex),
+    LocalSecondaryIndexes: asObjectArray(table.local_secondary_index).map((index) =>
+      convertIndex({ hash_key: table.hash_key, ...index }),
     ),
     StreamSpecification: {
       StreamEnabled: table.stream_enabled === true,
@@ -54,7 +57,7 @@ function shapeOf(table: Part, name: string): Part {
     TimeToLiveSpecification: { Enabled: ttl?.enabled === true, AttributeName: ttl?.attribute_name },
     Replicas: replicas.map(({ region_name: RegionName }) => ({ RegionName })),
     ...(isStrong ? { MultiRegionConsistency: "STRONG" } : {}),
-    GlobalTableWitnesses: partsIn(table.global_table_witness).map(
+    GlobalTableWitnesses: asObjectArray(table.global_table_witness).map(
       ({ region_name: RegionName }) => ({
         RegionName,
       }),
@@ -62,39 +65,41 @@ function shapeOf(table: Part, name: string): Part {
   };
 }
 
-const indexOf = (index: Part): Part => ({
+const convertIndex = (index: JsonObject): JsonObject => ({
   IndexName: index.name,
-  ...commonOf(index),
+  ...convertCommonFields(index),
   Projection: {
     ProjectionType: index.projection_type,
     NonKeyAttributes: index.non_key_attributes ?? [],
   },
 });
 
-/** What a table and an index have alike. */
-function commonOf(of: Part): Part {
-  const [warm] = partsIn(of.warm_throughput);
-  const [most] = partsIn(of.on_demand_throughput);
-  const key = (name: unknown, KeyType: string): readonly Part[] =>
+/** Converts the fields that tables and indexes have in common. */
+function convertCommonFields(resource: JsonObject): JsonObject {
+  const [warm] = asObjectArray(resource.warm_throughput);
+  const [maxThroughput] = asObjectArray(resource.on_demand_throughput);
+  const key = (name: unknown, KeyType: string): readonly JsonObject[] =>
     name ? [{ AttributeName: name, KeyType }] : [];
-  const listed = partsIn(of.key_schema).map((each) => ({
+  const listed = asObjectArray(resource.key_schema).map((each) => ({
     AttributeName: each.attribute_name,
     KeyType: each.key_type,
   }));
   return {
     KeySchema:
-      listed.length > 0 ? listed : [...key(of.hash_key, "HASH"), ...key(of.range_key, "RANGE")],
+      listed.length > 0
+        ? listed
+        : [...key(resource.hash_key, "HASH"), ...key(resource.range_key, "RANGE")],
     ProvisionedThroughput: {
-      ReadCapacityUnits: of.read_capacity,
-      WriteCapacityUnits: of.write_capacity,
+      ReadCapacityUnits: resource.read_capacity,
+      WriteCapacityUnits: resource.write_capacity,
     },
     WarmThroughput: {
       ReadUnitsPerSecond: warm?.read_units_per_second,
       WriteUnitsPerSecond: warm?.write_units_per_second,
     },
     OnDemandThroughput: {
-      MaxReadRequestUnits: most?.max_read_request_units,
-      MaxWriteRequestUnits: most?.max_write_request_units,
+      MaxReadRequestUnits: maxThroughput?.max_read_request_units,
+      MaxWriteRequestUnits: maxThroughput?.max_write_request_units,
     },
   };
 }

@@ -1,38 +1,41 @@
-/** Tables of a data model of NoSQL Workbench for DynamoDB. */
+/** Extracts tables from a NoSQL Workbench for DynamoDB data model. */
 
-import { type Part, partOf, partsIn } from "../parsing.ts";
-import type { FoundTable } from "./cloudformation.ts";
+import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
+import type { TableResource } from "./cloudformation.ts";
 
-export const isWorkbench = (document: Part): boolean => Array.isArray(document.DataModel);
+export const isWorkbench = (document: JsonObject): boolean => Array.isArray(document.DataModel);
 
-export const tablesInModel = ({ DataModel }: Part): readonly FoundTable[] =>
-  partsIn(DataModel).map((table) => ({
+export const findWorkbenchTables = ({ DataModel }: JsonObject): readonly TableResource[] =>
+  asObjectArray(DataModel).map((table) => ({
     id: String(table.TableName),
     shape: {
       ...table,
-      ...commonOf(table),
+      ...convertCommonFields(table),
       AttributeDefinitions: listKeyAttributes(table),
-      GlobalSecondaryIndexes: partsIn(table.GlobalSecondaryIndexes).map((index) => ({
+      GlobalSecondaryIndexes: asObjectArray(table.GlobalSecondaryIndexes).map((index) => ({
         ...index,
-        // Not every release of the Workbench writes down an index's own.
-        ...commonOf({ ProvisionedCapacitySettings: table.ProvisionedCapacitySettings, ...index }),
+        // Some Workbench releases omit an index's capacity, so it defaults to the table's.
+        ...convertCommonFields({
+          ProvisionedCapacitySettings: table.ProvisionedCapacitySettings,
+          ...index,
+        }),
       })),
     },
   }));
 
-function listKeyAttributes(table: Part): readonly Part[] | undefined {
-  const attributes = [table, ...partsIn(table.GlobalSecondaryIndexes)]
-    .flatMap(({ KeyAttributes }) => partsIn(Object.values(partOf(KeyAttributes))))
+function listKeyAttributes(table: JsonObject): readonly JsonObject[] | undefined {
+  const attributes = [table, ...asObjectArray(table.GlobalSecondaryIndexes)]
+    .flatMap(({ KeyAttributes }) => asObjectArray(Object.values(asObject(KeyAttributes))))
     .filter(({ AttributeName }) => AttributeName !== undefined);
   if (attributes.some(({ AttributeType }) => AttributeType === undefined)) return undefined;
   return [...new Map(attributes.map((each) => [each.AttributeName, each])).values()];
 }
 
-function commonOf(of: Part): Part {
-  const { PartitionKey, SortKey } = partOf(of.KeyAttributes);
-  const { ProvisionedThroughput } = partOf(of.ProvisionedCapacitySettings);
-  const key = (attribute: unknown, KeyType: string): readonly Part[] => {
-    const { AttributeName } = partOf(attribute);
+function convertCommonFields(resource: JsonObject): JsonObject {
+  const { PartitionKey, SortKey } = asObject(resource.KeyAttributes);
+  const { ProvisionedThroughput } = asObject(resource.ProvisionedCapacitySettings);
+  const key = (attribute: unknown, KeyType: string): readonly JsonObject[] => {
+    const { AttributeName } = asObject(attribute);
     return AttributeName === undefined ? [] : [{ AttributeName, KeyType }];
   };
   return {

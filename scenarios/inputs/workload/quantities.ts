@@ -1,13 +1,13 @@
-/** Quantities as people write them: 5k, 1e6, 300/min, 2KB. Undefined for what is none. */
+/** Multipliers for the suffixes of an amount. */
 
 const factors: Readonly<Record<string, number>> = { "": 1, k: 1e3, K: 1e3, M: 1e6, G: 1e9 };
 
-/** "5000", "5k", "1.5M", "1e6" or "5_000" */
+/** Parses "5000", "5k", "1.5M", "1e6" or "5_000". */
 export function parseAmount(text: string): number | undefined {
   const [, digits, factor = ""] =
     /^(\d[\d_]*(?:\.\d+)?(?:[eE]\+?\d{1,2})?)\s*([kKMG]?)$/.exec(text.trim()) ?? [];
   if (digits === undefined) return undefined;
-  // 4.1 * 1e3 is not 4100 to the last bit.
+  // Round away floating-point error: 4.1 * 1e3 is not exactly 4100.
   return Number((Number(digits.replaceAll("_", "")) * factors[factor]!).toPrecision(15));
 }
 
@@ -16,7 +16,7 @@ export function parseCount(text: string): number | undefined {
   return Number.isSafeInteger(amount) ? amount : undefined;
 }
 
-const perSecond: Readonly<Record<string, number>> = {
+const secondsPerUnit: Readonly<Record<string, number>> = {
   s: 1,
   sec: 1,
   second: 1,
@@ -28,16 +28,16 @@ const perSecond: Readonly<Record<string, number>> = {
   day: 86_400,
 };
 
-/** Of "5000/s", "300k/min" or "5000", which is a second's: the amount, and by what it is to be divided. */
+/** Parses "5000/s", "300k/min" or "5000" into a rate per second. The default unit is seconds. */
 export function parseRate(text: string): number | undefined {
   const [amount = "", unit = "s", ...more] = text.trim().split(/\s*\/\s*/);
   const number = parseAmount(amount);
-  const seconds = Object.hasOwn(perSecond, unit) ? perSecond[unit] : undefined;
+  const seconds = Object.hasOwn(secondsPerUnit, unit) ? secondsPerUnit[unit] : undefined;
   if (number === undefined || seconds === undefined || more.length > 0) return undefined;
   return number / seconds;
 }
 
-/** K, M and G are powers of 1,024, as AWS counts them; the k of kB is the metric one. */
+/** KB, MB and GB are powers of 1,024, as in AWS. Only kB is 1,000 bytes. */
 const byteUnits: Readonly<Record<string, number>> = {
   "": 1,
   B: 1,
@@ -52,7 +52,7 @@ const byteUnits: Readonly<Record<string, number>> = {
   TiB: 1_024 ** 4,
 };
 
-/** "900", "2kB", "2KB", "1.5KiB", in whole bytes */
+/** Parses "900", "2kB", "2KB" or "1.5KiB" into a whole number of bytes. */
 export function parseBytes(text: string): number | undefined {
   const [, digits = "", unit = ""] = /^([\d._eE+]+)\s*([A-Za-z]*)$/.exec(text.trim()) ?? [];
   const amount = parseAmount(digits);
@@ -62,7 +62,7 @@ export function parseBytes(text: string): number | undefined {
   return Number.isSafeInteger(bytes) ? bytes : undefined;
 }
 
-/** "0.3" or "30%" */
+/** Parses a fraction such as "0.3" or "30%". */
 export function parseShare(text: string): number | undefined {
   const [, digits, percent] = /^(\d+(?:\.\d+)?|\.\d+)\s*(%?)$/.exec(text.trim()) ?? [];
   if (digits === undefined) return undefined;

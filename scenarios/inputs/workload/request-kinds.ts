@@ -1,9 +1,9 @@
-/** Kinds of requests as they are typed: "query", "put=1,delete=2", "transact-update". */
+/** The request kinds that `--requests` accepts, as in "query" or "put=1,delete=2". */
 
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { MixKind } from "../../../sim/client/workload/mix.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
-import type { ToldRequests } from "../../engine/overrides/workload-overrides.ts";
+import type { RequestOverrides } from "../../engine/overrides/workload-overrides.ts";
 
 const kinds: Readonly<Record<string, MixKind>> = {
   get: "get",
@@ -23,11 +23,17 @@ const kinds: Readonly<Record<string, MixKind>> = {
 
 export const requestKinds = Object.keys(kinds);
 
-/** Two items: one of the load's keys, and one of so many that nobody meets there. */
-const together = { items: 2, hot: 1, others: uniformKeys({ keys: 100_000 }) } as const;
+/**
+ * A transaction has two items: one of the workload's keys, and one from a key space so large that
+ * conflicts are rare.
+ */
+const defaultTransaction = { items: 2, hot: 1, others: uniformKeys({ keys: 100_000 }) } as const;
 
-/** Undefined: it names no kind, or two that do not go together. */
-export function readRequests(text: string): ToldRequests | undefined {
+/**
+ * Parses `--requests`. Returns undefined for an unknown kind, an invalid weight, or two kinds that
+ * cannot be combined.
+ */
+export function readRequests(text: string): RequestOverrides | undefined {
   const mix: Partial<Record<MixKind, number>> = {};
   let transactions: TransactionChoice | undefined;
   for (const part of text.split(",")) {
@@ -37,8 +43,8 @@ export function readRequests(text: string): ToldRequests | undefined {
     if (kind === undefined || kind in mix || share <= 0 || more.length > 0) return undefined;
     mix[kind] = share;
     if (!name.startsWith("transact-")) continue;
-    transactions ??= together;
-    if (name === "transact-add-one") transactions = { ...together, writes: "update" };
+    transactions ??= defaultTransaction;
+    if (name === "transact-add-one") transactions = { ...defaultTransaction, writes: "update" };
   }
   return transactions === undefined ? { mix } : { mix, transactions };
 }

@@ -1,4 +1,7 @@
-/** Bugs of Cassandra. */
+/**
+ * The catalog of injectable Cassandra bugs, each with the check that catches it and a scenario that
+ * reproduces it.
+ */
 
 import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
 import { noStaleRowsInQueries } from "../../../properties/cassandra/histories/no-stale-rows-in-queries.ts";
@@ -16,16 +19,16 @@ import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/cassandra/bugs.ts";
-import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
-import { bugsOfAgreement } from "./bugs/agreement.ts";
-import { asking, lossy, reproduction } from "./bugs/reproduction.ts";
+import type { BugCatalog } from "../../engine/bug-search/injected-bug.ts";
+import { lightweightTransactionBugs } from "./bugs/lightweight-transactions.ts";
+import { createReproduction, createWorkload, lossyNetwork } from "./bugs/reproduction.ts";
 
 const machine = "storage-a-1";
-const away = { machine, from: seconds(1), until: seconds(4) };
-const away2 = { groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3.5) };
+const outage = { machine, from: seconds(1), until: seconds(4) };
+const partition = { groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3.5) };
 
-/** Two clients of two zones write the same key at the same µs. */
-const atOnce = writtenWorkload(
+/** Two clients in different zones write the same key in the same microsecond. */
+const simultaneousWrites = writtenWorkload(
   Array.from({ length: 20 }, (_, index) => ({
     at: ms(100) * (1 + Math.floor(index / 2)),
     client: 2 * (index % 2),
@@ -38,20 +41,20 @@ export default [
     name: "answer-one-short",
     statement: bugs["answer-one-short"].mistake,
     caughtBy: cassandraWritesReachTheirLevel,
-    reproduction: () => reproduction(),
+    reproduction: () => createReproduction(),
   },
   {
     name: "hints-count-as-copies",
     statement: bugs["hints-count-as-copies"].mistake,
     caughtBy: cassandraWritesReachTheirLevel,
-    reproduction: () => reproduction({ faults: [crash(away)] }),
+    reproduction: () => createReproduction({ faults: [crash(outage)] }),
   },
   {
     name: "acknowledged-before-the-disk",
     statement: bugs["acknowledged-before-the-disk"].mistake,
     caughtBy: cassandraWritesReachTheirLevel,
     reproduction: () =>
-      reproduction({
+      createReproduction({
         faults: [slowDisk({ machine, factor: 100, from: seconds(1), until: seconds(5) })],
       }),
   },
@@ -59,9 +62,9 @@ export default [
     name: "calls-counted-anew",
     statement: bugs["calls-counted-anew"].mistake,
     caughtBy: cassandraWritesReachTheirLevel,
-    // Answers to what it asked before it crashed reach it afterwards.
+    // Responses to requests that the node sent before its crash arrive after it restarts.
     reproduction: () =>
-      reproduction({
+      createReproduction({
         faults: [
           slowDisk({ machine: "storage-b-1", factor: 2_000, from: ms(0), until: seconds(1) }),
           slowDisk({ machine: "storage-c-1", factor: 2_000, from: ms(0), until: seconds(1) }),
@@ -74,7 +77,7 @@ export default [
     statement: bugs["each-quorum-is-any"].mistake,
     caughtBy: cassandraWritesReachTheirLevel,
     reproduction: () =>
-      reproduction({
+      createReproduction({
         machines: 3,
         config: { zonesAre: "data-centres", writes: "EACH_QUORUM" },
         faults: [cut({ groups: [["a", "b"], ["c"]], from: seconds(1), until: seconds(2) })],
@@ -85,33 +88,37 @@ export default [
     statement: bugs["last-come-wins"].mistake,
     caughtBy: cassandraLatestWriteWins,
     reproduction: () =>
-      reproduction({ workload: asking({ get: 0.2, put: 0.8 }, 2), config: { clockError: ms(10) } }),
+      createReproduction({
+        workload: createWorkload({ get: 0.2, put: 0.8 }, 2),
+        config: { clockError: ms(10) },
+      }),
   },
   {
     name: "first-of-two-wins",
     statement: bugs["first-of-two-wins"].mistake,
     caughtBy: cassandraLatestWriteWins,
-    reproduction: () => reproduction({ workload: atOnce }),
+    reproduction: () => createReproduction({ workload: simultaneousWrites }),
   },
   {
     name: "deletes-leave-nothing",
     statement: bugs["deletes-leave-nothing"].mistake,
     caughtBy: cassandraLatestWriteWins,
-    reproduction: () => reproduction({ workload: asking({ get: 0.4, put: 0.5, delete: 0.1 }) }),
+    reproduction: () =>
+      createReproduction({ workload: createWorkload({ get: 0.4, put: 0.5, delete: 0.1 }) }),
   },
   {
     name: "digests-not-compared",
     statement: bugs["digests-not-compared"].mistake,
     caughtBy: cassandraReadsSeeAcknowledged,
-    reproduction: () => reproduction({ faults: [cut(away2)] }),
+    reproduction: () => createReproduction({ faults: [cut(partition)] }),
   },
   {
     name: "repair-not-awaited",
     statement: bugs["repair-not-awaited"].mistake,
     caughtBy: cassandraReadsSeeAcknowledged,
     reproduction: () =>
-      reproduction({
-        workload: asking({ get: 0.8, put: 0.2 }, 4, 800),
+      createReproduction({
+        workload: createWorkload({ get: 0.8, put: 0.2 }, 4, 800),
         faults: [packetLoss({ share: 0.3, from: seconds(1), until: seconds(4) })],
       }),
   },
@@ -120,9 +127,9 @@ export default [
     statement: bugs["newcomer-misses-writes"].mistake,
     caughtBy: cassandraReadsSeeAcknowledged,
     reproduction: () =>
-      reproduction({
+      createReproduction({
         machines: 2,
-        // Whoever takes over the only copy is all that is left.
+        // With one replica, the joining node becomes the only owner of its ranges.
         config: { copies: 1, joining: 2, joinAfter: seconds(0.5), ringDelay: seconds(0.5) },
       }),
   },
@@ -131,8 +138,8 @@ export default [
     statement: bugs["hint-forgotten-when-sent"].mistake,
     caughtBy: cassandraReplicasConverge,
     reproduction: () =>
-      reproduction({
-        faults: [crash(away), packetLoss({ share: 0.3, from: seconds(4), until: seconds(5) })],
+      createReproduction({
+        faults: [crash(outage), packetLoss({ share: 0.3, from: seconds(4), until: seconds(5) })],
       }),
   },
   {
@@ -140,42 +147,42 @@ export default [
     statement: bugs["hint-stamped-anew"].mistake,
     caughtBy: acknowledgedWritesSurvive,
     reproduction: () =>
-      reproduction({
-        workload: asking({ put: 1 }, 40),
-        faults: [crash({ ...away, until: seconds(5) })],
+      createReproduction({
+        workload: createWorkload({ put: 1 }, 40),
+        faults: [crash({ ...outage, until: seconds(5) })],
       }),
   },
   {
     name: "dead-for-good",
     statement: bugs["dead-for-good"].mistake,
     caughtBy: cassandraReplicasConverge,
-    reproduction: () => reproduction({ faults: [crash(away)] }),
+    reproduction: () => createReproduction({ faults: [crash(outage)] }),
   },
   {
     name: "trees-without-deletes",
     statement: bugs["trees-without-deletes"].mistake,
     caughtBy: cassandraReplicasConverge,
     reproduction: () =>
-      reproduction({
-        workload: asking({ put: 0.7, delete: 0.3 }),
+      createReproduction({
+        workload: createWorkload({ put: 0.7, delete: 0.3 }),
         config: { hints: false, repairEvery: seconds(1) },
-        faults: [crash(away)],
+        faults: [crash(outage)],
       }),
   },
-  ...bugsOfAgreement,
+  ...lightweightTransactionBugs,
   {
     name: "increments-read-the-disk",
     statement: bugs["increments-read-the-disk"].mistake,
     caughtBy: acknowledgedWritesSurvive,
-    reproduction: () => reproduction({ workload: asking({ update: 1 }, 1, 1_000) }),
+    reproduction: () => createReproduction({ workload: createWorkload({ update: 1 }, 1, 1_000) }),
   },
   {
     name: "index-rows-not-compared",
     statement: bugs["index-rows-not-compared"].mistake,
     caughtBy: noStaleRowsInQueries,
     reproduction: () =>
-      reproduction({
-        faults: [lossy],
+      createReproduction({
+        faults: [lossyNetwork],
         workload: openLoop({
           arrivals: poisson({ perSecond: 200 }),
           mix: { put: 0.5, query: 0.5 },
@@ -190,4 +197,4 @@ export default [
         }),
       }),
   },
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

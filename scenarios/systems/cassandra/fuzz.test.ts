@@ -2,11 +2,11 @@ import test from "ava";
 import { findFirstFailure } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 
-test("generated Cassandra runs hold", (t) => {
+test("generated Cassandra runs pass", (t) => {
   t.is(findFirstFailure(drawCassandraRun, 5), undefined);
 });
 
-test("100 generated Cassandra runs hold [long]", (t) => {
+test("100 generated Cassandra runs pass [long]", (t) => {
   t.is(findFirstFailure(drawCassandraRun, 100), undefined);
 });
 

@@ -1,7 +1,7 @@
 /** Draws short Cassandra runs for `quorate fuzz`. */
 
 import { computeRecoveryTime, computeReplayTime } from "../../../properties/cassandra/timing.ts";
-import { oneIn, pick, shuffled, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick, shuffled } from "../../../properties/generators/draw.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
@@ -43,7 +43,7 @@ export const drawCassandraRun: FuzzGenerator = (random) => {
       : drawAimedFaults(random, zones, duration),
     swarm: {
       timing: { failover: ms(pick(random, [150, 400])), rebuild: ms(1) },
-      // Later writes would overwrite what the last faults left behind.
+      // Later writes would overwrite the effects of the last faults.
       ...(oneIn(random, 2) && { tail: ms(0) }),
       wildClocks: oneIn(random, 8),
       destructive: oneIn(random, 8),
@@ -59,7 +59,7 @@ function drawFlakyLinks(
 ): readonly FaultSpec[] {
   const machines = listStorageMachines(zones);
   const faults: FaultSpec[] = [];
-  for (let from = 20; from < toMs(duration) - 60; from += wholeFrom(random, 30, 70)) {
+  for (let from = 20; from < toMs(duration) - 60; from += drawInteger(random, 30, 70)) {
     const [machine, ...others] = shuffled(random, machines);
     faults.push(cut({ groups: [[machine!], others], from: ms(from), until: ms(from + 40) }));
   }

@@ -1,12 +1,15 @@
 import test from "ava";
+import {
+  readAcknowledged,
+  type WrittenRow,
+} from "../../../properties/cassandra/acknowledged-writes.ts";
 import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
 import { cassandraWritesReachTheirLevel } from "../../../properties/cassandra/invariants/cassandra-writes-reach-their-level.ts";
 import {
   computeQuorum,
   countOverlap,
-  doOverlap,
-} from "../../../properties/cassandra/rules/enough-copies.ts";
-import { readAcknowledged, type WrittenRow } from "../../../properties/cassandra/written.ts";
+  doLevelsOverlap,
+} from "../../../properties/cassandra/rules/quorums.ts";
 import type { Invariant } from "../../../properties/property.ts";
 import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
@@ -33,7 +36,7 @@ const readsAndWrites = createWorkload({ get: 1, put: 1 }, {}, 200);
 const lossy = packetLoss({ share: 0.1, ...between(500, 2_000) });
 const earlyWipe = wipe({ machine: "storage-a-1", ...between(100, 110) });
 
-test("a write that is duplicated reaches its level, even if it is executed twice", (t) => {
+test("a duplicated write meets its consistency level, even if it is executed twice", (t) => {
   for (const system of [cassandra(), cassandra({ bugs: ["no-duplicate-filter"] })]) {
     const result = runExplicit({
       system,
@@ -137,7 +140,7 @@ test("both overlap rules agree within one data center", (t) => {
   for (const read of readLevels) {
     for (const write of writeLevels) {
       const overlap = countOverlap(computeQuorum(read, 3, 1, 0), computeQuorum(write, 3, 1, 0), 3);
-      t.is(overlap > 0, doOverlap(read, write, 3), `${read}, ${write}`);
+      t.is(overlap > 0, doLevelsOverlap(read, write, 3), `${read}, ${write}`);
     }
   }
 });

@@ -13,8 +13,8 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { ReadLevel } from "../../../sim/systems/cassandra/levels.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import type { Known } from "../../../sim/systems/cassandra/paxos/proposal.ts";
-import { isAnyUnderWay } from "../../../sim/systems/cassandra/paxos/rounds.ts";
+import type { ReportedPaxosState } from "../../../sim/systems/cassandra/paxos/proposal.ts";
+import { hasWriteInProgress } from "../../../sim/systems/cassandra/paxos/rounds.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import type { PaxosCall } from "../../../sim/systems/cassandra/state.ts";
 import {
@@ -111,7 +111,7 @@ for (const [title, run] of Object.entries(runs)) {
   });
 }
 
-test("gossip through a node with a slow disk never takes a ring change back", (t) => {
+test("gossip through a node with a slow disk never reverts a ring change", (t) => {
   const joined = new Set<Address>();
   const staysJoined: Invariant = {
     ...cassandraRingChangesKeepData,
@@ -134,11 +134,16 @@ test("gossip through a node with a slow disk never takes a ring change back", (t
   t.is(joined.size, 4);
 });
 
-test("in Paxos v2, an empty proposal that only a minority accepted settles nothing", (t) => {
-  const unaware: Known = { before: 10, accepted: undefined, committed: undefined, row: undefined };
-  const aware: Known = { ...unaware, accepted: { ballot: 20, row: undefined } };
-  const mustPropose = (...promises: readonly Known[]): boolean =>
-    isAnyUnderWay({ promises } as PaxosCall);
+test("in Paxos v2, an empty proposal that only a minority accepted decides nothing", (t) => {
+  const unaware: ReportedPaxosState = {
+    before: 10,
+    accepted: undefined,
+    committed: undefined,
+    row: undefined,
+  };
+  const aware: ReportedPaxosState = { ...unaware, accepted: { ballot: 20, row: undefined } };
+  const mustPropose = (...promises: readonly ReportedPaxosState[]): boolean =>
+    hasWriteInProgress({ promises } as PaxosCall);
   t.true(mustPropose(aware, unaware));
   t.false(mustPropose(aware, aware));
 });

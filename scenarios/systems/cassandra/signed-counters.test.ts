@@ -3,14 +3,14 @@ import { writtenWorkload } from "../../../properties/generators/workloads.ts";
 import type { WrittenRequest } from "../../../sim/client/request-log/written-log.ts";
 import { isRecorded } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { between, findCheck, runExplicit } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { cassandra } from "../cassandra.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 
 test("generated counter updates include negative, zero and larger amounts", (t) => {
-  const random = streamsOf(1)("fuzz");
+  const random = createStreams(1)("fuzz");
   const amounts = Array.from({ length: 50 }, () => drawCassandraRun(random))
     .flatMap(({ tenants = [] }) => tenants)
     .flatMap(({ workload }) => (isRecorded(workload) ? (workload.arrivals.log.calls ?? []) : []))

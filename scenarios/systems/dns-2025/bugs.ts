@@ -1,4 +1,4 @@
-/** Bugs of the DNS automation of 2025. */
+/** The catalog of injectable bugs in the DNS automation of the 2025 outage. */
 
 import { dnsClientsReturn } from "../../../properties/dns-2025/finals/dns-clients-return.ts";
 import { dnsRecordsNeverGoBack } from "../../../properties/dns-2025/finals/dns-records-never-go-back.ts";
@@ -11,12 +11,12 @@ import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/dns-2025/bugs.ts";
 import type { Config } from "../../../sim/systems/dns-2025/settings.ts";
 import dnsOutage from "../../catalog/operations/dns-outage-of-2025.ts";
-import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import type { BugCatalog } from "../../engine/bug-search/injected-bug.ts";
 import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { dns2025, dnsMachine, enactorMachine } from "../dns-2025.ts";
 
-/** Messages between an enactor and the DNS service take so long each way. */
-const slow = (zone: string, from: number, until: number, delay: Duration): FaultSpec =>
+/** Delays messages between an enactor and the DNS service by `delay` in each direction. */
+const slowEnactorLink = (zone: string, from: number, until: number, delay: Duration): FaultSpec =>
   slowLink({
     between: [[enactorMachine(zone)], [dnsMachine]],
     delay,
@@ -25,11 +25,11 @@ const slow = (zone: string, from: number, until: number, delay: Duration): Fault
     until: seconds(until),
   });
 
-/** Three zones, each with an enactor; nobody asks for items. */
-const incident = (config: Partial<Config>, faults: readonly FaultSpec[] = []): Scenario =>
+/** Three zones with one enactor each, and no client workload. */
+const createReproduction = (config: Partial<Config>, faults: readonly FaultSpec[] = []): Scenario =>
   scenario({
     name: "shows-a-bug-of-the-dns-automation",
-    question: "Do plans of DNS records replace one another in order?",
+    question: "Are DNS plans applied in order?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -48,21 +48,23 @@ export default [
     name: "expects-whatever-is-there",
     statement: bugs["expects-whatever-is-there"].mistake,
     caughtBy: dnsRecordsNeverGoBack,
-    reproduction: () => incident({ remedy: "compare-and-set" }, [slow("a", 41, 57, ms(380))]),
+    reproduction: () =>
+      createReproduction({ remedy: "compare-and-set" }, [slowEnactorLink("a", 41, 57, ms(380))]),
   },
   {
     name: "age-from-the-newest-plan",
     statement: bugs["age-from-the-newest-plan"].mistake,
     caughtBy: activePlanExists,
-    reproduction: () => incident({ remedy: "compare-and-set" }),
+    reproduction: () => createReproduction({ remedy: "compare-and-set" }),
   },
   {
     name: "references-read-too-early",
     statement: bugs["references-read-too-early"].mistake,
     caughtBy: activePlanExists,
-    // One record. Enactor c, slow too, lists plans at 50 s and deletes them at 54 s; a acts at 52 s.
+    // There is one record. Enactor c, also slow, lists plans at 50 s and deletes them at 54 s.
+    // Enactor a applies its plan at 52 s.
     reproduction: () =>
-      incident(
+      createReproduction(
         {
           cleanUp: "keeps-referenced",
           endpoints: 1,
@@ -70,8 +72,8 @@ export default [
           answerLimit: seconds(30),
         },
         [
-          slow("a", 31, 60, seconds(6.22)),
-          slow("c", 35, 60, seconds(2)),
+          slowEnactorLink("a", 31, 60, seconds(6.22)),
+          slowEnactorLink("c", 35, 60, seconds(2)),
           crash({ machine: enactorMachine("b"), from: seconds(10), until: seconds(60) }),
         ],
       ),
@@ -80,10 +82,11 @@ export default [
     name: "empty-answer-kept-for-ever",
     statement: bugs["empty-answer-kept-for-ever"].mistake,
     caughtBy: dnsClientsReturn,
-    // The outage itself: the record is emptied with or without the bug, and clients ask again.
+    // This is the real outage: the record is emptied with or without the bug, and clients retry the
+    // lookup.
     reproduction: () => ({
       ...dnsOutage,
       cases: [{ ...dnsOutage.cases[0]!, system: dns2025(), expect: [] }],
     }),
   },
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

@@ -1,4 +1,7 @@
-/** Bugs of Dynamo. */
+/**
+ * The catalog of injectable Dynamo bugs, each with the check that catches it and a scenario that
+ * reproduces it.
+ */
 
 import { dynamoReplicasConverge } from "../../../properties/dynamo/finals/dynamo-replicas-converge.ts";
 import { dynamoRingIsKnown } from "../../../properties/dynamo/finals/dynamo-ring-is-known.ts";
@@ -23,11 +26,11 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/dynamo/bugs.ts";
 import type { Config } from "../../../sim/systems/dynamo/settings.ts";
-import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import type { BugCatalog } from "../../engine/bug-search/injected-bug.ts";
 import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../dynamo.ts";
 
-const shopping = (
+const createReproduction = (
   faults: readonly FaultSpec[],
   config: Partial<Config> = {},
   workload: Workload = openLoop({
@@ -38,7 +41,8 @@ const shopping = (
 ): Scenario =>
   scenario({
     name: "shows-a-bug-of-dynamo",
-    question: "Does Dynamo keep what it acknowledged, and only versions written side by side?",
+    question:
+      "Does Dynamo keep acknowledged writes, and keep only concurrent versions as siblings?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -66,11 +70,11 @@ const putThenDelete = writtenWorkload(
   }).flat(),
 );
 
-/** With one copy of each key, the one that was kept for another machine is the only one. */
+/** With one replica per key, a hinted copy is the only copy. */
 const oneCopy: Partial<Config> = { copies: 1, reads: 1, writes: 1 };
 
-/** What machines do now and then they do often: a second after the last fault all is at rest. */
-const busy: Partial<Config> = {
+/** Runs background tasks often, so that the system settles within a second of the last fault. */
+const fastBackgroundTasks: Partial<Config> = {
   compareEvery: ms(20),
   handOffEvery: ms(20),
   gossipEvery: ms(20),
@@ -82,20 +86,20 @@ export default [
     name: "answer-before-the-copies",
     statement: bugs["answer-before-the-copies"].mistake,
     caughtBy: dynamoWritesReachWDisks,
-    reproduction: () => shopping([]),
+    reproduction: () => createReproduction([]),
   },
   {
     name: "ancestors-kept",
     statement: bugs["ancestors-kept"].mistake,
     caughtBy: dynamoSiblingsAreConcurrent,
-    reproduction: () => shopping([]),
+    reproduction: () => createReproduction([]),
   },
   {
     name: "hint-forgotten-when-sent",
     statement: bugs["hint-forgotten-when-sent"].mistake,
     caughtBy: dynamoKeepsAcknowledged,
     reproduction: () =>
-      shopping(
+      createReproduction(
         [
           crash({ machine, from: seconds(1), until: seconds(3) }),
           packetLoss({ share: 0.3, from: seconds(1), until: seconds(5) }),
@@ -107,14 +111,15 @@ export default [
     name: "old-name-after-a-wipe",
     statement: bugs["old-name-after-a-wipe"].mistake,
     caughtBy: acknowledgedWritesSurvive,
-    reproduction: () => shopping([wipe({ machine, from: seconds(3), until: seconds(3.5) })]),
+    reproduction: () =>
+      createReproduction([wipe({ machine, from: seconds(3), until: seconds(3.5) })]),
   },
   {
     name: "stored-before-the-disk",
     statement: bugs["stored-before-the-disk"].mistake,
     caughtBy: dynamoWritesReachWDisks,
     reproduction: () =>
-      shopping([slowDisk({ machine, factor: 50, from: seconds(1), until: seconds(3) })], {
+      createReproduction([slowDisk({ machine, factor: 50, from: seconds(1), until: seconds(3) })], {
         writes: 3,
       }),
   },
@@ -122,40 +127,46 @@ export default [
     name: "count-starts-again",
     statement: bugs["count-starts-again"].mistake,
     caughtBy: dynamoNamesVersionsOnce,
-    reproduction: () => shopping([crash({ machine, from: seconds(2), until: seconds(2.5) })]),
+    reproduction: () =>
+      createReproduction([crash({ machine, from: seconds(2), until: seconds(2.5) })]),
   },
   {
     name: "context-ignored",
     statement: bugs["context-ignored"].mistake,
     caughtBy: dynamoWritesDescendFromWhatWasRead,
-    reproduction: () => shopping([]),
+    reproduction: () => createReproduction([]),
   },
   {
     name: "context-widened",
     statement: bugs["context-widened"].mistake,
     caughtBy: dynamoWritesDescendFromWhatWasRead,
-    reproduction: () => shopping([]),
+    reproduction: () => createReproduction([]),
   },
   {
     name: "latest-sibling-kept",
     statement: bugs["latest-sibling-kept"].mistake,
     caughtBy: dynamoKeepsAcknowledged,
-    reproduction: () => shopping([]),
+    reproduction: () => createReproduction([]),
   },
   {
     name: "deletes-leave-nothing",
     statement: bugs["deletes-leave-nothing"].mistake,
     caughtBy: acknowledgedWritesSurvive,
-    // Who deletes has seen what it deletes; one machine is away then.
+    // The deleting client has seen the version that it deletes, and one machine is down at that
+    // time.
     reproduction: () =>
-      shopping([crash({ machine, from: seconds(2), until: seconds(4) })], {}, putThenDelete),
+      createReproduction(
+        [crash({ machine, from: seconds(2), until: seconds(4) })],
+        {},
+        putThenDelete,
+      ),
   },
   {
     name: "hints-forgotten-in-a-crash",
     statement: bugs["hints-forgotten-in-a-crash"].mistake,
     caughtBy: dynamoKeepsAcknowledged,
     reproduction: () =>
-      shopping(
+      createReproduction(
         [
           crash({ machine, from: seconds(1), until: seconds(4) }),
           crash({ machine: "storage-b-1", from: seconds(3), until: seconds(3.5) }),
@@ -168,7 +179,7 @@ export default [
     statement: bugs["one-answer-is-enough"].mistake,
     caughtBy: noStaleReads,
     reproduction: () =>
-      shopping([packetLoss({ share: 0.3, from: seconds(1), until: seconds(5) })], {
+      createReproduction([packetLoss({ share: 0.3, from: seconds(1), until: seconds(5) })], {
         sloppyQuorum: false,
       }),
   },
@@ -177,8 +188,8 @@ export default [
     statement: bugs["half-of-the-tree"].mistake,
     caughtBy: dynamoReplicasConverge,
     reproduction: () =>
-      shopping([wipe({ machine, from: seconds(3), until: seconds(3.5) })], {
-        ...busy,
+      createReproduction([wipe({ machine, from: seconds(3), until: seconds(3.5) })], {
+        ...fastBackgroundTasks,
         readRepair: false,
       }),
   },
@@ -186,6 +197,12 @@ export default [
     name: "gossip-taken-as-told",
     statement: bugs["gossip-taken-as-told"].mistake,
     caughtBy: dynamoRingIsKnown,
-    reproduction: () => shopping([], { ...busy, copies: 2, joining: 1, joinAfter: seconds(2) }),
+    reproduction: () =>
+      createReproduction([], {
+        ...fastBackgroundTasks,
+        copies: 2,
+        joining: 1,
+        joinAfter: seconds(2),
+      }),
   },
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

@@ -1,8 +1,8 @@
 /** Draws short Dynamo runs for `quorate fuzz`. */
 
 import { computeAntiEntropyTime, computeGossipTime } from "../../../properties/dynamo/timing.ts";
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
-import { systemTiming } from "../../../properties/system-checks.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
+import { getSystemTiming } from "../../../properties/system-checks.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop, openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
@@ -22,11 +22,11 @@ export const drawDynamoRun: FuzzGenerator = (random) => {
   const zones = ["a", "b", "c"].map((name, index) => ({
     name,
     machines: Math.ceil((machines - index) / 3),
-    clients: wholeFrom(random, 1, 2),
+    clients: drawInteger(random, 1, 2),
   }));
   const system = dynamo(config);
   const settle =
-    systemTiming(system).recovery +
+    getSystemTiming(system).recovery +
     (config.joining > 0 ? computeGossipTime(config, machines) : 0) +
     (config.antiEntropy ? computeAntiEntropyTime(config, machines) : 0);
   return {
@@ -40,7 +40,7 @@ export const drawDynamoRun: FuzzGenerator = (random) => {
     faults: drawAimedFaults(random, zones, duration),
     swarm: {
       timing: { rebuild: ms(1) },
-      // Later writes would overwrite what the last faults left behind.
+      // Later writes would overwrite the effects of the last faults.
       ...(oneIn(random, 2) && { tail: ms(0) }),
       wildClocks: oneIn(random, 8),
     },
@@ -50,12 +50,12 @@ export const drawDynamoRun: FuzzGenerator = (random) => {
 /** Read repair and anti-entropy are each off in some runs, so that they cannot hide a bug. */
 function drawConfig(random: RandomStream, duration: Duration): Config {
   const copies = pick(random, [1, 2, 3, 3, 3, 4]);
-  const writes = wholeFrom(random, 1, copies);
+  const writes = drawInteger(random, 1, copies);
   const joining = pick(random, [0, 0, 0, 1, 2]);
   return configure({
     copies,
     writes,
-    reads: oneIn(random, 3) ? wholeFrom(random, 1, copies) : copies + 1 - writes,
+    reads: oneIn(random, 3) ? drawInteger(random, 1, copies) : copies + 1 - writes,
     sloppyQuorum: !oneIn(random, 3),
     reconciliation: oneIn(random, 4) ? "last-writer-wins" : "by-the-client",
     tellsWritesApart: oneIn(random, 3),

@@ -58,7 +58,7 @@ test("writes are checked again after W disks were wiped", (t) => {
   t.like(findCheck(buggy, "dynamo-keeps-acknowledged"), { verdict: "broken" });
 });
 
-test("a coordinator whose writes lose by timestamp still stores their numbers", (t) => {
+test("a coordinator whose writes lose by timestamp still persists their version counters", (t) => {
   const result = runExplicit({
     system: dynamo({ reconciliation: "last-writer-wins" }),
     workload: createWorkload({ put: 1 }),

@@ -1,9 +1,12 @@
-/** DynamoDB's bugs: those of one replication group first, then those that take a fleet to show. */
+/**
+ * The catalog of injectable DynamoDB bugs: first those of one replication group, then those that
+ * need a storage fleet.
+ */
 
-import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
-import { bugsOfAFleet } from "./bugs/fleet.ts";
-import { bugsOfAGroup } from "./bugs/group.ts";
+import type { BugCatalog } from "../../engine/bug-search/injected-bug.ts";
+import { fleetBugCatalog } from "./bugs/fleet.ts";
+import { groupBugCatalog } from "./bugs/group.ts";
 
-const [canary, ...others] = [...bugsOfAGroup, ...bugsOfAFleet];
+const [canary, ...others] = [...groupBugCatalog, ...fleetBugCatalog];
 
-export default [canary!, ...others] satisfies BugCatalogue;
+export default [canary!, ...others] satisfies BugCatalog;

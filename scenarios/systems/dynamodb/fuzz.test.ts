@@ -10,12 +10,12 @@ function run(seed: number, changes: Record<string, string> = {}) {
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 
-test("a generated run holds, and fails with an injected bug", (t) => {
+test("a generated run passes, and fails with an injected bug", (t) => {
   t.is(run(1).verdict, "holds");
   t.true(seeds(5).some((seed) => run(seed, { bug: "ack-before-quorum" }).verdict === "broken"));
 });
 
-test("forty generated runs hold [long]", (t) => {
+test("40 generated runs pass [long]", (t) => {
   t.deepEqual(
     seeds(40).filter((seed) => run(seed).verdict !== "holds"),
     [],

@@ -9,18 +9,18 @@ import { restart } from "../../../sim/faults/restart.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Lsn } from "../../../sim/parts/replicated-log.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
-import { overRegions } from "../../../sim/systems/dynamodb/hardware.ts";
+import { createMultiRegionTopology } from "../../../sim/systems/dynamodb/hardware.ts";
 import type {
   Timestamp,
   TransactionId,
 } from "../../../sim/systems/dynamodb/messages/transactions.ts";
-import { mayBeOlder } from "../../../sim/systems/dynamodb/replication-group/transactions/relaxations.ts";
+import { mayAcceptOlderTransaction } from "../../../sim/systems/dynamodb/replication-group/transactions/relaxations.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { runScenario } from "../../engine/run.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../dynamodb.ts";
 
-const topology = overRegions({ us: ["us-a", "us-b", "us-c"] });
+const topology = createMultiRegionTopology({ us: ["us-a", "us-b", "us-c"] });
 const whole = { from: ms(1), until: seconds(2) };
 
 /** Runs one second of requests, and lists the guarantees and invariants that did not hold. */
@@ -110,7 +110,10 @@ test("a single-partition transaction is replicated to other Regions", (t) => {
     regions: ["us", "eu"],
     stream: { view: "new-and-old-images" },
   } as const;
-  const topology = overRegions({ us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] });
+  const topology = createMultiRegionTopology({
+    us: ["us-a", "us-b", "us-c"],
+    eu: ["eu-a", "eu-b", "eu-c"],
+  });
   const load = { ...singlePartition, mix: { transactWrite: 4, put: 1 }, table: "us:orders" };
   t.deepEqual(findFailures(table, oneRound, load, { topology }), []);
 });
@@ -129,7 +132,7 @@ test("a repeated prepare of a committed transaction does not pass as an older tr
   const item = { value: 1, bytes: 1, lsn: 1 as Lsn, extras: { stamp: 9 as Timestamp } };
   const rules = { config: configure({ olderTransactionsPass: true }), deleteStamp: 0 as Timestamp };
   const passes = (stamp: number) =>
-    mayBeOlder(
+    mayAcceptOlderTransaction(
       item,
       { id: "t" as TransactionId, stamp: stamp as Timestamp, action: { kind: "delete" } },
       rules,

@@ -1,4 +1,4 @@
-/** Bugs of the metadata service of 2015. */
+/** The catalog of injectable bugs in the metadata service of the 2015 outage. */
 
 import { metadataLeasesWithinGrants } from "../../../properties/metadata-2015/finals/metadata-leases-within-grants.ts";
 import { metadataNobodyServesWithoutALease } from "../../../properties/metadata-2015/finals/metadata-nobody-serves-without-a-lease.ts";
@@ -8,17 +8,21 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/metadata-2015/bugs.ts";
 import type { Config } from "../../../sim/systems/metadata-2015/settings.ts";
-import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import type { BugCatalog } from "../../engine/bug-search/injected-bug.ts";
 import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { metadata2015, metadataMachine } from "../metadata-2015.ts";
 
 const duration = seconds(90);
 
-/** Thirty servers and one core: the fleet of 2015, a quarter of its size, cut off for two seconds. */
-const disruption = (config: Partial<Config> = {}): Scenario =>
+/**
+ * The 2015 fleet at a quarter of its size (30 servers and one metadata core), partitioned for two
+ * seconds.
+ */
+const createReproduction = (config: Partial<Config> = {}): Scenario =>
   scenario({
     name: "shows-a-bug-of-the-metadata-service",
-    question: "Do storage servers serve only with a lease, after a short network disruption?",
+    question:
+      "After a short network disruption, do storage servers serve requests only while they hold a lease?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -37,18 +41,18 @@ export default [
     name: "serve-without-lease",
     statement: bugs["serve-without-lease"].mistake,
     caughtBy: metadataNobodyServesWithoutALease,
-    reproduction: () => disruption(),
+    reproduction: () => createReproduction(),
   },
   {
     name: "lease-from-receipt",
     statement: bugs["lease-from-receipt"].mistake,
     caughtBy: metadataLeasesWithinGrants,
-    reproduction: () => disruption({ indexesPerTable: 0 }),
+    reproduction: () => createReproduction({ indexesPerTable: 0 }),
   },
   {
     name: "full-list-to-the-lagging",
     statement: bugs["full-list-to-the-lagging"].mistake,
     caughtBy: metadataWorkIsConstant({ stretch: seconds(4), until: duration }),
-    reproduction: () => disruption({ constantWork: true }),
+    reproduction: () => createReproduction({ constantWork: true }),
   },
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

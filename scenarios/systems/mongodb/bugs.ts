@@ -1,4 +1,7 @@
-/** Bugs of MongoDB. */
+/**
+ * The catalog of injectable MongoDB bugs, each with the check that catches it and a scenario that
+ * reproduces it.
+ */
 
 import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { neverBackInTime } from "../../../properties/histories/never-back-in-time.ts";
@@ -22,7 +25,7 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../sim/systems/mongodb/bugs.ts";
 import type { Options } from "../../../sim/systems/mongodb/system.ts";
-import type { BugCatalogue, InjectedBug } from "../../engine/bug-search/injected-bug.ts";
+import type { BugCatalog, InjectedBug } from "../../engine/bug-search/injected-bug.ts";
 import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../mongodb.ts";
 
@@ -36,14 +39,14 @@ interface Reproduction {
   readonly perSecond?: number;
 }
 
-/** Elections are quick, and do not wait for a member that is cut off. */
-const quick: Options = {
+/** Makes elections fast, so that they do not wait for an unreachable member. */
+const fastElections: Options = {
   electionTimeout: seconds(1),
   heartbeatEvery: ms(200),
   heartbeatTimeout: seconds(1),
 };
 
-const reproduction = ({
+const createReproduction = ({
   faults = [],
   options,
   mix,
@@ -54,7 +57,7 @@ const reproduction = ({
 }: Reproduction): Scenario =>
   scenario({
     name: "shows-a-bug-of-mongodb",
-    question: "Does a replica set keep what it acknowledged, and show the latest?",
+    question: "Does a replica set keep acknowledged writes and return the latest value?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -75,14 +78,17 @@ const reproduction = ({
     seeds: { first: 1, count: 20 },
     cases: [
       {
-        system: mongodb({ ...quick, ...options }),
+        system: mongodb({ ...fastElections, ...options }),
         expect: [],
       },
     ],
   });
 
-/** Two of three shards are new: ranges move to them, document by document, while clients count on each. */
-const moving: Reproduction = {
+/**
+ * Two of the three shards are new. Ranges migrate to them one document at a time while clients
+ * increment the documents.
+ */
+const migratingRanges: Reproduction = {
   options: {
     shards: 3,
     shardMembers: 1,
@@ -96,63 +102,64 @@ const moving: Reproduction = {
   perSecond: 1_000,
 };
 
-/** The first primary, which is in zone a, is cut off with its clients for a while. */
+/** Temporarily partitions zone a, which has the first primary and its clients. */
 const primaryCutOff = cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) });
 
-const crashes = (zone: string, from: number, until: number): FaultSpec =>
+const crashInZone = (zone: string, from: number, until: number): FaultSpec =>
   crash({ machine: `storage-${zone}-1`, from: seconds(from), until: seconds(until) });
 
-const bug = (name: Bug, caughtBy: Property, shownBy: Reproduction): InjectedBug => ({
+const defineBug = (name: Bug, caughtBy: Property, options: Reproduction): InjectedBug => ({
   name,
   statement: bugs[name].mistake,
   caughtBy,
-  reproduction: () => reproduction(shownBy),
+  reproduction: () => createReproduction(options),
 });
 
 export default [
-  bug("majority-counts-one-short", mongodbWritesReachTheirConcern, {}),
-  bug("tells-before-the-disk-has-it", mongodbWritesReachTheirConcern, {}),
-  // Both secondaries miss the primary at the same time, again and again.
-  bug("votes-twice", mongodbOnePrimaryATerm, {
+  defineBug("majority-counts-one-short", mongodbWritesReachTheirConcern, {}),
+  defineBug("tells-before-the-disk-has-it", mongodbWritesReachTheirConcern, {}),
+  // Both secondaries repeatedly lose contact with the primary at the same time.
+  defineBug("votes-twice", mongodbOnePrimaryATerm, {
     options: { electionTimeout: ms(50), heartbeatEvery: ms(10), heartbeatTimeout: ms(50) },
     faults: [1, 2, 3, 4, 5].map((second) =>
       cut({ groups: [["a"], ["b", "c"]], from: seconds(second), until: seconds(second + 0.5) }),
     ),
   }),
-  // One secondary misses some writes, then the primary dies; nobody may make up for them later.
-  bug("votes-for-who-is-behind", mongodbMajorityStays, {
+  // One secondary misses some writes, and then the primary crashes. Catch-up is disabled, so the
+  // writes cannot be fetched later.
+  defineBug("votes-for-who-is-behind", mongodbMajorityStays, {
     options: { catchUpTimeout: ms(0), chaining: false },
     faults: [
       cut({ groups: [["c"], ["a", "b"]], from: seconds(1), until: seconds(2) }),
-      crashes("a", 1.9, 4),
+      crashInZone("a", 1.9, 4),
     ],
   }),
-  bug("priority-0-stands", mongodbPriority0NeverLeads, {
+  defineBug("priority-0-stands", mongodbPriority0NeverLeads, {
     options: { priorities: { b: 0 } },
-    faults: [crashes("a", 1, 4)],
+    faults: [crashInZone("a", 1, 4)],
   }),
-  bug("never-steps-down", mongodbPrimaryReachesAMajority, { faults: [primaryCutOff] }),
-  bug("rolls-back-too-far", mongodbMajorityStays, { faults: [primaryCutOff] }),
-  bug("documents-survive-rollback", mongodbMembersConverge, {
+  defineBug("never-steps-down", mongodbPrimaryReachesAMajority, { faults: [primaryCutOff] }),
+  defineBug("rolls-back-too-far", mongodbMajorityStays, { faults: [primaryCutOff] }),
+  defineBug("documents-survive-rollback", mongodbMembersConverge, {
     faults: [primaryCutOff],
     options: { writes: "w:1" },
     keys: 1_000,
   }),
-  bug("majority-reads-show-the-newest", mongodbMajorityStays, {
+  defineBug("majority-reads-show-the-newest", mongodbMajorityStays, {
     faults: [primaryCutOff],
     options: { writes: "w:1" },
     reads: "majority",
   }),
-  bug("no-proof-of-being-primary", linearizable, { faults: [primaryCutOff] }),
-  bug("conditions-see-what-is-committed", linearizable, {
+  defineBug("no-proof-of-being-primary", linearizable, { faults: [primaryCutOff] }),
+  defineBug("conditions-see-what-is-committed", linearizable, {
     mix: { get: 0.2, conditionalPut: 0.8 },
     keys: 1,
   }),
-  bug("no-duplicate-filter", linearizable, {
+  defineBug("no-duplicate-filter", linearizable, {
     mix: { get: 0.2, update: 0.8 },
     faults: [duplication({ from: seconds(1), until: seconds(4) })],
   }),
-  bug("transactions-overwrite-what-is-newer", transactionsSerializable, {
+  defineBug("transactions-overwrite-what-is-newer", transactionsSerializable, {
     mix: { transaction: 1 },
     transactions: {
       items: 2,
@@ -161,7 +168,7 @@ export default [
       think: [ms(0), ms(5)],
     },
   }),
-  bug("retried-transactions-run-twice", linearizable, {
+  defineBug("retried-transactions-run-twice", linearizable, {
     mix: { transactWrite: 0.5, transactGet: 0.5 },
     transactions: { items: 6, writes: { accounts: 6, opening: 100, amount: 1 } },
     faults: [
@@ -173,15 +180,15 @@ export default [
       }),
     ],
   }),
-  // A router that has started anew knows a newer map than the others.
-  bug("old-maps-are-good-enough", linearizable, {
-    ...moving,
+  // A restarted router has a newer shard map than the others.
+  defineBug("old-maps-are-good-enough", linearizable, {
+    ...migratingRanges,
     faults: [crash({ machine: "router-b", from: seconds(1.5), until: seconds(1.7) })],
   }),
-  bug("moves-without-the-last-changes", linearizable, moving),
-  bug("sessions-do-not-wait", neverBackInTime("eventual"), {
+  defineBug("moves-without-the-last-changes", linearizable, migratingRanges),
+  defineBug("sessions-do-not-wait", neverBackInTime("eventual"), {
     options: { causalSessions: true, readPreference: "secondary", applyWithin: ms(50) },
     reads: "eventual",
     keys: 4,
   }),
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

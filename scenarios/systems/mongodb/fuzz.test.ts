@@ -19,11 +19,11 @@ import { simulate } from "../../engine/testing/simulate.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
 
-test("generated MongoDB runs hold", (t) => {
+test("generated MongoDB runs pass", (t) => {
   t.is(findFirstFailure(drawMongodbRun, 4), undefined);
 });
 
-test("100 generated MongoDB runs hold [long]", (t) => {
+test("100 generated MongoDB runs pass [long]", (t) => {
   t.is(findFirstFailure(drawMongodbRun, 100), undefined);
 });
 

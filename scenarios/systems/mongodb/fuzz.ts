@@ -1,6 +1,6 @@
 /** Draws short runs of a replica set or a sharded cluster. */
 
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { readConcerns, writeConcerns } from "../../../sim/systems/mongodb/concerns.ts";
@@ -41,7 +41,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       chaining: !oneIn(random, 4),
       flowControl: !oneIn(random, 4),
       oplogEntries: pick(random, [10, 40, 100_000]),
-      stepDownAt: ms(hasSuccessor && oneIn(random, 2) ? wholeFrom(random, 100, lengthMs) : 0),
+      stepDownAt: ms(hasSuccessor && oneIn(random, 2) ? drawInteger(random, 100, lengthMs) : 0),
     }),
     topology: {
       zones: zones.map((name) => ({
@@ -61,7 +61,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       }),
       drawIsolation: !isSharded && oneIn(random, 2) ? () => ({ isolation: "snapshot" }) : undefined,
     }),
-    client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
+    client: { timeout: ms(pick(random, [200, 400])), attempts: drawInteger(random, 2, 3) },
     faults: oneIn(random, 2) ? drawElectionChurn(random, zones, electionMs, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
@@ -109,7 +109,7 @@ function drawCluster(random: RandomStream): Options {
   return {
     shards,
     shardMembers,
-    filledShards: wholeFrom(random, 1, shards - 1),
+    filledShards: drawInteger(random, 1, shards - 1),
     rangeSize: pick(random, [1, 30, 80]),
     documentsAtOnce: pick(random, [1, 3, 100]),
     balancerEvery: ms(pick(random, [80, 250])),

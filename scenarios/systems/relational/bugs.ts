@@ -1,4 +1,7 @@
-/** Bugs of the relational database. */
+/**
+ * The catalog of injectable relational database bugs, each with the check that catches it and a
+ * scenario that reproduces it.
+ */
 
 import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
 import type { Property } from "../../../properties/property.ts";
@@ -18,26 +21,26 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../sim/systems/relational/bugs.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
-import type { BugCatalogue, InjectedBug } from "../../engine/bug-search/injected-bug.ts";
+import type { BugCatalog, InjectedBug } from "../../engine/bug-search/injected-bug.ts";
 import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { relational } from "../relational.ts";
 
-const plain = openLoop({
+const defaultWorkload = openLoop({
   arrivals: poisson({ perSecond: 100 }),
   mix: { get: 0.5, put: 0.5 },
   reads: "strong",
   keys: uniformKeys({ keys: 40 }),
 });
 
-/** Three servers whose fail-over is quick. */
-const reproduction = (
+/** Three servers with fast failover. */
+const createReproduction = (
   faults: readonly FaultSpec[],
   options: Options = {},
-  workload: Workload = plain,
+  workload: Workload = defaultWorkload,
 ): Scenario =>
   scenario({
     name: "shows-a-bug-of-a-relational-database",
-    question: "Does a relational database keep what it acknowledged, and show the latest?",
+    question: "Does a relational database keep acknowledged writes and return the latest value?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -63,18 +66,18 @@ const reproduction = (
     ],
   });
 
-/** The first primary cannot be reached by the other servers, and has clients of its own. */
-const alone = cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) });
+/** Partitions the first primary and its clients from the other servers. */
+const primaryIsolated = cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) });
 
-const transfers = (isolation: string): Workload =>
-  transactions({
+const createTransferWorkload = (isolation: string): Workload =>
+  createTransactionWorkload({
     items: 2,
     writes: { accounts: 6, opening: 100, amount: 1 },
     isolation,
     think: [ms(1), ms(10)],
   });
 
-function transactions(choice: TransactionChoice): Workload {
+function createTransactionWorkload(choice: TransactionChoice): Workload {
   return openLoop({
     arrivals: poisson({ perSecond: 60 }),
     mix: { transaction: 0.8, update: 0.2 },
@@ -83,54 +86,58 @@ function transactions(choice: TransactionChoice): Workload {
   });
 }
 
-const bug = (name: Bug, caughtBy: Property, shownBy: () => Scenario): InjectedBug => ({
+const defineBug = (name: Bug, caughtBy: Property, buildScenario: () => Scenario): InjectedBug => ({
   name,
   statement: bugs[name].mistake,
   caughtBy,
-  reproduction: shownBy,
+  reproduction: buildScenario,
 });
 
 export default [
-  bug("answer-before-the-standby", relationalCommitsReachTheirLevel, () => reproduction([])),
-  bug("answer-from-memory", relationalCommitsReachTheirLevel, () =>
-    reproduction([], { synchronousStandbys: 0 }),
+  defineBug("answer-before-the-standby", relationalCommitsReachTheirLevel, () =>
+    createReproduction([]),
   ),
-  bug("votes-for-less-of-the-log", relationalSynchronousCommitsStay, () =>
-    reproduction([
+  defineBug("answer-from-memory", relationalCommitsReachTheirLevel, () =>
+    createReproduction([], { synchronousStandbys: 0 }),
+  ),
+  defineBug("votes-for-less-of-the-log", relationalSynchronousCommitsStay, () =>
+    createReproduction([
       cut({ groups: [["a", "b"], ["c"]], from: seconds(1), until: ms(1_950) }),
       crash({ machine: "storage-a-1", from: ms(1_900), until: seconds(4) }),
     ]),
   ),
-  bug("serves-without-its-lock", relationalNewestPrimaryAnswers, () => reproduction([alone])),
-  bug("rows-outlive-a-rewind", relationalServersConverge, () =>
-    reproduction([alone], { synchronousStandbys: 0 }),
+  defineBug("serves-without-its-lock", relationalNewestPrimaryAnswers, () =>
+    createReproduction([primaryIsolated]),
   ),
-  bug("half-a-commit-is-replayed", relationalServersConverge, () =>
-    reproduction([], {}, transfers("serializable")),
+  defineBug("rows-outlive-a-rewind", relationalServersConverge, () =>
+    createReproduction([primaryIsolated], { synchronousStandbys: 0 }),
   ),
-  bug("undone-writes-stay", relationalServersConverge, () =>
-    reproduction([], { engine: "mysql" }, transfers("serializable")),
+  defineBug("half-a-commit-is-replayed", relationalServersConverge, () =>
+    createReproduction([], {}, createTransferWorkload("serializable")),
   ),
-  bug("locks-end-with-the-statement", transactionsSerializable, () =>
-    reproduction([], { engine: "mysql" }, transfers("serializable")),
+  defineBug("undone-writes-stay", relationalServersConverge, () =>
+    createReproduction([], { engine: "mysql" }, createTransferWorkload("serializable")),
   ),
-  bug("reads-take-no-locks", transactionsSerializable, () =>
-    reproduction([], { engine: "mysql" }, transfers("serializable")),
+  defineBug("locks-end-with-the-statement", transactionsSerializable, () =>
+    createReproduction([], { engine: "mysql" }, createTransferWorkload("serializable")),
   ),
-  bug("writes-over-changes", transactionsSerializable, () =>
-    reproduction([], {}, transfers("repeatable-read")),
+  defineBug("reads-take-no-locks", transactionsSerializable, () =>
+    createReproduction([], { engine: "mysql" }, createTransferWorkload("serializable")),
   ),
-  bug("a-snapshot-for-each-statement", transactionsSerializable, () =>
-    reproduction([], {}, transfers("repeatable-read")),
+  defineBug("writes-over-changes", transactionsSerializable, () =>
+    createReproduction([], {}, createTransferWorkload("repeatable-read")),
   ),
-  bug("reads-what-is-not-committed", transactionsSerializable, () =>
-    reproduction([], {}, transfers("repeatable-read")),
+  defineBug("a-snapshot-for-each-statement", transactionsSerializable, () =>
+    createReproduction([], {}, createTransferWorkload("repeatable-read")),
   ),
-  bug("forgets-who-read-what", transactionsSerializable, () =>
-    reproduction(
+  defineBug("reads-what-is-not-committed", transactionsSerializable, () =>
+    createReproduction([], {}, createTransferWorkload("repeatable-read")),
+  ),
+  defineBug("forgets-who-read-what", transactionsSerializable, () =>
+    createReproduction(
       [],
       {},
-      transactions({
+      createTransactionWorkload({
         items: 2,
         writes: "update",
         isolation: "serializable",
@@ -138,8 +145,8 @@ export default [
       }),
     ),
   ),
-  bug("indexes-miss-commits", relationalIndexesNeverLag, () =>
-    reproduction(
+  defineBug("indexes-miss-commits", relationalIndexesNeverLag, () =>
+    createReproduction(
       [],
       { indexes: [{ name: "by-colour", key: "colour" }] },
       openLoop({
@@ -150,4 +157,4 @@ export default [
       }),
     ),
   ),
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

@@ -1,9 +1,9 @@
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
+import { engines, isolationLevels } from "../../../sim/systems/relational/isolation.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { relational } from "../relational.ts";
@@ -14,7 +14,9 @@ import { relational } from "../relational.ts";
  */
 export const drawContentionRun: FuzzGenerator = (random) => {
   const engine = pick(random, engines);
-  const isolation = oneIn(random, 4) ? pick(random, Object.keys(levels[engine])) : "serializable";
+  const isolation = oneIn(random, 4)
+    ? pick(random, Object.keys(isolationLevels[engine]))
+    : "serializable";
   return {
     system: relational({
       engine,
@@ -29,11 +31,11 @@ export const drawContentionRun: FuzzGenerator = (random) => {
     topology: { zones: [{ name: "a", machines: 1, clients: 2 }], ...drawNetwork(random) },
     workload: openLoop({
       arrivals: poisson({ perSecond: 200 }),
-      mix: { transaction: 6, update: wholeFrom(random, 1, 4), delete: random.below(2) },
-      keys: uniformKeys({ keys: wholeFrom(random, 2, 5) }),
+      mix: { transaction: 6, update: drawInteger(random, 1, 4), delete: random.below(2) },
+      keys: uniformKeys({ keys: drawInteger(random, 2, 5) }),
       valueBytes: 20,
       transactions: {
-        items: wholeFrom(random, 2, 4),
+        items: drawInteger(random, 2, 4),
         writes: "upsert",
         randomSteps: true,
         isolation,

@@ -12,11 +12,11 @@ import {
 import { relational } from "../relational.ts";
 import { drawRelationalRun } from "./fuzz.ts";
 
-test("generated relational database runs hold", (t) => {
+test("generated relational database runs pass", (t) => {
   t.is(findFirstFailure(drawRelationalRun, 4), undefined);
 });
 
-test("100 generated relational database runs hold [long]", (t) => {
+test("100 generated relational database runs pass [long]", (t) => {
   t.is(findFirstFailure(drawRelationalRun, 100), undefined);
 });
 

@@ -1,9 +1,9 @@
 /** Draws short runs of PostgreSQL or MySQL with standbys. */
 
-import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
+import { engines, isolationLevels } from "../../../sim/systems/relational/isolation.ts";
 import { commitLevels, waitPoints } from "../../../sim/systems/relational/settings.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
 import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
@@ -25,7 +25,7 @@ const drawFailoverRun: FuzzGenerator = (random) => {
   const standbys = zones.length - witnesses.length - 1;
   const canLoseCommits = oneIn(random, 3);
   const commits = canLoseCommits ? commitLevels : (["on", "on", "remote_apply"] as const);
-  const isolation = oneIn(random, 3) ? ["serializable"] : Object.keys(levels[engine]);
+  const isolation = oneIn(random, 3) ? ["serializable"] : Object.keys(isolationLevels[engine]);
   const drawIsolation = () => ({
     isolation: pick(random, isolation),
     ...(oneIn(random, 4) && { locks: true as const }),
@@ -61,7 +61,7 @@ const drawFailoverRun: FuzzGenerator = (random) => {
       }),
       drawIsolation: oneIn(random, 3) ? undefined : drawIsolation,
     }),
-    client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
+    client: { timeout: ms(pick(random, [200, 400])), attempts: drawInteger(random, 2, 3) },
     faults: oneIn(random, 3) ? drawElectionChurn(random, zones, lockMs + 50, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
@@ -103,7 +103,7 @@ const drawMaintenance = (random: RandomStream, isolation: readonly string[]): Op
       {
         every: ms(100),
         isolation: pick(random, isolation),
-        equals: wholeFrom(random, 1, 3),
+        equals: drawInteger(random, 1, 3),
         ...(oneIn(random, 2) && { adds: 1 }),
       },
     ],

@@ -1,4 +1,4 @@
-/** Bugs of the smallest system: an example of a catalogue. */
+/** The injectable bugs of the smallest system. This file is also an example of a bug catalog. */
 
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
@@ -10,15 +10,15 @@ import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/single-copy/bugs.ts";
-import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import type { BugCatalog } from "../../engine/bug-search/injected-bug.ts";
 import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { singleCopy } from "../single-copy.ts";
 
-/** Reads and writes, while the machine has a slow disk and loses power every other second. */
-const restarts = (keys: number): Scenario =>
+/** Reads and writes on a machine that has a slow disk and loses power every two seconds. */
+const createReproduction = (keys: number): Scenario =>
   scenario({
     name: "shows-a-bug-of-a-single-copy",
-    question: "Does one machine keep its writes through restarts, and show the latest?",
+    question: "Does a single machine keep its writes across restarts and return the latest value?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -43,9 +43,9 @@ const restarts = (keys: number): Scenario =>
     cases: [{ system: singleCopy(), expect: [] }],
   });
 
-/** Of four items each is soon read again; of four hundred few are written over. */
-const fewItems = (): Scenario => restarts(4);
-const manyItems = (): Scenario => restarts(400);
+/** With four items, each is soon read again. With 400, few are overwritten. */
+const fewItems = (): Scenario => createReproduction(4);
+const manyItems = (): Scenario => createReproduction(400);
 
 export default [
   {
@@ -69,4 +69,4 @@ export default [
     reproduction: manyItems,
     smallGroup: fewItems,
   },
-] satisfies BugCatalogue;
+] satisfies BugCatalog;

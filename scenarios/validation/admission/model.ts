@@ -16,8 +16,8 @@ import {
   type TokenBucket,
   take,
 } from "../../../sim/systems/dynamodb/admission/token-bucket.ts";
-import { exactly } from "../estimates.ts";
-import type { Model, Sample } from "../model.ts";
+import { exactEstimate } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
 
 const source = "Elhemali et al., USENIX ATC 2022, §4.1";
 
@@ -26,31 +26,32 @@ const settings = {
     default: 100,
     least: 1,
     most: 100_000,
-    meaning: "Units that flow in a second.",
+    meaning: "Refill rate of the token bucket, in units per second.",
     source,
   }),
   depth: count({
     default: 1_000,
     least: 1,
     most: 1_000_000_000,
-    meaning: "Units that it holds.",
+    meaning: "Capacity of the token bucket, in units.",
     source,
   }),
   offered: count({
     default: 200,
     least: 1,
     most: 100_000,
-    meaning: "Requests a second, evenly spaced, of one unit each.",
-    source: "a choice",
+    meaning: "Evenly spaced requests per second, each costing one unit.",
+    source: "modeling choice",
   }),
   pause: duration({
     default: seconds(0),
-    meaning: "How long nobody asks after the first refusal; then they begin anew. 0s: they go on.",
-    source: "a choice",
+    meaning:
+      "Idle time after the first throttled request, before traffic resumes. 0s means no pause.",
+    source: "modeling choice",
   }),
 };
 
-const mostRequests = 10_000_000;
+const maxRequests = 10_000_000;
 
 interface Config {
   readonly rate: number;
@@ -59,38 +60,42 @@ interface Config {
   readonly pause: Duration;
 }
 
-interface Admitted {
-  /** Since they began, or began anew. */
+interface BucketResult {
+  /** Time from the start of traffic, or from its resumption, to the first throttled request. */
   readonly untilRefused: Duration | undefined;
   readonly afterwards: { readonly units: number; readonly length: Duration };
 }
 
-/** The bucket that DynamoDB's storage nodes and routers admit requests by, with one client before it. */
-export const tokenBucket: Model<typeof settings, Admitted> = {
+/**
+ * The token bucket that DynamoDB's storage nodes and routers use for admission control, with a
+ * single client.
+ */
+export const tokenBucket: Model<typeof settings, BucketResult> = {
   name: "token-bucket",
-  about: "requests that a token bucket of DynamoDB admits or refuses",
+  about: "requests admitted or throttled by a DynamoDB token bucket",
   usualSamples: 2_000,
   settings,
   measured: [],
   refuse({ rate, depth, offered }) {
-    if (offered <= rate) return `expected more than ${rate} requests a second, got ${offered}`;
-    return (depth * offered) / (offered - rate) > mostRequests
-      ? `expected the bucket to be empty after ${mostRequests} requests at most`
+    if (offered <= rate)
+      return `the offered rate must exceed the refill rate of ${rate} per second, got ${offered}`;
+    return (depth * offered) / (offered - rate) > maxRequests
+      ? `the bucket must run empty within ${maxRequests} requests: lower the depth or raise the offered rate`
       : undefined;
   },
   run: runBucket,
   measures: {
     untilRefused: {
-      about: "how long all requests are admitted",
+      about: "time until the first request is throttled",
       unit: "s",
       of: ({ untilRefused }) =>
-        untilRefused === undefined ? undefined : exactly(toSeconds(untilRefused)),
+        untilRefused === undefined ? undefined : exactEstimate(toSeconds(untilRefused)),
     },
     admittedAfterwards: {
-      about: "units admitted a second from then on",
+      about: "units admitted per second after throttling starts",
       unit: "",
       of: ({ afterwards: { units, length } }) =>
-        length === 0 ? undefined : exactly(units / toSeconds(length)),
+        length === 0 ? undefined : exactEstimate(units / toSeconds(length)),
     },
   },
 };
@@ -98,7 +103,7 @@ export const tokenBucket: Model<typeof settings, Admitted> = {
 interface GateState {
   readonly config: Config;
   readonly bucket: TokenBucket;
-  /** Requests after the first refusal that are still to come. */
+  /** Requests still to send after the first throttled one. */
   left: number;
   begunAt: LocalTime;
   hasPaused: boolean;
@@ -107,7 +112,7 @@ interface GateState {
   admittedSince: number;
 }
 
-/** Asks itself: a request is a timer. */
+/** Generates its own requests, one for each timer event. */
 const gate: Role<GateState, never, never, { readonly config: Config; readonly requests: number }> =
   {
     name: "gate",
@@ -140,16 +145,16 @@ const gate: Role<GateState, never, never, { readonly config: Config; readonly re
     },
   };
 
-function runBucket(config: Config, { samples, seed }: Sample): Admitted {
+function runBucket(config: Config, { samples, seed }: SampleOptions): BucketResult {
   const name = "gate" as Address;
-  const atOnce = constant(us(0));
+  const noDelay = constant(us(0));
   const simulation = createSimulation({
     seed,
     machines: [{ name, zone: "a" }],
     placements: [
       place({ address: name, machine: name, role: gate, setup: { config, requests: samples } }),
     ],
-    network: { withinZone: atOnce, acrossZones: atOnce },
+    network: { withinZone: noDelay, acrossZones: noDelay },
     faults: [],
     mode: "fast",
   });

@@ -2,7 +2,9 @@ import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];
 
-/** Full, it holds out for depth / (offered - rate); after that it lets in what flows in, and no more. */
+/**
+ * A full bucket lasts depth / (offered - rate) seconds. After that, it admits only the refill rate.
+ */
 const bursts: Rows = (
   [
     [100, 1_000, 200],
@@ -10,24 +12,24 @@ const bursts: Rows = (
     [1_000, 300_000, 3_000],
   ] as const
 ).flatMap(([rate, depth, offered]) => {
-  const given = {
+  const common = {
     model: "token-bucket",
     with: { rate, depth, offered },
     source: "token bucket, formula",
   };
-  const about = `${depth} units, ${rate}/s in, ${offered}/s asked`;
+  const about = `${depth} units, refill ${rate}/s, offered ${offered}/s`;
   const published = depth / (offered - rate);
   return [
     {
-      ...given,
-      row: `${about}: until one is refused`,
+      ...common,
+      row: `${about}: time to first throttle`,
       measure: "untilRefused",
       published,
       tolerance: published / 100,
     },
     {
-      ...given,
-      row: `${about}: admitted a second then`,
+      ...common,
+      row: `${about}: sustained rate`,
       measure: "admittedAfterwards",
       published: rate,
       tolerance: rate / 100,
@@ -35,7 +37,7 @@ const bursts: Rows = (
   ];
 });
 
-/** Empty, it is full again after depth / rate, which is 10 s, and never fuller. */
+/** An empty bucket refills in depth / rate = 10 s, and never exceeds its depth. */
 const refills: Rows = (
   [
     ["5s", 5],
@@ -43,7 +45,7 @@ const refills: Rows = (
     ["60s", 10],
   ] as const
 ).map(([pause, published]) => ({
-  row: `1000 units, 100/s in, empty ${pause} ago: until one is refused`,
+  row: `1000 units, refill 100/s, idle for ${pause}: time to first throttle`,
   model: "token-bucket",
   with: { pause },
   measure: "untilRefused",
@@ -54,6 +56,6 @@ const refills: Rows = (
 
 export const admissionTable: Table = {
   name: "admission",
-  title: "DynamoDB's token buckets: how long they let a burst in, and how much afterwards",
+  title: "DynamoDB token buckets: how long a burst is admitted, and the sustained rate afterward",
   rows: [...bursts, ...refills],
 };

@@ -1,4 +1,7 @@
-/** A client of Cassandra that asks a node which it names: others leave the choice to their driver. */
+/**
+ * A Cassandra client that sends each request to a specific node, instead of letting a driver
+ * choose.
+ */
 
 import type { Request, RequestId, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
@@ -8,36 +11,36 @@ import type {
   CassandraMessage,
 } from "../../../sim/systems/cassandra/messages.ts";
 
-/** In the order of their times. */
-export interface Step {
+/** A scheduled request. Steps must be sorted by time. */
+export interface ScheduledRequest {
   readonly at: Duration;
   readonly to: Address;
   readonly request: Request;
 }
 
-export interface Answer {
+export interface TimedResponse {
   readonly response: Response;
   readonly took: Duration;
 }
 
 interface ClientState {
   readonly self: Address;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScheduledRequest[];
   next: number;
   readonly sentAt: Map<RequestId, LocalTime>;
-  readonly answers: Map<RequestId, Answer>;
+  readonly answers: Map<RequestId, TimedResponse>;
 }
 
 export const client: Role<
   ClientState,
   CassandraMessage,
   never,
-  { readonly steps: readonly Step[] }
+  { readonly steps: readonly ScheduledRequest[] }
 > = {
   name: "cassandra-client",
   start(self, { steps }, _disk, at, effects) {
     const state = { self, steps, next: 0, sentAt: new Map(), answers: new Map() };
-    awaitNext(state, at, effects);
+    scheduleNext(state, at, effects);
     return state;
   },
   handle(state, event, effects) {
@@ -47,7 +50,7 @@ export const client: Role<
       state.next += 1;
       sentAt.set(request.request, event.at);
       effects.send(to, { kind: "ask", client: self, request, stamp: undefined });
-      awaitNext(state, event.at, effects);
+      scheduleNext(state, event.at, effects);
     } else if (event.kind === "message" && isResponse(event.message)) {
       const { message: response, at } = event;
       answers.set(response.request, {
@@ -61,7 +64,11 @@ export const client: Role<
 const isResponse = (message: CassandraMessage): message is Response =>
   message.kind === "done" || message.kind === "rejected" || message.kind === "failed";
 
-function awaitNext({ steps, next }: ClientState, at: LocalTime, effects: CassandraEffects): void {
+function scheduleNext(
+  { steps, next }: ClientState,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
   const step = steps[next];
   if (step === undefined) return;
   const wait = Math.max(1, step.at - at) as Duration;

@@ -1,33 +1,34 @@
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
 import { count, duration } from "../../../sim/parts/setting.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { meanOf } from "../estimates.ts";
-import type { Model, Sample } from "../model.ts";
+import { estimateMean } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
 import { nodeName, runNodes } from "./run.ts";
 
 const settings = {
   interval: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often a node gives a sign of life.",
+    meaning: "Interval between a node's heartbeats.",
     source: "Gossiper: every second",
   }),
   threshold: count({
     default: 8,
     least: 1,
     most: 50,
-    meaning: "phi_convict_threshold: how unlikely a silence must be, as a power of ten.",
+    meaning:
+      "phi_convict_threshold: a node is marked down when the probability of its silence falls below 10^-threshold.",
     source: "cassandra.yaml",
   }),
   heard: count({
     default: 2_000,
     least: 1,
     most: 10_000,
-    meaning: "How many signs of life there have been before the node is gone.",
-    source: "a choice",
+    meaning: "Number of heartbeats received before the node crashes.",
+    source: "modeling choice",
   }),
 };
 
@@ -37,52 +38,60 @@ interface Config {
   readonly heard: number;
 }
 
-/** Two nodes of Cassandra a sample, one of which loses power: how long the other takes it for alive. */
+/**
+ * Each sample runs two Cassandra nodes, crashes one, and measures how long the other still
+ * considers it alive.
+ */
 export const failureDetector: Model<typeof settings, Float64Array> = {
   name: "failure-detector",
-  about: "two nodes of Cassandra, one of which loses power",
+  about: "two Cassandra nodes, one of which crashes",
   usualSamples: 30,
   settings,
   measured: [],
-  run(config, { samples, seed }: Sample) {
-    const random = streamsOf(seed)("crash");
-    const silences = Array.from({ length: samples }, (_, index) =>
-      silence(config, seed + index, random.below(config.interval) as Duration),
+  run(config, { samples, seed }: SampleOptions) {
+    const random = createStreams(seed)("crash");
+    const detectionTimes = Array.from({ length: samples }, (_, index) =>
+      measureDetectionTime(config, seed + index, random.below(config.interval) as Duration),
     );
-    // Without the longest the others say too little.
-    return silences.includes(undefined)
+    // If any crash went undetected, the remaining samples would underestimate the mean.
+    return detectionTimes.includes(undefined)
       ? new Float64Array()
-      : Float64Array.from(silences, (each) => each! / config.interval);
+      : Float64Array.from(detectionTimes, (each) => each! / config.interval);
   },
   measures: {
     silence: {
-      about: "mean silence until a node is taken for dead, in intervals",
+      about: "mean time without a heartbeat until a node is marked down, in heartbeat intervals",
       unit: "",
-      of: meanOf,
+      of: estimateMean,
     },
   },
 };
 
-/** From the last sign of life that the other node had until it gave up; undefined: it never did. */
-function silence(
+/**
+ * Measures the time from the last heartbeat received until the node is marked down. Returns
+ * undefined if it never is.
+ */
+function measureDetectionTime(
   { interval, threshold, heard }: Config,
   seed: number,
   phase: Duration,
 ): Duration | undefined {
   const from = (heard * interval + phase) as Duration;
   const until = (from + 6 * threshold * interval + seconds(6 * threshold)) as Duration;
-  const [watcher, gone] = [nodeName(1), nodeName(2)];
+  const [watcher, crashed] = [nodeName(1), nodeName(2)];
   let lastHeard: SimTime | undefined;
-  let found: Duration | undefined;
+  let detectionTime: Duration | undefined;
   const observer: Observer = {
     onMessage({ from: sender, to, fate, now }) {
-      if (sender === gone && to === watcher && fate === "delivered") lastHeard = now;
+      if (sender === crashed && to === watcher && fate === "delivered") lastHeard = now;
     },
     onStep(step, { now }) {
-      if (found !== undefined || now < from || lastHeard === undefined) return;
+      if (detectionTime !== undefined || now < from || lastHeard === undefined) return;
       const effects = step.by(node)?.effects ?? [];
-      const isOver = effects.some((each) => each.kind === "mark" && each.name === "node-down");
-      if (isOver) found = (now - lastHeard) as Duration;
+      const isMarkedDown = effects.some(
+        (each) => each.kind === "mark" && each.name === "node-down",
+      );
+      if (isMarkedDown) detectionTime = (now - lastHeard) as Duration;
     },
   };
   runNodes({
@@ -90,8 +99,8 @@ function silence(
     nodes: 2,
     changes: { copies: 2, gossipEvery: interval, phiConvictThreshold: threshold },
     until,
-    faults: [crashFault(crash({ machine: gone, from, until }))],
+    faults: [crashFault(crash({ machine: crashed, from, until }))],
     observers: [observer],
   });
-  return found;
+  return detectionTime;
 }

@@ -3,25 +3,25 @@ import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { count } from "../../../sim/parts/setting.ts";
-import { exactly } from "../estimates.ts";
-import type { Model, Sample } from "../model.ts";
-import type { Step } from "./client.ts";
+import { exactEstimate } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
+import type { ScheduledRequest } from "./client.ts";
 import { nodeName, runNodes } from "./run.ts";
 
-const source = "Cassandra's manual, hints";
+const source = "Cassandra manual, hints";
 
 const settings = {
   written: count({
     default: 12_500_000,
     least: 1_000,
     most: 20_000_000,
-    meaning: "Bytes a second that are written while a node is down; 100 Mbit.",
+    meaning: "Bytes written per second while a node is down. The default is 100 Mbit/s.",
     source,
   }),
   throttle: count({
     default: 1_048_576,
     least: 1_000_000,
-    meaning: "hinted_handoff_throttle: bytes a second that are handed over once it is back.",
+    meaning: "hinted_handoff_throttle: bytes of hints replayed per second after the node returns.",
     source,
   }),
 };
@@ -31,34 +31,41 @@ interface Config {
   readonly throttle: number;
 }
 
-/** For so long there are writes that the node misses. */
-const missed = seconds(2);
-const handsOverEvery = seconds(60);
+/** Length of the period in which the node misses writes. */
+const missedWritePeriod = seconds(2);
+const handoffInterval = seconds(60);
 
 /**
- * Two nodes of Cassandra, one of which is down. The link between them passes as much as the throttle would let: for
- * the hints it is the same, and nothing else of any size is sent.
+ * Two Cassandra nodes, one of which is down. The hint throttle is modeled as the bandwidth of the
+ * link between them, which is equivalent because no other traffic is significant.
  */
 export const hintReplay: Model<typeof settings, Duration | undefined> = {
   name: "hint-replay",
-  about: "writes that a node of Cassandra has missed, and is handed when it is back",
+  about: "hinted handoff of the writes that a Cassandra node missed while it was down",
   usualSamples: 100,
   settings,
   measured: [],
-  run: replay,
+  run: measureReplayTime,
   measures: {
     replay: {
-      about: "how long that takes, in lengths of the outage",
+      about: "hint replay time, as a multiple of the outage length",
       unit: "",
-      of: (length) => (length === undefined ? undefined : exactly(length / missed)),
+      of: (length) =>
+        length === undefined ? undefined : exactEstimate(length / missedWritePeriod),
     },
   },
 };
 
-/** From the first hint that is sent to the last that arrives; undefined: some never did. */
-function replay({ written, throttle }: Config, { samples, seed }: Sample): Duration | undefined {
-  const gone = nodeName(2);
-  const bytes = Math.round((written * missed) / 1_000_000 / samples);
+/**
+ * Measures the time from the first hint sent to the last hint received. Returns undefined if some
+ * never arrive.
+ */
+function measureReplayTime(
+  { written, throttle }: Config,
+  { samples, seed }: SampleOptions,
+): Duration | undefined {
+  const crashed = nodeName(2);
+  const bytes = Math.round((written * missedWritePeriod) / 1_000_000 / samples);
   const arrived = new Set<string>();
   let [first, last] = [Number.POSITIVE_INFINITY, 0];
   const observer: Observer = {
@@ -73,19 +80,19 @@ function replay({ written, throttle }: Config, { samples, seed }: Sample): Durat
     seed,
     nodes: 2,
     bandwidth: throttle,
-    changes: { copies: 2, gossipEvery: ms(100), hintsEvery: handsOverEvery },
-    until: (2 * handsOverEvery - seconds(1)) as Duration,
+    changes: { copies: 2, gossipEvery: ms(100), hintsEvery: handoffInterval },
+    until: (2 * handoffInterval - seconds(1)) as Duration,
     steps: ([to]) =>
-      Array.from({ length: samples }, (_, index): Step => {
+      Array.from({ length: samples }, (_, index): ScheduledRequest => {
         const request = index as RequestId;
-        const place = { key: `key-${index}`, request, condition: undefined };
+        const base = { key: `key-${index}`, request, condition: undefined };
         return {
-          at: (seconds(30) + (index * missed) / samples) as Duration,
+          at: (seconds(30) + (index * missedWritePeriod) / samples) as Duration,
           to: to!,
-          request: { ...place, kind: "put", value: 1, bytes, consistency: "ONE" },
+          request: { ...base, kind: "put", value: 1, bytes, consistency: "ONE" },
         };
       }),
-    faults: [crashFault(crash({ machine: gone, from: seconds(20), until: seconds(40) }))],
+    faults: [crashFault(crash({ machine: crashed, from: seconds(20), until: seconds(40) }))],
     observers: [observer],
   });
   return arrived.size < samples ? undefined : ((last - first) as Duration);

@@ -2,14 +2,14 @@ import type { Request, RequestId } from "../../../sim/client/operation.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { choice } from "../../../sim/parts/setting.ts";
 import { type WriteLevel, writeLevels } from "../../../sim/systems/cassandra/levels.ts";
-import { meanOf } from "../estimates.ts";
-import type { Model, Sample } from "../model.ts";
-import type { Step } from "./client.ts";
-import { delay, runNodes } from "./run.ts";
+import { estimateMean } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
+import type { ScheduledRequest } from "./client.ts";
+import { nodeDelay, runNodes } from "./run.ts";
 
 const source = "cassandra.yaml, paxos_variant";
 
-type Asked = "write" | "refused-write" | "read";
+type RequestKind = "write" | "refused-write" | "read";
 
 const settings = {
   variant: choice<"v1" | "v2">({
@@ -18,77 +18,83 @@ const settings = {
     meaning: "paxos_variant.",
     source,
   }),
-  asked: choice<Asked>({
+  asked: choice<RequestKind>({
     default: "write",
     words: ["write", "refused-write", "read"],
-    meaning: "A write whose condition holds, one whose condition does not, or a read at SERIAL.",
+    meaning:
+      "The request to measure: a write whose condition is true, a write whose condition is false, or a SERIAL read.",
     source,
   }),
   level: choice<WriteLevel>({
     default: "QUORUM",
     words: writeLevels,
-    meaning:
-      "Consistency level of the write: how many copies of what was agreed on are waited for.",
+    meaning: "Consistency level of the write: how many replicas must acknowledge the Paxos commit.",
     source,
   }),
 };
 
 interface Config {
   readonly variant: "v1" | "v2";
-  readonly asked: Asked;
+  readonly asked: RequestKind;
   readonly level: WriteLevel;
 }
 
-const apart = ms(100);
+const requestSpacing = ms(100);
 
-/** Lightweight transactions, one after the other, by a node that has a copy: how often it waits for others. */
+/**
+ * Counts the round trips of sequential lightweight transactions whose coordinator is also a
+ * replica.
+ */
 export const roundTrips: Model<typeof settings, Float64Array> = {
   name: "lightweight-transactions",
-  about: "lightweight transactions of Cassandra, one at a time, on three nodes",
+  about: "Cassandra lightweight transactions, one at a time, on three nodes",
   usualSamples: 50,
   settings,
   measured: [],
-  run: tripsOf,
+  run: measureRoundTrips,
   measures: {
-    roundTrips: { about: "mean number of round trips between nodes", unit: "", of: meanOf },
+    roundTrips: { about: "mean number of round trips between nodes", unit: "", of: estimateMean },
   },
 };
 
-/** What each answer took, in round trips; none, if one of them was not what was to be expected. */
-function tripsOf({ variant, asked, level }: Config, { samples, seed }: Sample): Float64Array {
-  const answers = runNodes({
+/** Returns each request's latency in round trips, or no values if any response is unexpected. */
+function measureRoundTrips(
+  { variant, asked, level }: Config,
+  { samples, seed }: SampleOptions,
+): Float64Array {
+  const responses = runNodes({
     seed,
     nodes: 3,
     changes: { paxosVariant: variant },
-    until: (seconds(1) + 2 * samples * apart) as Duration,
+    until: (seconds(1) + 2 * samples * requestSpacing) as Duration,
     steps: ([to]) =>
-      Array.from({ length: 2 * samples }, (_, index): Step => {
+      Array.from({ length: 2 * samples }, (_, index): ScheduledRequest => {
         const request = index as RequestId;
         const key = `key-${index >> 1}`;
         const first = { kind: "put", request, key, value: 1, bytes: 10 } as const;
         const isFirst = index % 2 === 0;
         return {
-          at: (seconds(1) + index * apart) as Duration,
+          at: (seconds(1) + index * requestSpacing) as Duration,
           to: to!,
           request: isFirst
             ? { ...first, condition: undefined, consistency: "ALL" }
-            : requestOf(asked, { request, key, consistency: level }),
+            : buildRequest(asked, { request, key, consistency: level }),
         };
       }),
   });
   const expected = asked === "refused-write" ? "rejected" : "done";
-  const own = Array.from({ length: samples }, (_, index) =>
-    answers.get((2 * index + 1) as RequestId),
+  const measured = Array.from({ length: samples }, (_, index) =>
+    responses.get((2 * index + 1) as RequestId),
   );
-  if (own.some((each) => each?.response.kind !== expected)) return new Float64Array();
-  return Float64Array.from(own, (each) => each!.took / (2 * delay));
+  if (measured.some((each) => each?.response.kind !== expected)) return new Float64Array();
+  return Float64Array.from(measured, (each) => each!.took / (2 * nodeDelay));
 }
 
-function requestOf(
-  asked: Asked,
-  place: { readonly request: RequestId; readonly key: string; readonly consistency: WriteLevel },
+function buildRequest(
+  asked: RequestKind,
+  base: { readonly request: RequestId; readonly key: string; readonly consistency: WriteLevel },
 ): Request {
-  if (asked === "read") return { ...place, kind: "get", consistency: "SERIAL" };
+  if (asked === "read") return { ...base, kind: "get", consistency: "SERIAL" };
   const value = asked === "write" ? 1 : 2;
-  return { ...place, kind: "put", value: 3, bytes: 10, condition: { kind: "equals", value } };
+  return { ...base, kind: "put", value: 3, bytes: 10, condition: { kind: "equals", value } };
 }

@@ -9,31 +9,31 @@ import { place } from "../../../sim/kernel/topology.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { cassandra } from "../../../sim/systems/cassandra/system.ts";
-import { type Answer, client, type Step } from "./client.ts";
+import { client, type ScheduledRequest, type TimedResponse } from "./client.ts";
 
 /** One-way delay between nodes. */
-export const delay = ms(1);
+export const nodeDelay = ms(1);
 
 export interface Trial {
   readonly seed: number;
   readonly nodes: number;
   readonly changes: Partial<Config>;
   readonly until: Duration;
-  /** Bytes a second of a link; absent: size does not matter. */
+  /** Link bandwidth in bytes per second. Defaults to unlimited. */
   readonly bandwidth?: number;
-  readonly steps?: (nodes: readonly Address[]) => readonly Step[];
+  readonly steps?: (nodes: readonly Address[]) => readonly ScheduledRequest[];
   readonly faults?: readonly Fault[];
   readonly observers?: readonly Observer[];
 }
 
-/** By number from 1, as the system names its machines. */
+/** Returns the name of the node with this 1-based number. */
 export const nodeName = (number: number): Address => `storage-a-${number}` as Address;
 
 /**
- * The nodes of Cassandra as they run in scenarios, on disks that take no time, with exact clocks and a client
- * beside them: all that is left to take time is what they say to one another.
+ * Runs the same Cassandra nodes as scenarios do, but with instant disks, exact clocks and a
+ * zero-latency client. Only messages between nodes take time.
  */
-export function runNodes(trial: Trial): ReadonlyMap<RequestId, Answer> {
+export function runNodes(trial: Trial): ReadonlyMap<RequestId, TimedResponse> {
   const {
     nodes: count,
     changes,
@@ -42,7 +42,7 @@ export function runNodes(trial: Trial): ReadonlyMap<RequestId, Answer> {
     observers = [],
     bandwidth = 0,
   } = trial;
-  const atOnce = constant(us(0));
+  const noDelay = constant(us(0));
   const system = cassandra({ clockError: us(0), ...changes });
   const deployment = system.deploy({ zones: [{ name: "a", machines: count }], clients: 1 });
   const placements = deployment.placements.filter(({ role }) => role === node);
@@ -55,7 +55,7 @@ export function runNodes(trial: Trial): ReadonlyMap<RequestId, Answer> {
       ...placements,
       place({ address: name, machine: name, role: client, setup: { steps: steps(nodes) } }),
     ],
-    network: { withinZone: constant(delay), acrossZones: atOnce, bandwidth },
+    network: { withinZone: constant(nodeDelay), acrossZones: noDelay, bandwidth },
     faults,
     mode: "fast",
     observers,

@@ -1,6 +1,6 @@
 /**
- * A client that writes a new key and reads it some time after the answer, again and again. It sends to the
- * machines themselves, where others go through a load balancer.
+ * A client that repeatedly writes a new key and reads it a fixed time after the acknowledgment. It
+ * sends directly to storage machines instead of through a load balancer.
  */
 
 import type { Request, RequestId } from "../../../sim/client/operation.ts";
@@ -10,14 +10,14 @@ import type { DynamoEffects, DynamoMessage } from "../../../sim/systems/dynamo/m
 
 export interface Round {
   readonly key: string;
-  /** The machines that are sent the write, and later the read. */
+  /** The coordinators of the write and of the read. */
   readonly writeTo: Address;
   readonly readFrom: Address;
 }
 
 interface ClientSetup {
   readonly rounds: readonly Round[];
-  /** How long after the answer the read begins. */
+  /** Delay between the write's acknowledgment and the read. */
   readonly after: Duration;
 }
 
@@ -25,15 +25,18 @@ interface ClientState {
   readonly self: Address;
   readonly setup: ClientSetup;
   round: number;
-  /** Reads that were answered, and those of them that found the write. */
+  /** Number of completed reads, and number of those that saw the write. */
   answered: number;
   fresh: number;
   askedAt: LocalTime;
-  /** How long each read took. */
+  /** Latency of each read. */
   readonly took: Duration[];
 }
 
-/** Long enough for all messages of the last round to arrive: they would hold up later ones. */
+/**
+ * Long enough for all messages of the previous round to arrive, so that they do not delay the next
+ * round.
+ */
 const pause = ms(100);
 
 export const client: Role<ClientState, DynamoMessage, never, ClientSetup> = {
@@ -47,7 +50,7 @@ export const client: Role<ClientState, DynamoMessage, never, ClientSetup> = {
     if (event.kind === "timer") {
       if (event.timer === "write") state.round += 1;
       state.askedAt = event.at;
-      ask(state, event.timer === "write", effects);
+      sendRequest(state, event.timer === "write", effects);
     } else if (event.kind === "message" && event.message.kind === "done") {
       const { request, value } = event.message;
       if (isWrite(request)) return effects.setTimer("read", after, after);
@@ -61,10 +64,14 @@ export const client: Role<ClientState, DynamoMessage, never, ClientSetup> = {
 
 const isWrite = (request: RequestId): boolean => request % 2 === 0;
 
-function ask({ self, setup, round }: ClientState, write: boolean, effects: DynamoEffects): void {
-  const asked = setup.rounds[round];
-  if (asked === undefined) return;
-  const { key, writeTo, readFrom } = asked;
+function sendRequest(
+  { self, setup, round }: ClientState,
+  write: boolean,
+  effects: DynamoEffects,
+): void {
+  const current = setup.rounds[round];
+  if (current === undefined) return;
+  const { key, writeTo, readFrom } = current;
   const request: Request = write
     ? {
         kind: "put",

@@ -1,60 +1,76 @@
 import { ms, toMs } from "../../../sim/kernel/time.ts";
 import { distribution, parseDistribution } from "../../../sim/parts/distribution-text.ts";
 import { count, duration, onOff } from "../../../sim/parts/setting.ts";
-import { meanOf, shareOf } from "../estimates.ts";
+import { estimateMean, estimateProportion } from "../estimates.ts";
 import type { Model } from "../model.ts";
-import { delays } from "../pbs/delays.ts";
-import { type Reads, runDynamo } from "./run.ts";
+import { fittedDelays } from "../pbs/delays.ts";
+import { type ReadResults, runDynamo } from "./run.ts";
 
 const source = "DeCandia et al., SOSP 2007, §6";
 
 const settings = {
-  machines: count({ default: 5, least: 2, meaning: "On the ring.", source }),
-  copies: count({ default: 3, least: 1, meaning: "N: how many of them keep each key.", source }),
-  reads: count({ default: 1, least: 1, meaning: "R: answers that a read waits for.", source }),
-  writes: count({ default: 1, least: 1, meaning: "W: copies that a write waits for.", source }),
+  machines: count({ default: 5, least: 2, meaning: "Number of machines on the ring.", source }),
+  copies: count({
+    default: 3,
+    least: 1,
+    meaning: "N: the number of replicas of each key.",
+    source,
+  }),
+  reads: count({
+    default: 1,
+    least: 1,
+    meaning: "R: the number of responses that a read waits for.",
+    source,
+  }),
+  writes: count({
+    default: 1,
+    least: 1,
+    meaning: "W: the number of acknowledgments that a write waits for.",
+    source,
+  }),
   delay: distribution({
-    default: parseDistribution(delays.ssd)!,
+    default: parseDistribution(fittedDelays.ssd)!,
     meaning: "One-way delay between machines.",
     source: "Bailis et al., PVLDB 5(8), 2012, table 3",
   }),
   after: duration({
     default: ms(0),
-    meaning: "How long after the write was answered the read begins.",
+    meaning: "Delay between a write's acknowledgment and the read.",
     source,
   }),
   readsByKeeper: onOff({
     default: false,
     meaning:
-      "Whether the client knows who keeps the key, and has that one read it; if not, one does that has no copy.",
+      "Whether the client sends a read directly to a replica of the key. If off, a machine without a replica coordinates the read.",
     source: "DeCandia et al., SOSP 2007, §6.4",
   }),
 };
 
-/** Dynamo as it runs in scenarios: how soon its reads see a write. */
-export const dynamoModel: Model<typeof settings, Reads> = {
+/** Measures how soon reads see a write in the same Dynamo model that scenarios use. */
+export const dynamoModel: Model<typeof settings, ReadResults> = {
   name: "dynamo",
-  about: "Dynamo with all its parts, on machines whose disks take no time",
+  about: "the full Dynamo model, on machines with instant disks",
   usualSamples: 5_000,
   settings,
   measured: [],
   refuse({ machines, copies, reads, writes }) {
     if (machines > 100) return `expected at most 100 machines, got ${machines}`;
-    if (machines <= copies) return `expected more machines than ${copies} copies, got ${machines}`;
+    if (machines <= copies)
+      return `the number of machines must exceed the replica count of ${copies}, got ${machines}`;
     if (reads <= copies && writes <= copies) return undefined;
-    return `expected reads and writes of at most ${copies} copies, got ${reads} and ${writes}`;
+    return `R and W cannot exceed the replica count of ${copies}, got R=${reads} and W=${writes}`;
   },
   run: runDynamo,
   measures: {
     freshReads: {
-      about: "share of reads that see the write",
+      about: "fraction of reads that see the write",
       unit: "share",
-      of: ({ fresh, answered }) => shareOf(fresh, answered),
+      of: ({ fresh, answered }) => estimateProportion(fresh, answered),
     },
     readLatency: {
-      about: "mean time that a read takes",
+      about: "mean read latency",
       unit: "ms",
-      of: ({ took }) => meanOf(Float64Array.from(took, toMs)),
+      of: ({ took }) => estimateMean(Float64Array.from(took, toMs)),
     },
   },
 };

@@ -6,7 +6,7 @@ import { place } from "../../../sim/kernel/topology.ts";
 import { preferenceList } from "../../../sim/systems/dynamo/preference-list.ts";
 import { configure } from "../../../sim/systems/dynamo/settings.ts";
 import { dynamo } from "../../../sim/systems/dynamo/system.ts";
-import type { Sample } from "../model.ts";
+import type { SampleOptions } from "../model.ts";
 import { client, type Round } from "./client.ts";
 
 export interface DynamoConfig {
@@ -19,19 +19,19 @@ export interface DynamoConfig {
   readonly readsByKeeper: boolean;
 }
 
-export interface Reads {
+export interface ReadResults {
   readonly answered: number;
-  /** Those that found what was written before them. */
+  /** Number of reads that saw the preceding write. */
   readonly fresh: number;
   readonly took: readonly Duration[];
 }
 
 /**
- * The whole of Dynamo, with gossip, anti-entropy and read repair, but disks that take no time, as the model
- * of PBS has none. The first machine that keeps a key coordinates its write, and the read one that does not keep
- * it, unless it is to be the same.
+ * Runs the full Dynamo model, with gossip, anti-entropy and read repair, but with instant disks
+ * because the PBS model has none. A key's first replica coordinates its write. A machine without a
+ * replica coordinates the read, unless `readsByKeeper` is set.
  */
-export function runDynamo(config: DynamoConfig, { samples, seed }: Sample): Reads {
+export function runDynamo(config: DynamoConfig, { samples, seed }: SampleOptions): ReadResults {
   const { machines: count, copies, reads, writes, delay, after } = config;
   const changes = { copies, reads, writes };
   const deployment = dynamo(changes).deploy({
@@ -50,7 +50,7 @@ export function runDynamo(config: DynamoConfig, { samples, seed }: Sample): Read
     };
   });
   const name = "client" as Address;
-  const atOnce = constant(us(0));
+  const noDelay = constant(us(0));
   const simulation = createSimulation({
     seed,
     machines: [...storage.map(({ flush: _, ...machine }) => machine), { name, zone: "client" }],
@@ -60,19 +60,19 @@ export function runDynamo(config: DynamoConfig, { samples, seed }: Sample): Read
     ],
     network: {
       withinZone: delay,
-      acrossZones: atOnce,
+      acrossZones: noDelay,
     },
     faults: [],
     mode: "fast",
   });
-  const done = (): Reads => simulation.world.playing(client)[0]?.state ?? nothing;
-  // Machines gossip for ever: each round takes a tenth of a second and its reads.
+  const getResults = (): ReadResults => simulation.world.playing(client)[0]?.state ?? emptyResults;
+  // Gossip never stops, so the run needs a time limit. A round takes 0.1 s plus its requests.
   const limit = samples + 10;
-  for (let second = 1; second <= limit && done().answered < samples; second += 1) {
+  for (let second = 1; second <= limit && getResults().answered < samples; second += 1) {
     simulation.runUntil(at(seconds(second)));
   }
-  const { answered, fresh, took } = done();
+  const { answered, fresh, took } = getResults();
   return { answered, fresh, took };
 }
 
-const nothing: Reads = { answered: 0, fresh: 0, took: [] };
+const emptyResults: ReadResults = { answered: 0, fresh: 0, took: [] };

@@ -4,8 +4,11 @@ type Rows = Table["rows"];
 
 const delay = "exponential 5ms";
 
-/** Of the model of PBS, with the same delays; Dynamo's coordinator of a write has a copy itself. */
-const inTheModel = {
+/**
+ * Settings of the PBS model with the same delays. In Dynamo, a write's coordinator is itself a
+ * replica.
+ */
+const pbsSettings = {
   writeDelay: delay,
   acknowledgeDelay: delay,
   readDelay: delay,
@@ -13,7 +16,7 @@ const inTheModel = {
   writerKeepsCopy: true,
 };
 
-const asked = [
+const configurations = [
   [1, 1, 0],
   [1, 1, 2],
   [1, 1, 5],
@@ -26,17 +29,19 @@ const asked = [
   [2, 2, 0],
 ] as const;
 
-/** t-visibility: how many reads see a write so long after it was answered. */
-const fresh: Rows = asked.map(([reads, writes, after]) => {
-  const given = { reads, writes, after: `${after}ms` };
+/**
+ * t-visibility: the fraction of reads that see a write at a given time after its acknowledgment.
+ */
+const visibilityRows: Rows = configurations.map(([reads, writes, after]) => {
+  const overrides = { reads, writes, after: `${after}ms` };
   return {
-    row: `R=${reads} W=${writes}: fresh after ${after} ms`,
+    row: `R=${reads} W=${writes}: reads that see a write after ${after} ms`,
     model: "dynamo",
-    with: { ...given, delay },
+    with: { ...overrides, delay },
     measure: "freshReads",
     published: {
       model: "pbs",
-      with: { ...given, ...inTheModel },
+      with: { ...overrides, ...pbsSettings },
       measure: "freshReads",
       samples: 100_000,
     },
@@ -46,12 +51,12 @@ const fresh: Rows = asked.map(([reads, writes, after]) => {
 });
 
 /**
- * §6.4: clients that know who keeps a key were answered sooner, in 1.55 ms in place of 3.9. The paper does not
- * describe its network, so all that can be held against it is which of the two is the slower one.
+ * Section 6.4 reports that client-driven coordination was faster: 1.55 ms instead of 3.9 ms. The
+ * paper does not describe its network, so only the ordering of the two can be validated.
  */
-const overOthers: Rows = [
+const coordinationRows: Rows = [
   {
-    row: "R=2 W=2: a read by a machine without a copy, or with one",
+    row: "R=2 W=2: read latency through a non-replica versus a replica",
     model: "dynamo",
     with: { reads: 2, writes: 2, delay },
     measure: "readLatency",
@@ -69,6 +74,6 @@ const overOthers: Rows = [
 
 export const dynamoTable: Table = {
   name: "dynamo",
-  title: "Dynamo's reads that see a write, beside PBS's model with the same delays",
-  rows: [...fresh, ...overOthers],
+  title: "Dynamo: reads that see a write, compared with the PBS model with the same delays",
+  rows: [...visibilityRows, ...coordinationRows],
 };

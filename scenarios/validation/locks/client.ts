@@ -1,9 +1,12 @@
-/** So many transactions at a time, each of which changes rows drawn at random, one after the other, and commits. */
+/**
+ * A client that keeps a fixed number of transactions open. Each one updates random rows in sequence
+ * and then commits.
+ */
 
 import type { RequestId } from "../../../sim/client/operation.ts";
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import type { Asked, RelationalMessage } from "../../../sim/systems/relational/messages.ts";
+import type { RelationalMessage, SqlRequest } from "../../../sim/systems/relational/messages.ts";
 
 export interface LocksConfig {
   readonly transactions: number;
@@ -18,7 +21,7 @@ interface ClientSetup extends LocksConfig {
 
 interface Session {
   transaction: number;
-  /** The next one, begun while this one commits. */
+  /** The session's next transaction, which begins while the current one commits. */
   next: number;
   readonly left: number[];
 }
@@ -28,9 +31,9 @@ interface ClientState {
   readonly setup: ClientSetup;
   sent: number;
   readonly sessions: Map<number, Session>;
-  /** Changes asked for. */
+  /** Number of updates sent. */
   changes: number;
-  /** Transactions that have committed, or were undone by a deadlock. */
+  /** Number of transactions that committed or were aborted by a deadlock. */
   ended: number;
   deadlocks: number;
 }
@@ -40,7 +43,7 @@ type ClientEffects = Effects<RelationalMessage, never>;
 export const client: Role<ClientState, RelationalMessage, never, ClientSetup> = {
   name: "locks-client",
   start(self, setup, _disk, _at, effects) {
-    // By then the server is the primary.
+    // Wait until the server has become the primary.
     effects.setTimer("begin", seconds(2), seconds(2));
     return { self, setup, sent: 0, sessions: new Map(), changes: 0, ended: 0, deadlocks: 0 };
   },
@@ -48,8 +51,8 @@ export const client: Role<ClientState, RelationalMessage, never, ClientSetup> = 
     if (event.kind === "timer") {
       for (let count = 0; count < state.setup.transactions; count += 1) {
         const session = { transaction: 0, next: 0, left: [] };
-        session.next = begin(state, effects);
-        // The answer to this one starts it.
+        session.next = beginTransaction(state, effects);
+        // The response to this `begin` starts the session.
         state.sessions.set(session.next, session);
       }
     } else if (event.kind === "message" && "request" in event.message) {
@@ -59,20 +62,24 @@ export const client: Role<ClientState, RelationalMessage, never, ClientSetup> = 
       if (event.message.kind === "rejected") {
         state.deadlocks += 1;
         state.ended += 1;
-        session.next = begin(state, effects);
+        session.next = beginTransaction(state, effects);
         state.sessions.set(session.next, session);
-      } else goOn(state, session, effects);
+      } else advanceSession(state, session, effects);
     }
   },
 };
 
-function goOn(state: ClientState, session: Session, effects: ClientEffects): void {
+function advanceSession(state: ClientState, session: Session, effects: ClientEffects): void {
   const { changes, rows } = state.setup;
   if (session.transaction === session.next) {
     if (session.left.length === 0) {
       const { transaction } = session;
-      const request = ask(state, { kind: "commit", transaction } as Partial<Asked>, effects);
-      session.next = begin(state, effects);
+      const request = sendRequest(
+        state,
+        { kind: "commit", transaction } as Partial<SqlRequest>,
+        effects,
+      );
+      session.next = beginTransaction(state, effects);
       state.sessions.set(request, session);
       return;
     }
@@ -87,16 +94,29 @@ function goOn(state: ClientState, session: Session, effects: ClientEffects): voi
   const { transaction } = session;
   state.changes += 1;
   const change = { kind: "put", key: `row-${session.left.pop()}`, value: 1, bytes: 1, transaction };
-  state.sessions.set(ask(state, change as Partial<Asked>, effects), session);
+  state.sessions.set(sendRequest(state, change as Partial<SqlRequest>, effects), session);
 }
 
-const begin = (state: ClientState, effects: ClientEffects): number =>
-  ask(state, { kind: "begin", consistency: "read-committed" } as Partial<Asked>, effects);
+const beginTransaction = (state: ClientState, effects: ClientEffects): number =>
+  sendRequest(
+    state,
+    { kind: "begin", consistency: "read-committed" } as Partial<SqlRequest>,
+    effects,
+  );
 
-function ask(state: ClientState, asked: Partial<Asked>, effects: ClientEffects): number {
+function sendRequest(
+  state: ClientState,
+  fields: Partial<SqlRequest>,
+  effects: ClientEffects,
+): number {
   state.sent += 1;
   const turn = state.sent;
-  const request = { key: "", condition: undefined, ...asked, request: turn as RequestId } as Asked;
+  const request = {
+    key: "",
+    condition: undefined,
+    ...fields,
+    request: turn as RequestId,
+  } as SqlRequest;
   effects.send(state.setup.server, { kind: "ask", turn, client: state.self, request });
   return turn;
 }

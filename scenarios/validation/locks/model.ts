@@ -1,38 +1,50 @@
 import { count } from "../../../sim/parts/setting.ts";
-import { shareOf } from "../estimates.ts";
+import { estimateProportion } from "../estimates.ts";
 import type { Model } from "../model.ts";
-import { type Locks, runLocks } from "./run.ts";
+import { type LockCounts, runLocks } from "./run.ts";
 
-const source = "a choice";
+const source = "modeling choice";
 
 const settings = {
-  transactions: count({ default: 10, least: 1, meaning: "T: how many run at a time.", source }),
-  changes: count({ default: 5, least: 1, meaning: "A: rows that each changes.", source }),
-  rows: count({ default: 1_000, least: 1, meaning: "D: rows that there are.", source }),
+  transactions: count({
+    default: 10,
+    least: 1,
+    meaning: "T: the number of concurrent transactions.",
+    source,
+  }),
+  changes: count({
+    default: 5,
+    least: 1,
+    meaning: "A: the number of rows that each transaction updates.",
+    source,
+  }),
+  rows: count({ default: 1_000, least: 1, meaning: "D: the total number of rows.", source }),
 };
 
-/** Transactions of MySQL as they run in scenarios: how often they wait for one another, and in a circle. */
-export const locks: Model<typeof settings, Locks> = {
+/** Measures lock-wait and deadlock rates in the same MySQL model that scenarios use. */
+export const locksModel: Model<typeof settings, LockCounts> = {
   name: "locks",
-  about: "transactions of MySQL that change rows drawn at random",
+  about: "MySQL transactions that update random rows",
   usualSamples: 20_000,
   settings,
   measured: [],
   refuse({ transactions, changes, rows }) {
     if (transactions > 1_000) return `expected at most 1000 transactions, got ${transactions}`;
-    return changes * 2 > rows ? `expected at most half of ${rows} rows, got ${changes}` : undefined;
+    return changes * 2 > rows
+      ? `a transaction can update at most half of the ${rows} rows, got ${changes}`
+      : undefined;
   },
   run: runLocks,
   measures: {
     waits: {
-      about: "share of changes that have to wait for a lock",
+      about: "fraction of updates that wait for a lock",
       unit: "share",
-      of: ({ waits, changes }) => shareOf(waits, changes),
+      of: ({ waits, changes }) => estimateProportion(waits, changes),
     },
     deadlocks: {
-      about: "share of transactions that a deadlock undoes",
+      about: "fraction of transactions aborted by a deadlock",
       unit: "share",
-      of: ({ deadlocks, ended }) => shareOf(deadlocks, ended),
+      of: ({ deadlocks, ended }) => estimateProportion(deadlocks, ended),
     },
   },
 };

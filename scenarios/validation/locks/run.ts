@@ -6,19 +6,19 @@ import { at, ms, seconds } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import { relational } from "../../../sim/systems/relational/system.ts";
-import type { Sample } from "../model.ts";
+import type { SampleOptions } from "../model.ts";
 import { client, type LocksConfig } from "./client.ts";
 
-export interface Locks {
+export interface LockCounts {
   readonly ended: number;
   readonly deadlocks: number;
   readonly changes: number;
-  /** Of the changes, those that had to wait for a lock. */
+  /** Number of updates that had to wait for a lock. */
   readonly waits: number;
 }
 
-/** A server alone, whose disk takes no time: transactions wait for one another's locks and for nothing else. */
-export function runLocks(config: LocksConfig, { samples, seed }: Sample): Locks {
+/** Runs a single server with an instant disk, so that transactions wait only for locks. */
+export function runLocks(config: LocksConfig, { samples, seed }: SampleOptions): LockCounts {
   const system = relational({ engine: "mysql", synchronousStandbys: 0 });
   const deployment = system.deploy({ zones: [{ name: "a", machines: 1 }], clients: 1 });
   const { name } = deployment.machines.find(({ flush }) => flush !== undefined)!;
@@ -31,7 +31,7 @@ export function runLocks(config: LocksConfig, { samples, seed }: Sample): Locks 
       }
     },
   };
-  // Of a statement: never so long that a transaction's first one overtakes its beginning.
+  // The delay varies too little for a transaction's first statement to overtake its `begin`.
   const delay = uniform({ min: ms(0.5), max: ms(1.5) });
   const simulation = createSimulation({
     seed,

@@ -2,20 +2,20 @@ import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];
 
-/** T transactions at a time, A changes each, D rows. */
-type Load = readonly [transactions: number, changes: number, rows: number];
+/** T concurrent transactions, each updating A of D rows. */
+type LockWorkload = readonly [transactions: number, changes: number, rows: number];
 
-const given = ([transactions, changes, rows]: Load) => ({
+const createRowBase = ([transactions, changes, rows]: LockWorkload) => ({
   model: "locks",
   with: { transactions, changes, rows },
   source: "formula",
 });
 
-const named = ([transactions, changes, rows]: Load): string =>
+const formatWorkload = ([transactions, changes, rows]: LockWorkload): string =>
   `T=${transactions} A=${changes} D=${rows}`;
 
-/** Each of the others has locked A/2 rows in the mean. */
-const waits: Rows = (
+/** On average, each of the other transactions holds A/2 row locks. */
+const waitRows: Rows = (
   [
     [5, 10, 1_000],
     [5, 20, 4_000],
@@ -26,50 +26,53 @@ const waits: Rows = (
   const [transactions, changes, rows] = load;
   const share = ((transactions - 1) * changes) / 2 / rows;
   return {
-    ...given(load),
-    row: `${named(load)}: changes that wait`,
+    ...createRowBase(load),
+    row: `${formatWorkload(load)}: updates that wait for a lock`,
     measure: "waits",
-    samples: samplesOf(load),
+    samples: chooseSampleCount(load),
     published: Number(share.toFixed(4)),
     tolerance: Number((share * 0.1).toFixed(4)),
   };
 });
 
-/** Four times the rows make up for twice the changes: the share goes with A⁴ / D². */
-const deadlocks: Rows = (
+/**
+ * The deadlock rate is proportional to A⁴ / D², so four times the rows offsets twice the updates.
+ */
+const deadlockRows: Rows = (
   [
     [5, 10, 1_000],
     [5, 20, 4_000],
   ] as const
 ).map((load) => {
-  const share = deadlockShare(load);
+  const share = computeDeadlockRate(load);
   return {
-    ...given(load),
-    row: `${named(load)}: undone by a deadlock`,
+    ...createRowBase(load),
+    row: `${formatWorkload(load)}: transactions aborted by a deadlock`,
     measure: "deadlocks",
-    samples: samplesOf(load),
+    samples: chooseSampleCount(load),
     published: Number(share.toFixed(5)),
     tolerance: Number((share * 0.4).toFixed(4)),
   };
 });
 
-/** Deadlocks are rare: it takes many transactions to tell how rare. */
-function samplesOf([transactions]: Load): number {
+/** Deadlocks are rare, so estimating their rate takes many transactions. */
+function chooseSampleCount([transactions]: LockWorkload): number {
   return transactions === 5 ? 40_000 : 10_000;
 }
 
 /**
- * Two that wait for each other: one that has i rows wants one of the other's j, and that one, with A - j changes to
- * go, then wants one of the i. Summed over i, and over all j alike.
+ * The probability of a two-transaction deadlock. A transaction that holds i rows requests one of
+ * the other's j rows, and the other, with A - j updates left, then requests one of the i. This is
+ * summed over i and averaged over j.
  */
-function deadlockShare([transactions, changes, rows]: Load): number {
-  const wanted = (changes * (changes - 1)) / 2;
-  const met = (changes * (changes - 1)) / 6;
-  return ((transactions - 1) * wanted * met) / (rows * rows);
+function computeDeadlockRate([transactions, changes, rows]: LockWorkload): number {
+  const requestFactor = (changes * (changes - 1)) / 2;
+  const conflictFactor = (changes * (changes - 1)) / 6;
+  return ((transactions - 1) * requestFactor * conflictFactor) / (rows * rows);
 }
 
 export const locksTable: Table = {
   name: "locks",
-  title: "Locks of MySQL: T transactions at a time, each of which changes A of D rows",
-  rows: [...waits, ...deadlocks],
+  title: "MySQL locks: T concurrent transactions, each updating A of D rows",
+  rows: [...waitRows, ...deadlockRows],
 };

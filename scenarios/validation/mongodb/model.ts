@@ -2,18 +2,23 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds, toMs } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
 import { count, duration, share } from "../../../sim/parts/setting.ts";
-import { meanOf, quantileOf } from "../estimates.ts";
+import { estimateMean, estimateQuantile } from "../estimates.ts";
 import type { Model } from "../model.ts";
-import { type FailOver, runFailOvers } from "./fail-over.ts";
+import { type FailoverTimes, runFailovers } from "./failover.ts";
 
 const source = "MongoDB manual, replica set elections";
 
 const settings = {
-  members: count({ default: 3, least: 3, meaning: "Of the replica set, all with data.", source }),
+  members: count({
+    default: 3,
+    least: 3,
+    meaning: "Number of members in the replica set, all of which hold data.",
+    source,
+  }),
   latency: distribution({
     default: constant(ms(1)),
     meaning: "One-way delay of a message.",
-    source: "a choice",
+    source: "modeling choice",
   }),
   heartbeatEvery: duration({
     default: seconds(2),
@@ -27,44 +32,51 @@ const settings = {
     meaning: "electionTimeoutMillis.",
     source,
   }),
-  share: share({ default: 0.5, meaning: "Of a length, the quantile.", source }),
+  share: share({ default: 0.5, meaning: "The quantile to report for durations.", source }),
 };
 
-/** MongoDB as it runs in scenarios: how soon it has another primary. */
-export const mongodbModel: Model<typeof settings, readonly (FailOver | undefined)[]> = {
+/** Measures the time to elect a new primary in the same MongoDB model that scenarios use. */
+export const mongodbModel: Model<typeof settings, readonly (FailoverTimes | undefined)[]> = {
   name: "mongodb",
-  about: "replica sets of MongoDB whose primary loses power",
+  about: "MongoDB replica sets whose primary crashes",
   usualSamples: 300,
   settings,
   measured: ["share"],
   refuse({ members, heartbeatEvery, electionTimeout }) {
-    if (members > 7) return `expected at most 7 members, which is as many as vote, got ${members}`;
+    if (members > 7)
+      return `expected at most 7 members, MongoDB's limit for voting members, got ${members}`;
     return heartbeatEvery >= electionTimeout
-      ? "expected heartbeatEvery of less than electionTimeout"
+      ? "heartbeatEvery must be less than electionTimeout"
       : undefined;
   },
-  run: runFailOvers,
+  run: runFailovers,
   measures: {
     silence: {
-      about: "how long the first to stand has had no sign of a primary, as a quantile",
+      about: "time without contact with a primary until the first election starts, as a quantile",
       unit: "s",
-      of: (all, { share }) => quantileOf(lengthsOf(all, "silence"), share),
+      of: (failovers, { share }) => estimateQuantile(extractDurations(failovers, "silence"), share),
     },
     outage: {
-      about: "how long nobody takes writes, as a quantile",
+      about: "time during which no primary accepts writes, as a quantile",
       unit: "s",
-      of: (all, { share }) => quantileOf(lengthsOf(all, "outage"), share),
+      of: (failovers, { share }) => estimateQuantile(extractDurations(failovers, "outage"), share),
     },
     meanSilence: {
-      about: "the mean of silence",
+      about: "mean time without contact with a primary until the first election starts",
       unit: "s",
-      of: (all) => meanOf(lengthsOf(all, "silence")),
+      of: (failovers) => estimateMean(extractDurations(failovers, "silence")),
     },
   },
 };
 
-/** Nothing, where a replica set was left without a primary: without the longest the others say too little. */
-const lengthsOf = (all: readonly (FailOver | undefined)[], of: keyof FailOver): Float64Array =>
-  all.includes(undefined)
+/**
+ * Returns no values if any replica set failed to elect a primary, because the remaining samples
+ * would be biased low.
+ */
+const extractDurations = (
+  failovers: readonly (FailoverTimes | undefined)[],
+  of: keyof FailoverTimes,
+): Float64Array =>
+  failovers.includes(undefined)
     ? new Float64Array()
-    : Float64Array.from(all, (each) => toMs(each![of]) / 1_000);
+    : Float64Array.from(failovers, (each) => toMs(each![of]) / 1_000);

@@ -3,27 +3,30 @@ import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];
 
-/** A secondary stands when it has heard nothing of a primary for 10 s and, drawn anew, up to 15 % more. */
-const [least, jitter] = [10, 1.5];
+/**
+ * A secondary starts an election after 10 s without contact with a primary, plus a random offset of
+ * up to 15%.
+ */
+const [baseTimeout, jitter] = [10, 1.5];
 
-/** The first of so many secondaries that draw alike. */
-const first: Rows = [3, 5, 7].flatMap((members) => {
+/** The first election starts at the minimum of the secondaries' independent timeouts. */
+const electionStartRows: Rows = [3, 5, 7].flatMap((members) => {
   const secondaries = members - 1;
-  const given = { model: "mongodb", source: "repl_set_config.cpp, formula" };
+  const common = { model: "mongodb", source: "repl_set_config.cpp, formula" };
   const quantile = (share: number): number =>
-    least - jitter * expMinusOne(ln(1 - share) / secondaries);
+    baseTimeout - jitter * expMinusOne(ln(1 - share) / secondaries);
   return [
     {
-      ...given,
-      row: `${members} members: silence before one stands, mean`,
+      ...common,
+      row: `${members} members: time until an election starts, mean`,
       with: { members },
       measure: "meanSilence",
-      published: Number((least + jitter / members).toFixed(2)),
+      published: Number((baseTimeout + jitter / members).toFixed(2)),
       tolerance: 0.1,
     },
     ...[0.1, 0.9].map((share) => ({
-      ...given,
-      row: `${members} members: silence before one stands, p${share * 100}`,
+      ...common,
+      row: `${members} members: time until an election starts, p${share * 100}`,
       with: { members, share },
       measure: "silence",
       published: Number(quantile(share).toFixed(2)),
@@ -32,9 +35,12 @@ const first: Rows = [3, 5, 7].flatMap((members) => {
   ];
 });
 
-/** "Should not typically exceed 12 s"; the last sign of the old primary is up to a heartbeat old when it is gone. */
-const outages: Rows = [3, 5, 7].map((members) => ({
-  row: `${members} members: without a primary, median`,
+/**
+ * The manual says that this "should not typically exceed 12 s". At the crash, the last contact with
+ * the old primary is up to one heartbeat old.
+ */
+const outageRows: Rows = [3, 5, 7].map((members) => ({
+  row: `${members} members: time without a primary, median`,
   model: "mongodb",
   with: { members },
   measure: "outage",
@@ -46,6 +52,6 @@ const outages: Rows = [3, 5, 7].map((members) => ({
 
 export const mongodbTable: Table = {
   name: "mongodb",
-  title: "MongoDB: how soon a replica set has another primary",
-  rows: [...first, ...outages],
+  title: "MongoDB: time for a replica set to elect a new primary",
+  rows: [...electionStartRows, ...outageRows],
 };

@@ -1,16 +1,19 @@
 import type { Table } from "../row.ts";
-import { legs } from "./delays.ts";
+import { storeDelays } from "./delays.ts";
 
 type Rows = Table["rows"];
 
-/** Of all but writes, where these are at a rate of their own. */
+/** The A, R and S delays, for rows that vary only the write delay. */
 const exponentials = {
   acknowledgeDelay: "exponential 1ms",
   readDelay: "exponential 1ms",
   respondDelay: "exponential 1ms",
 };
 
-/** By R, W and ms after the write: what 20 million draws of the same model gave another program. */
+/**
+ * Reference values by R, W and ms after the write, from 20 million draws of the same model in a
+ * separate program.
+ */
 const curves = {
   ssd: [
     [1, 1, { 0: 0.9737, 0.1: 0.97784, 0.25: 0.98275, 0.5: 0.98859, 1: 0.99502, 1.5: 0.99783 }],
@@ -27,28 +30,31 @@ const curves = {
   ],
 } as const;
 
-const byWait = (shares: Readonly<Record<number, number>>): readonly (readonly [number, number])[] =>
+const sortByWait = (
+  shares: Readonly<Record<number, number>>,
+): readonly (readonly [number, number])[] =>
   Object.entries(shares)
     .map(([after, share]) => [Number(after), share] as const)
     .sort(([one], [other]) => one - other);
 
-const alongCurves: Rows = (["ssd", "disk"] as const).flatMap((disk) =>
+const curveRows: Rows = (["ssd", "disk"] as const).flatMap((disk) =>
   curves[disk].flatMap(([reads, writes, shares]) =>
-    byWait(shares).map(([after, share]) => ({
+    sortByWait(shares).map(([after, share]) => ({
       row: `${disk} R=${reads} W=${writes}, after ${after} ms`,
       model: "pbs",
-      with: { ...legs[disk], reads, writes, after: `${after}ms` },
+      with: { ...storeDelays[disk], reads, writes, after: `${after}ms` },
       measure: "freshReads",
       published: share,
-      // Five standard errors of the share, and a little where next to nothing is stale.
+      // Five standard errors of the proportion, plus a small margin for cases with almost no stale
+      // reads.
       tolerance: Number((5 * Math.sqrt((share * (1 - share)) / 200_000) + 0.0001).toFixed(4)),
       source: "PBS model, 20 M draws",
     })),
   ),
 );
 
-/** W at this rate a ms, A, R and S at 1: what the closed form of the model gives. */
-const byRate: Rows = (
+/** Closed-form values of the model, with W at the given rate per ms, and A, R and S at rate 1. */
+const rateRows: Rows = (
   [
     [4, 0.942947, 0.991034],
     [2, 0.866548, 0.966637],
@@ -61,7 +67,7 @@ const byRate: Rows = (
   ] as const
 ).flatMap(([rate, ...shares]) =>
   shares.map((share, index) => ({
-    row: `W=${index + 1}, at once, rate ${rate}`,
+    row: `W=${index + 1}, immediately after the write, rate ${rate}`,
     model: "pbs",
     with: { ...exponentials, writeDelay: `exponential ${1 / rate}ms`, writes: index + 1 },
     measure: "freshReads",
@@ -72,8 +78,8 @@ const byRate: Rows = (
   })),
 );
 
-/** Of the same form: the wait after which 99.9 % of reads see the write. */
-const enough: Rows = (
+/** Closed-form values of the wait after which 99.9% of reads see the write. */
+const requiredWaitRows: Rows = (
   [
     [4, 1.011],
     [2, 2.447],
@@ -93,8 +99,8 @@ const enough: Rows = (
   source: "PBS model, formula",
 }));
 
-/** The same, as printed: 94 and 41 % at once, 99.9 % after 1 and 65 ms. */
-const asPrinted: Rows = (
+/** The values printed in the paper: 94% and 41% immediately, and 99.9% after 1 ms and 65 ms. */
+const paperRows: Rows = (
   [
     [4, 0, 0.94],
     [4, 1, 0.999],
@@ -112,14 +118,14 @@ const asPrinted: Rows = (
   source: "PBS 2012, §5.3",
 }));
 
-const byCopies: Rows = (
+const replicaCountRows: Rows = (
   [
     [2, 0.572253],
     [5, 0.290063],
     [10, 0.182912],
   ] as const
 ).map(([copies, share]) => ({
-  row: `N=${copies}, at once, rate 0.1`,
+  row: `N=${copies}, immediately after the write, rate 0.1`,
   model: "pbs",
   with: { ...exponentials, writeDelay: "exponential 10ms", copies },
   measure: "freshReads",
@@ -130,10 +136,11 @@ const byCopies: Rows = (
 }));
 
 /**
- * Of so many replicas each is too slow, or down, with this probability: what is left for a read that needs R
- * of them. Needing all is fan-out (Dean and Barroso, CACM 56(2), 2013); needing a majority, a quorum's availability.
+ * The probability that R of N replicas respond in time, if each is slow or down with the given
+ * probability. R = N models fan-out (Dean and Barroso, CACM 56(2), 2013), and a majority models
+ * quorum availability.
  */
-const inTime: Rows = (
+const deadlineRows: Rows = (
   [
     [10, 10, 0.01, 0.9044],
     [100, 100, 0.01, 0.366],
@@ -144,7 +151,7 @@ const inTime: Rows = (
     [3, 1, 0.1, 0.999],
   ] as const
 ).map(([copies, reads, slow, share]) => ({
-  row: `R=${reads} of N=${copies} in time, ${slow * 100} % slow`,
+  row: `R=${reads} of N=${copies} respond in time, each slow with probability ${slow * 100}%`,
   model: "pbs",
   with: {
     copies,
@@ -160,8 +167,11 @@ const inTime: Rows = (
   source: "binomial formula",
 }));
 
-/** Quorums drawn at random, and k versions that are new enough: 1 - (1 - ...)^k. */
-const byVersions: Rows = (
+/**
+ * With random quorums, a read returns one of the last k versions with probability 1 - (1 - p)^k,
+ * where p is the probability that two quorums overlap.
+ */
+const versionRows: Rows = (
   [
     [1, 1, 1, 0.3333],
     [1, 1, 2, 0.5556],
@@ -182,8 +192,11 @@ const byVersions: Rows = (
   source: "PBS 2012, §3.1",
 }));
 
-/** All but 1.88 reads in a million: so many replicas make overlapping likely where nothing makes it sure. */
-const amongMany: Rows = [
+/**
+ * Only 1.88 reads in a million are stale. With this many replicas, quorums almost always overlap
+ * even though they are not guaranteed to.
+ */
+const largeClusterRows: Rows = [
   {
     row: "N=100 R=30 W=30, k=1 version",
     model: "k-staleness",
@@ -198,15 +211,16 @@ const amongMany: Rows = [
 
 export const pbsCurvesTable: Table = {
   name: "pbs-curves",
-  title: "PBS: how many reads see a write, by the wait, the delays, the replicas and the versions",
+  title:
+    "PBS: fraction of reads that see a write, by wait time, delay distribution, replica count and version",
   rows: [
-    ...alongCurves,
-    ...asPrinted,
-    ...byRate,
-    ...enough,
-    ...byCopies,
-    ...inTime,
-    ...byVersions,
-    ...amongMany,
+    ...curveRows,
+    ...paperRows,
+    ...rateRows,
+    ...requiredWaitRows,
+    ...replicaCountRows,
+    ...deadlineRows,
+    ...versionRows,
+    ...largeClusterRows,
   ],
 };

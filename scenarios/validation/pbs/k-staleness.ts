@@ -4,8 +4,8 @@ import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, seconds, us } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { count } from "../../../sim/parts/setting.ts";
-import { shareOf } from "../estimates.ts";
-import type { Model, Sample } from "../model.ts";
+import { estimateProportion } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
 import { type PbsMessage, replica } from "./roles.ts";
 
 interface ClientSetup {
@@ -18,20 +18,23 @@ interface ClientSetup {
 interface ClientState {
   readonly setup: ClientSetup;
   version: number;
-  /** Answers that the write or the read under way has yet to get. */
+  /** Number of responses that the current write or read still needs. */
   awaited: number;
   newest: number;
   isReading: boolean;
-  /** How many reads were so many versions behind. */
+  /** A histogram of reads by the number of versions that they were behind. */
   readonly behind: number[];
 }
 
-/** Writes to W replicas drawn at random, then reads from R; nothing else spreads a version (§3.1). */
+/**
+ * Writes to W random replicas and then reads from R. Nothing else propagates a version (section
+ * 3.1).
+ */
 const client: Role<ClientState, PbsMessage, never, ClientSetup> = {
   name: "k-staleness-client",
   start(_self, setup, _disk, _at, effects) {
     const state = { setup, version: 1, awaited: 0, newest: 0, isReading: false, behind: [] };
-    ask(state, effects);
+    sendToRandomQuorum(state, effects);
     return state;
   },
   handle(state, event, effects) {
@@ -46,17 +49,17 @@ const client: Role<ClientState, PbsMessage, never, ClientSetup> = {
       state.version += 1;
     }
     state.isReading = !state.isReading;
-    ask(state, effects);
+    sendToRandomQuorum(state, effects);
   },
 };
 
-function ask(state: ClientState, effects: Effects<PbsMessage, never>): void {
+function sendToRandomQuorum(state: ClientState, effects: Effects<PbsMessage, never>): void {
   const { setup, isReading, version } = state;
   state.newest = 0;
   state.awaited = isReading ? setup.reads : setup.writes;
-  const left = [...setup.replicas];
+  const candidates = [...setup.replicas];
   for (let sent = 0; sent < state.awaited; sent += 1) {
-    const [to] = left.splice(effects.pick(left.length), 1);
+    const [to] = candidates.splice(effects.pick(candidates.length), 1);
     effects.send(to!, isReading ? { kind: "read" } : { kind: "write", version });
   }
 }
@@ -64,24 +67,34 @@ function ask(state: ClientState, effects: Effects<PbsMessage, never>): void {
 const source = "Bailis et al., PVLDB 5(8), 2012, §3.1";
 
 const settings = {
-  copies: count({ default: 3, least: 1, meaning: "N: replicas.", source }),
-  reads: count({ default: 1, least: 1, meaning: "R: how many of them a read asks.", source }),
-  writes: count({ default: 1, least: 1, meaning: "W: how many of them get a write.", source }),
+  copies: count({ default: 3, least: 1, meaning: "N: the number of replicas.", source }),
+  reads: count({
+    default: 1,
+    least: 1,
+    meaning: "R: the number of replicas that a read contacts.",
+    source,
+  }),
+  writes: count({
+    default: 1,
+    least: 1,
+    meaning: "W: the number of replicas that receive a write.",
+    source,
+  }),
   versions: count({
     default: 1,
     least: 1,
-    meaning: "k: a read is good enough if it finds one of so many last versions.",
+    meaning: "k: a read counts as fresh if it returns one of the last k versions.",
     source,
   }),
 };
 
 type Config = Omit<ClientSetup, "replicas" | "samples"> & { readonly copies: number };
 
-/** How many reads were behind by no version, by one, by two ... */
-function runStaleness({ copies, reads, writes }: Config, { samples, seed }: Sample) {
+/** Returns a histogram of reads by the number of versions that they were behind. */
+function runStaleness({ copies, reads, writes }: Config, { samples, seed }: SampleOptions) {
   const replicas = Array.from({ length: copies }, (_, index) => `replica-${index + 1}` as Address);
   const name = "client" as Address;
-  const soon = constant(us(1));
+  const minimalDelay = constant(us(1));
   const simulation = createSimulation({
     seed,
     machines: [name, ...replicas].map((machine) => ({ name: machine, zone: "a" })),
@@ -94,7 +107,7 @@ function runStaleness({ copies, reads, writes }: Config, { samples, seed }: Samp
       }),
       ...replicas.map((address) => place({ address, machine: address, role: replica, setup: {} })),
     ],
-    network: { withinZone: soon, acrossZones: soon },
+    network: { withinZone: minimalDelay, acrossZones: minimalDelay },
     faults: [],
     mode: "fast",
   });
@@ -103,27 +116,27 @@ function runStaleness({ copies, reads, writes }: Config, { samples, seed }: Samp
   return simulation.world.playing(client)[0]!.state.behind;
 }
 
-/** k-staleness: how many versions a read may be behind, if quorums need not overlap. */
+/** k-staleness: how many versions a read can be behind when quorums do not have to overlap. */
 export const kStaleness: Model<typeof settings, readonly number[]> = {
   name: "k-staleness",
-  about: "writes to W replicas drawn at random, and reads from R",
+  about: "writes to W random replicas, and reads from R random replicas",
   usualSamples: 50_000,
   settings,
   measured: ["versions"],
   refuse({ copies, reads, writes }) {
-    if (copies > 100) return `expected at most 100 copies, got ${copies}`;
+    if (copies > 100) return `expected at most 100 replicas, got ${copies}`;
     if (reads <= copies && writes <= copies) return undefined;
-    return `expected reads and writes of at most ${copies} copies, got ${reads} and ${writes}`;
+    return `R and W cannot exceed the replica count of ${copies}, got R=${reads} and W=${writes}`;
   },
   run: runStaleness,
   measures: {
     freshReads: {
-      about: "share of reads that find one of the last versions",
+      about: "fraction of reads that return one of the last k versions",
       unit: "share",
       of(behind, { versions }) {
         const sum = (counts: readonly number[]): number =>
           counts.reduce((all, each = 0) => all + each, 0);
-        return shareOf(sum(behind.slice(0, versions)), sum(behind));
+        return estimateProportion(sum(behind.slice(0, versions)), sum(behind));
       },
     },
   },

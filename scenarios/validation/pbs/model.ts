@@ -1,97 +1,118 @@
 import { type Duration, ms, toMs } from "../../../sim/kernel/time.ts";
 import { distribution, parseDistribution } from "../../../sim/parts/distribution-text.ts";
 import { count, duration, onOff, share } from "../../../sim/parts/setting.ts";
-import { quantileOf, shareOf } from "../estimates.ts";
+import { estimateProportion, estimateQuantile } from "../estimates.ts";
 import type { Model } from "../model.ts";
-import { delays } from "./delays.ts";
-import { runTrials, type Trials } from "./trials.ts";
+import { fittedDelays } from "./delays.ts";
+import { type PbsResults, runTrials } from "./trials.ts";
 
 const source = "Bailis et al., PVLDB 5(8), 2012";
 
-const delay = (meaning: string) =>
-  distribution({ default: parseDistribution(delays.ssd)!, meaning, source: `${source}, table 3` });
+const delaySetting = (meaning: string) =>
+  distribution({
+    default: parseDistribution(fittedDelays.ssd)!,
+    meaning,
+    source: `${source}, table 3`,
+  });
 
 const settings = {
-  copies: count({ default: 3, least: 1, meaning: "N: replicas.", source }),
-  reads: count({ default: 1, least: 1, meaning: "R: responses that a read waits for.", source }),
+  copies: count({ default: 3, least: 1, meaning: "N: the number of replicas.", source }),
+  reads: count({
+    default: 1,
+    least: 1,
+    meaning: "R: the number of responses that a read waits for.",
+    source,
+  }),
   writes: count({
     default: 1,
     least: 1,
-    meaning: "W: acknowledgements that a write waits for.",
+    meaning: "W: the number of acknowledgments that a write waits for.",
     source,
   }),
-  writeDelay: delay("W of WARS: of a write to a replica."),
-  acknowledgeDelay: delay("A of WARS: of its acknowledgement."),
-  readDelay: delay("R of WARS: of a read to a replica."),
-  respondDelay: delay("S of WARS: of its response."),
+  writeDelay: delaySetting("Delay of a write request to a replica (W in the WARS model)."),
+  acknowledgeDelay: delaySetting(
+    "Delay of a replica's write acknowledgment (A in the WARS model).",
+  ),
+  readDelay: delaySetting("Delay of a read request to a replica (R in the WARS model)."),
+  respondDelay: delaySetting("Delay of a replica's read response (S in the WARS model)."),
   writerKeepsCopy: onOff({
     default: false,
-    meaning: "Whether the writer is one of the replicas: its own copy is there at once.",
+    meaning: "Whether the writer is itself a replica, whose local write takes no time.",
     source: "DeCandia et al., SOSP 2007, §4.5",
   }),
   dataCentresApart: duration({
     default: ms(0),
     meaning:
-      "One-way delay between data centres, each with a replica; a write and its read begin in two drawn at random. 0s: all are in one.",
+      "One-way delay between data centers, each of which has one replica. A write and its read start in random data centers. 0s means a single data center.",
     source: `${source}, §5.5`,
   }),
   after: duration({
     default: ms(0),
-    meaning: "How long after the write was answered the read begins.",
+    meaning: "Delay between a write's acknowledgment and the read.",
     source,
   }),
   within: duration({
     default: ms(1),
-    meaning: "How long a read may take to be in time.",
+    meaning: "The deadline for a read to count as in time.",
     source: "Dean and Barroso, CACM 56(2), 2013",
   }),
-  share: share({ default: 0.999, meaning: "Of a latency or wait, the quantile.", source }),
+  share: share({
+    default: 0.999,
+    meaning: "The quantile to report for latencies and waits.",
+    source,
+  }),
 };
 
-/** Probabilistically bounded staleness: how soon a read sees what was written, in a store without repair. */
-export const pbs: Model<typeof settings, Trials> = {
+/**
+ * Probabilistically bounded staleness (PBS): how soon a read sees a write in a store without
+ * repair.
+ */
+export const pbs: Model<typeof settings, PbsResults> = {
   name: "pbs",
-  about: "writes to all replicas and reads from all, answered by the first W and R",
+  about:
+    "writes and reads that are sent to all replicas and complete after the first W or R responses",
   usualSamples: 200_000,
   settings,
   measured: ["reads", "after", "within", "share"],
   refuse({ copies, reads, writes }) {
-    if (copies > 100) return `expected at most 100 copies, got ${copies}`;
+    if (copies > 100) return `expected at most 100 replicas, got ${copies}`;
     if (reads <= copies && writes <= copies) return undefined;
-    return `expected reads and writes of at most ${copies} copies, got ${reads} and ${writes}`;
+    return `R and W cannot exceed the replica count of ${copies}, got R=${reads} and W=${writes}`;
   },
   run: runTrials,
   measures: {
     readLatency: {
-      about: "how long a read takes",
+      about: "read latency, as a quantile",
       unit: "ms",
-      of: ({ readLatency }, { reads, share }) => quantileOf(readLatency[reads - 1]!, share),
+      of: ({ readLatency }, { reads, share }) => estimateQuantile(readLatency[reads - 1]!, share),
     },
     readsInTime: {
-      about: "share of reads that take no longer than they may",
+      about: "fraction of reads that meet the deadline",
       unit: "share",
-      of: ({ readLatency }, { reads, within }) => shareUpTo(readLatency[reads - 1]!, within),
+      of: ({ readLatency }, { reads, within }) =>
+        estimateFractionWithin(readLatency[reads - 1]!, within),
     },
     writeLatency: {
-      about: "how long a write takes",
+      about: "write latency, as a quantile",
       unit: "ms",
-      of: ({ writeLatency }, { share }) => quantileOf(writeLatency, share),
+      of: ({ writeLatency }, { share }) => estimateQuantile(writeLatency, share),
     },
     freshReads: {
-      about: "share of reads that see the write",
+      about: "fraction of reads that see the write",
       unit: "share",
-      of: ({ neededWait }, { reads, after }) => shareUpTo(neededWait[reads - 1]!, after),
+      of: ({ neededWait }, { reads, after }) =>
+        estimateFractionWithin(neededWait[reads - 1]!, after),
     },
     neededWait: {
-      about: "how long after the write its reads begin to see it",
+      about: "time after a write until reads see it, as a quantile",
       unit: "ms",
-      of: ({ neededWait }, { reads, share }) => quantileOf(neededWait[reads - 1]!, share),
+      of: ({ neededWait }, { reads, share }) => estimateQuantile(neededWait[reads - 1]!, share),
     },
   },
 };
 
-function shareUpTo(lengths: Float64Array, longest: Duration) {
+function estimateFractionWithin(durations: Float64Array, limit: Duration) {
   let count = 0;
-  for (const length of lengths) if (length <= toMs(longest)) count += 1;
-  return shareOf(count, lengths.length);
+  for (const length of durations) if (length <= toMs(limit)) count += 1;
+  return estimateProportion(count, durations.length);
 }

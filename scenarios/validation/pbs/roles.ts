@@ -1,7 +1,8 @@
 /**
- * The model of Bailis et al., PVLDB 5(8), 2012, §5.1, as messages: a writer sends each version to all
- * replicas and is answered when W of them have acknowledged it; at that instant a reader asks all
- * replicas and takes the first R responses. Nothing fails, and nothing else spreads a version.
+ * The model of Bailis et al., PVLDB 5(8), 2012, §5.1, implemented with messages. A writer sends
+ * each version to all replicas and completes when W have acknowledged it. At that instant, a reader
+ * queries all replicas and uses the first R responses. Nothing fails, and nothing else propagates a
+ * version.
  */
 
 import type { Address, Role } from "../../../sim/kernel/role.ts";
@@ -12,11 +13,11 @@ export type PbsMessage =
 
 interface WriterSetup {
   readonly replicas: readonly Address[];
-  /** Each read is made by one of them, drawn at random. */
+  /** Each read is made by one of these readers, chosen at random. */
   readonly readers: readonly Address[];
-  /** W: acknowledgements that answer a write. */
+  /** W: the number of acknowledgments that complete a write. */
   readonly writes: number;
-  /** How many writes there are, one after the other. */
+  /** Number of sequential writes. */
   readonly samples: number;
 }
 
@@ -27,7 +28,9 @@ interface WriterState {
   isReadOver: boolean;
 }
 
-/** The next write begins when nothing of the last one is under way: writes never meet. */
+/**
+ * A write starts only when no message of the previous one is in flight, so writes never overlap.
+ */
 export const writer: Role<WriterState, PbsMessage, never, WriterSetup> = {
   name: "pbs-writer",
   start(_self, setup, _disk, _at, effects) {

@@ -1,10 +1,13 @@
 import type { Table } from "../row.ts";
-import { legs } from "./delays.ts";
+import { storeDelays } from "./delays.ts";
 
-type Store = keyof typeof legs;
+type Store = keyof typeof storeDelays;
 
-/** Bailis et al., PVLDB 5(8), 2012, table 4: ms, of the 99.9th percentile, for each R and W of three. */
-const published: Readonly<Record<Store, readonly Answered[]>> = {
+/**
+ * Bailis et al., PVLDB 5(8), 2012, table 4: 99.9th percentiles in ms, for each R and W with three
+ * replicas.
+ */
+const published: Readonly<Record<Store, readonly PublishedResult[]>> = {
   ssd: [
     { reads: 1, writes: 1, readLatency: 0.66, writeLatency: 0.66, wait: 1.85 },
     { reads: 1, writes: 2, readLatency: 0.66, writeLatency: 1.63, wait: 1.79 },
@@ -39,7 +42,7 @@ const published: Readonly<Record<Store, readonly Answered[]>> = {
   ],
 };
 
-interface Answered {
+interface PublishedResult {
   readonly reads: number;
   readonly writes: number;
   readonly readLatency: number;
@@ -49,55 +52,66 @@ interface Answered {
 
 type Rows = Table["rows"];
 
-function rowsOf(store: Store, { reads, writes, readLatency, writeLatency, wait }: Answered): Rows {
+function buildRows(
+  store: Store,
+  { reads, writes, readLatency, writeLatency, wait }: PublishedResult,
+): Rows {
   const about = `${store} R=${reads} W=${writes}`;
-  const given = {
+  const common = {
     model: "pbs",
-    with: { ...legs[store], reads, writes },
+    with: { ...storeDelays[store], reads, writes },
     source: "PBS 2012, table 4",
   };
-  const latency = (kind: "read" | "write", length: number, answers: number) => ({
+  const latency = (kind: "read" | "write", length: number, responses: number) => ({
     measure: `${kind}Latency`,
     published: length,
-    tolerance: Number((length * doubt(store, kind, answers)).toPrecision(2)),
+    tolerance: Number((length * relativeTolerance(store, kind, responses)).toPrecision(2)),
   });
   return [
-    { ...given, row: `${about}: read p99.9`, ...latency("read", readLatency, reads) },
-    { ...given, row: `${about}: write p99.9`, ...latency("write", writeLatency, writes) },
+    { ...common, row: `${about}: read p99.9`, ...latency("read", readLatency, reads) },
+    { ...common, row: `${about}: write p99.9`, ...latency("write", writeLatency, writes) },
     {
-      ...given,
-      row: `${about}: fresh after ${wait} ms`,
-      with: { ...given.with, after: `${wait}ms` },
+      ...common,
+      row: `${about}: reads that see a write after ${wait} ms`,
+      with: { ...common.with, after: `${wait}ms` },
       measure: "freshReads",
-      ...freshAfter(wait, reads + writes > 3),
+      ...expectedFreshness(wait, reads + writes > 3),
     },
   ];
 }
 
-/** By answers waited for: of those from afar, most is the way. */
-const farApart = { read: [0.1, 0.04, 0.04], write: [0.25, 0.04, 0.15] };
+/**
+ * Relative tolerances across data centers, by the number of responses awaited. The latency of a
+ * remote response is mostly the fixed network delay.
+ */
+const wanTolerances = { read: [0.1, 0.04, 0.04], write: [0.25, 0.04, 0.15] };
 
-/** By what share of itself a latency may be off: the slow answers of slow stores are told by few requests. */
-function doubt(store: Store, kind: "read" | "write", answers: number): number {
-  if (store === "far apart") return farApart[kind][answers - 1]!;
-  // So many requests tell it to 4 % where the second answer counts: with less than twice that, chance decides.
-  if (store !== "riak" && answers === 2) return 0.08;
-  if (store === "riak" && answers < 3) return answers === 1 ? 0.08 : 0.25;
-  return store !== "ssd" && answers === 3 ? 0.2 : 0.06;
+/**
+ * Returns the relative tolerance of a latency. It is wide for slow stores, whose tail is estimated
+ * from few requests.
+ */
+function relativeTolerance(store: Store, kind: "read" | "write", responses: number): number {
+  if (store === "far apart") return wanTolerances[kind][responses - 1]!;
+  // When the second response counts, the sampling error is 4%. A tolerance below twice that would
+  // pass or fail by chance.
+  if (store !== "riak" && responses === 2) return 0.08;
+  if (store === "riak" && responses < 3) return responses === 1 ? 0.08 : 0.25;
+  return store !== "ssd" && responses === 3 ? 0.2 : 0.06;
 }
 
 /**
- * The published wait is the first of a scan at which 99.9 % of new reads were fresh, so it is a little
- * short: the share after that wait is a better test than the wait for that share.
+ * The published wait is the first value in a scan at which 99.9% of reads were fresh, so it is
+ * slightly low. Testing the fraction after that wait is therefore better than testing the wait for
+ * that fraction.
  */
-function freshAfter(wait: number, isOverlapping: boolean) {
+function expectedFreshness(wait: number, isOverlapping: boolean) {
   if (isOverlapping) return { published: 1, tolerance: 0.0001 };
   if (wait === 0) return { published: 0.999, tolerance: 0.001, side: "above" } as const;
   return { published: 0.999, tolerance: 0.0007 };
 }
 
-/** In the text of the same section, R = W = 1. */
-const inTheText: Rows = (
+/** Values from the text of the same section, for R = W = 1. */
+const textRows: Rows = (
   [
     ["ssd", 0, 0.974, 0.004],
     ["ssd", 5, 0.99999, 0.0001],
@@ -107,17 +121,20 @@ const inTheText: Rows = (
     ["far apart", 0, 0.33, 0.01],
   ] as const
 ).map(([disk, after, share, tolerance]) => ({
-  row: `${disk} R=1 W=1: fresh after ${after} ms`,
+  row: `${disk} R=1 W=1: reads that see a write after ${after} ms`,
   model: "pbs",
-  with: { ...legs[disk], reads: 1, writes: 1, after: `${after}ms` },
+  with: { ...storeDelays[disk], reads: 1, writes: 1, after: `${after}ms` },
   measure: "freshReads",
   published: share,
   tolerance,
   source: "PBS 2012, §5.6",
 }));
 
-/** Of the first, second and third answer: the median, p95 and p99, from two million draws by another program. */
-const usualLatencies: Rows = (
+/**
+ * The median, p95 and p99 of the first, second and third response, from two million draws in a
+ * separate program.
+ */
+const percentileRows: Rows = (
   [
     ["ssd", "read", 1, [0.489, 0.531, 0.563]],
     ["ssd", "read", 2, [0.515, 0.604, 0.908]],
@@ -126,14 +143,14 @@ const usualLatencies: Rows = (
     ["disk", "write", 2, [2.768, 9.25, 13.94]],
     ["disk", "write", 3, [6.965, 21.5, 34.1]],
   ] as const
-).flatMap(([store, kind, answers, lengths]) =>
+).flatMap(([store, kind, responses, lengths]) =>
   lengths.map((length, index) => ({
-    row: `${store} ${kind === "read" ? "R" : "W"}=${answers}: ${kind} ${["median", "p95", "p99"][index]}`,
+    row: `${store} ${kind === "read" ? "R" : "W"}=${responses}: ${kind} ${["median", "p95", "p99"][index]}`,
     model: "pbs",
     with: {
-      ...legs[store],
-      reads: kind === "read" ? answers : 1,
-      writes: kind === "write" ? answers : 1,
+      ...storeDelays[store],
+      reads: kind === "read" ? responses : 1,
+      writes: kind === "write" ? responses : 1,
       share: [0.5, 0.95, 0.99][index]!,
     },
     measure: `${kind}Latency`,
@@ -145,12 +162,12 @@ const usualLatencies: Rows = (
 
 export const pbsTable: Table = {
   name: "pbs",
-  title: "PBS: latency of three replicas, and how soon a read sees a write",
+  title: "PBS: latency with three replicas, and how soon a read sees a write",
   rows: [
     ...(["ssd", "disk", "riak", "far apart"] as const).flatMap((store) =>
-      published[store].flatMap((each) => rowsOf(store, each)),
+      published[store].flatMap((each) => buildRows(store, each)),
     ),
-    ...inTheText,
-    ...usualLatencies,
+    ...textRows,
+    ...percentileRows,
   ],
 };

@@ -4,7 +4,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, seconds, us } from "../../../sim/kernel/time.ts";
 import { type NetworkSpec, place } from "../../../sim/kernel/topology.ts";
-import type { Sample } from "../model.ts";
+import type { SampleOptions } from "../model.ts";
 import { type PbsMessage, reader, replica, writer } from "./roles.ts";
 
 export interface PbsConfig {
@@ -14,40 +14,41 @@ export interface PbsConfig {
   readonly acknowledgeDelay: Distribution;
   readonly readDelay: Distribution;
   readonly respondDelay: Distribution;
-  /** The writer is one of the replicas: to that one its messages take no time. */
+  /** The writer is one of the replicas, and its messages to that replica take no time. */
   readonly writerKeepsCopy: boolean;
-  /** Above 0, each replica is in a data centre of its own, so far from the others. */
+  /** If above 0, each replica is in its own data center, with this one-way delay to the others. */
   readonly dataCentresApart: Duration;
 }
 
-/** One value a write, in ms. */
-export interface Trials {
+/** Results with one value per write, in ms. */
+export interface PbsResults {
   readonly writeLatency: Float64Array;
-  /** For R of 1 and up: until R replicas have responded. */
+  /** For each R from 1: the time until R replicas have responded. */
   readonly readLatency: readonly Float64Array[];
   /**
-   * For R of 1 and up: how much later the read should have begun to see the write. Replicas that
-   * answer first do so whenever it begins, so one read tells for every wait whether it is long enough.
+   * For each R from 1: how much later the read would have had to start to see the write. The order
+   * of responses does not depend on the start time, so one read gives the result for every wait.
    */
   readonly neededWait: readonly Float64Array[];
 }
 
-export function runTrials(config: PbsConfig, { samples, seed }: Sample): Trials {
+export function runTrials(config: PbsConfig, { samples, seed }: SampleOptions): PbsResults {
   const { copies, writes, dataCentresApart } = config;
-  const named = (role: string, count: number): readonly Address[] =>
+  const createAddresses = (role: string, count: number): readonly Address[] =>
     Array.from({ length: count }, (_, index) => `${role}-${index + 1}` as Address);
-  const replicas = named("replica", copies);
-  // Replicas are alike: that the writer stays where it is and the reader does not comes to the same.
-  const readers = named("reader", dataCentresApart > 0 ? copies : 1);
-  const writing = "writer" as Address;
-  const { trials, observer } = stopwatch(replicas, samples);
+  const replicas = createAddresses("replica", copies);
+  // Replicas are interchangeable, so a fixed writer with a random reader is equivalent to choosing
+  // both at random.
+  const readers = createAddresses("reader", dataCentresApart > 0 ? copies : 1);
+  const writerAddress = "writer" as Address;
+  const { trials, observer } = createTimingObserver(replicas, samples);
   const simulation = createSimulation({
     seed,
-    machines: [writing, ...readers, ...replicas].map((name) => ({ name, zone: name })),
+    machines: [writerAddress, ...readers, ...replicas].map((name) => ({ name, zone: name })),
     placements: [
       place({
-        address: writing,
-        machine: writing,
+        address: writerAddress,
+        machine: writerAddress,
         role: writer,
         setup: { replicas, readers, writes, samples },
       }),
@@ -56,7 +57,7 @@ export function runTrials(config: PbsConfig, { samples, seed }: Sample): Trials 
       ),
       ...replicas.map((address) => place({ address, machine: address, role: replica, setup: {} })),
     ],
-    network: networkOf(config, writing, readers, replicas),
+    network: buildNetwork(config, writerAddress, readers, replicas),
     faults: [],
     mode: "fast",
     observers: [observer],
@@ -65,56 +66,56 @@ export function runTrials(config: PbsConfig, { samples, seed }: Sample): Trials 
   return trials;
 }
 
-/** The writer is with the first replica, each reader with the one of its number. */
-function networkOf(
+/** The writer is in the first replica's data center, and reader i is in replica i's. */
+function buildNetwork(
   config: PbsConfig,
-  writing: Address,
+  writerAddress: Address,
   readers: readonly Address[],
   replicas: readonly Address[],
 ): NetworkSpec {
-  const atOnce = constant(us(0));
+  const noDelay = constant(us(0));
   const { dataCentresApart: by, writeDelay, acknowledgeDelay, readDelay, respondDelay } = config;
-  const over = (delay: Distribution, isNear: boolean): Distribution =>
+  const withDistance = (delay: Distribution, isNear: boolean): Distribution =>
     isNear || by === 0 ? delay : shifted({ by, of: delay });
   const pairs: Record<string, Distribution> = {};
   for (const [index, replica] of replicas.entries()) {
     const isNear = index === 0;
     const isOwn = isNear && config.writerKeepsCopy;
-    pairs[`${writing}>${replica}`] = isOwn ? atOnce : over(writeDelay, isNear);
-    pairs[`${replica}>${writing}`] = isOwn ? atOnce : over(acknowledgeDelay, isNear);
-    for (const [place, reader] of readers.entries()) {
-      pairs[`${reader}>${replica}`] = over(readDelay, place === index);
-      pairs[`${replica}>${reader}`] = over(respondDelay, place === index);
+    pairs[`${writerAddress}>${replica}`] = isOwn ? noDelay : withDistance(writeDelay, isNear);
+    pairs[`${replica}>${writerAddress}`] = isOwn ? noDelay : withDistance(acknowledgeDelay, isNear);
+    for (const [readerIndex, reader] of readers.entries()) {
+      pairs[`${reader}>${replica}`] = withDistance(readDelay, readerIndex === index);
+      pairs[`${replica}>${reader}`] = withDistance(respondDelay, readerIndex === index);
     }
   }
-  return { withinZone: atOnce, acrossZones: atOnce, pairs };
+  return { withinZone: noDelay, acrossZones: noDelay, pairs };
 }
 
-/** Takes the times of every trial from its messages. */
-function stopwatch(
+/** Records the timings of every trial from its messages. */
+function createTimingObserver(
   replicas: readonly Address[],
   samples: number,
-): { readonly trials: Trials; readonly observer: Observer } {
+): { readonly trials: PbsResults; readonly observer: Observer } {
   const copies = replicas.length;
-  const places = new Map(replicas.map((address, index) => [address, index]));
-  const listsOf = () => replicas.map(() => new Float64Array(samples));
+  const replicaIndexes = new Map(replicas.map((address, index) => [address, index]));
+  const createColumns = () => replicas.map(() => new Float64Array(samples));
   const trials = {
     writeLatency: new Float64Array(samples),
-    readLatency: listsOf(),
-    neededWait: listsOf(),
+    readLatency: createColumns(),
+    neededWait: createColumns(),
   };
   const written = new Float64Array(copies);
   const readAt = new Float64Array(copies);
-  const first: number[] = [];
-  let [trial, arrived, answered] = [0, 0, 0];
+  const responders: number[] = [];
+  let [trial, arrived, acknowledgedAt] = [0, 0, 0];
 
   const finish = (): void => {
     let needed = Number.POSITIVE_INFINITY;
-    for (const [responses, index] of first.entries()) {
+    for (const [responses, index] of responders.entries()) {
       needed = Math.min(needed, written[index]! - readAt[index]!);
       trials.neededWait[responses]![trial] = Math.max(0, needed) / 1_000;
     }
-    first.length = 0;
+    responders.length = 0;
     arrived = 0;
     trial += 1;
   };
@@ -122,18 +123,18 @@ function stopwatch(
   const onMessage = ({ from, to, message, sentAt, now }: MessageRecord): void => {
     const { kind } = message as PbsMessage;
     if (kind === "write") {
-      written[places.get(to)!] = now;
-      if (arrived++ === 0) begun = sentAt;
-    } else if (kind === "read") readAt[places.get(to)!] = now;
+      written[replicaIndexes.get(to)!] = now;
+      if (arrived++ === 0) writeStartedAt = sentAt;
+    } else if (kind === "read") readAt[replicaIndexes.get(to)!] = now;
     else if (kind === "answered") {
-      answered = now;
-      trials.writeLatency[trial] = (now - begun) / 1_000;
+      acknowledgedAt = now;
+      trials.writeLatency[trial] = (now - writeStartedAt) / 1_000;
     } else if (kind === "respond") {
-      trials.readLatency[first.length]![trial] = (now - answered) / 1_000;
-      first.push(places.get(from)!);
+      trials.readLatency[responders.length]![trial] = (now - acknowledgedAt) / 1_000;
+      responders.push(replicaIndexes.get(from)!);
     } else return;
-    if (arrived === copies && first.length === copies) finish();
+    if (arrived === copies && responders.length === copies) finish();
   };
-  let begun = 0;
+  let writeStartedAt = 0;
   return { trials, observer: { onMessage } };
 }

@@ -1,112 +1,123 @@
 import { quantile as sortedQuantile } from "../../../properties/metrics/quantile.ts";
 import { exponential } from "../../../sim/kernel/random/distribution.ts";
-import { meanOf } from "../../../sim/kernel/random/distribution-statistics.ts";
+import { computeDistributionMean } from "../../../sim/kernel/random/distribution-statistics.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
 import { count, share } from "../../../sim/parts/setting.ts";
-import { average, inBatches } from "../estimates.ts";
+import { average, estimateByBatches } from "../estimates.ts";
 import { type Model, ratio } from "../model.ts";
-import { type Queue, runQueue } from "./run.ts";
+import { type QueueResults, runQueue } from "./run.ts";
 
 const source = "Kleinrock, Queueing Systems I";
 
 const settings = {
   load: ratio({
     default: 0.5,
-    meaning: "Work that comes, as a share of what can be done.",
+    meaning: "Offered load, as a fraction of the total capacity.",
     source,
   }),
   servers: count({
     default: 1,
     least: 1,
-    meaning: "How many there are, each with a queue.",
+    meaning: "Number of servers, each with its own queue.",
     source,
   }),
-  cores: count({ default: 1, least: 1, meaning: "Jobs that a server works on at a time.", source }),
+  cores: count({
+    default: 1,
+    least: 1,
+    meaning: "Number of jobs that a server processes concurrently.",
+    source,
+  }),
   service: distribution({
     default: exponential({ mean: seconds(1) }),
-    meaning: "How long a job takes.",
+    meaning: "Service time of a job.",
     source,
   }),
   room: count({
     default: 0,
-    meaning: "Jobs that a server has room for, those at work among them; 0: for all.",
+    meaning: "Maximum number of jobs at a server, including those in service. 0 means unlimited.",
     source,
   }),
   choices: count({
     default: 1,
     least: 1,
-    meaning: "Of so many servers, drawn at random, a job goes to the one with the fewest.",
+    meaning: "Each job goes to the least loaded of this many randomly chosen servers.",
     source: "Mitzenmacher, IEEE TPDS 12(10), 2001",
   }),
-  share: share({ default: 0.99, meaning: "Of a length, the quantile.", source }),
+  share: share({ default: 0.99, meaning: "The quantile to report for durations.", source }),
 };
 
-/** A rank that a stretch of a tenth of a million jobs tells something of. */
+/** A sample quantile, which is meaningful for a batch of about 100,000 jobs. */
 const quantile = (share: number) => (values: Float64Array) =>
   sortedQuantile(
     values.toSorted((one, other) => one - other),
     share,
   );
 
-const positive = (values: Float64Array): number =>
-  values.reduce((found, value) => found + (value > 0 ? 1 : 0), 0) / values.length;
+const fractionPositive = (values: Float64Array): number =>
+  values.reduce((total, value) => total + (value > 0 ? 1 : 0), 0) / values.length;
 
-/** Jobs that come at random, wait for a processor, and go. Times are in units of the mean service. */
-export const queue: Model<typeof settings, Queue> = {
+/** A queueing model with Poisson arrivals. Times are in units of the mean service time. */
+export const queueModel: Model<typeof settings, QueueResults> = {
   name: "queue",
-  about: "jobs that come at random and wait for a server's processor",
+  about: "jobs that arrive at random and queue for a server's CPU",
   usualSamples: 150_000,
   settings,
   measured: ["share"],
   refuse({ load, room, servers, cores, service }) {
     if (servers > 1_000 || cores > 1_000) return "expected at most 1000 servers and cores";
-    if (!(meanOf(service) >= 1_000 && Number.isFinite(meanOf(service)))) {
-      return "expected a service of 1 ms or more in the mean: times are whole microseconds";
+    if (
+      !(
+        computeDistributionMean(service) >= 1_000 &&
+        Number.isFinite(computeDistributionMean(service))
+      )
+    ) {
+      return "expected a finite mean service time of at least 1 ms, because times are whole microseconds";
     }
-    if (room > 0 && room < cores) return `expected room for ${cores} jobs at least, got ${room}`;
+    if (room > 0 && room < cores)
+      return `a server must have room for at least ${cores} jobs (one per core), got ${room}`;
     return load < 1 || room > 0
       ? undefined
-      : "expected a load below 1, or room for some jobs alone";
+      : "an unlimited queue needs a load below 1: lower the load or set room";
   },
   run: runQueue,
   measures: {
     timeInSystem: {
-      about: "mean time from coming to going",
+      about: "mean time from arrival to departure",
       unit: "",
-      of: ({ stays }) => inBatches(stays, average),
+      of: ({ stays }) => estimateByBatches(stays, average),
     },
     timeInSystemQuantile: {
-      about: "the same, as a quantile",
+      about: "time from arrival to departure, as a quantile",
       unit: "",
-      of: ({ stays }, { share }) => inBatches(stays, quantile(share)),
+      of: ({ stays }, { share }) => estimateByBatches(stays, quantile(share)),
     },
     wait: {
-      about: "mean time before the work on a job begins",
+      about: "mean wait before service starts",
       unit: "",
-      of: ({ waits }) => inBatches(waits, average),
+      of: ({ waits }) => estimateByBatches(waits, average),
     },
     waiting: {
-      about: "share of jobs that have to wait",
+      about: "fraction of jobs that have to wait",
       unit: "share",
-      of: ({ waits }) => inBatches(waits, positive),
+      of: ({ waits }) => estimateByBatches(waits, fractionPositive),
     },
     jobsInSystem: {
-      about: "mean number of jobs that are there",
+      about: "mean number of jobs in the system",
       unit: "",
       of({ stays, length, jobTime }) {
-        // Little's law: as sure as the mean stay is.
-        const stay = inBatches(stays, average);
+        // By Little's law, this has the same relative error as the mean time in the system.
+        const stay = estimateByBatches(stays, average);
         if (stay === undefined) return undefined;
         const value = jobTime / length;
-        const doubt = (stay.until - stay.from) / 2 / stay.value;
-        return { value, from: value * (1 - doubt), until: value * (1 + doubt) };
+        const relativeError = (stay.until - stay.from) / 2 / stay.value;
+        return { value, from: value * (1 - relativeError), until: value * (1 + relativeError) };
       },
     },
     blocked: {
-      about: "share of jobs that find no room",
+      about: "fraction of jobs rejected because the queue is full",
       unit: "share",
-      of: ({ refused }) => inBatches(refused, average),
+      of: ({ refused }) => estimateByBatches(refused, average),
     },
   },
 };

@@ -3,7 +3,7 @@ import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { runQueue } from "./run.ts";
 
-test("Little's law: jobs in the system, summed over time, are their times in it, summed", (t) => {
+test("Little's law: the number of jobs integrated over time equals the sum of their times in the system", (t) => {
   const mean = seconds(1);
   for (const load of [0.3, 0.7, 0.95]) {
     const one = { servers: 1, cores: 1, room: 0, choices: 1, service: exponential({ mean }) };

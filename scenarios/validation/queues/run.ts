@@ -5,12 +5,12 @@ import {
   type Distribution,
   exponential,
 } from "../../../sim/kernel/random/distribution.ts";
-import { meanOf } from "../../../sim/kernel/random/distribution-statistics.ts";
+import { computeDistributionMean } from "../../../sim/kernel/random/distribution-statistics.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, seconds, us } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import type { Sample } from "../model.ts";
+import type { SampleOptions } from "../model.ts";
 import { pacer, type QueueMessage, server, source } from "./roles.ts";
 
 export interface QueueConfig {
@@ -22,67 +22,75 @@ export interface QueueConfig {
   readonly choices: number;
 }
 
-/** Lengths in units of the mean time that a job takes. */
-export interface Queue {
-  /** By job that came: 1 for those that found no room. */
+/** Durations are in units of the mean service time. */
+export interface QueueResults {
+  /** One value per arrival: 1 if the job was rejected because the queue was full. */
   readonly refused: Float64Array;
-  /** Of each job that was served, from coming to going. */
+  /** Time from arrival to departure of each served job. */
   readonly stays: Float64Array;
-  /** Before somebody began with it. */
+  /** Time that each served job waited before its service started. */
   readonly waits: Float64Array;
-  /** From the first job's coming to the last one's going. */
+  /** Time from the first arrival to the last departure. */
   readonly length: number;
-  /** The number of jobs that are there, summed over time. */
+  /** The number of jobs in the system, integrated over time. */
   readonly jobTime: number;
 }
 
-const forEver = at(seconds(1e9));
+const endOfTime = at(seconds(1e9));
 
-export function runQueue(config: QueueConfig, { samples, seed }: Sample): Queue {
+export function runQueue(config: QueueConfig, { samples, seed }: SampleOptions): QueueResults {
   const { load, servers: count, cores, service, room, choices } = config;
-  const unit = meanOf(service);
+  const unit = computeDistributionMean(service);
   const servers = Array.from({ length: count }, (_, index) => `server-${index + 1}` as Address);
-  const [coming, pacing] = ["source" as Address, "pacer" as Address];
-  const { observer, result } = stopwatch(samples, unit);
-  const atOnce = constant(us(0));
+  const [sourceAddress, pacerAddress] = ["source" as Address, "pacer" as Address];
+  const { observer, result } = createJobObserver(samples, unit);
+  const noDelay = constant(us(0));
   const simulation = createSimulation({
     seed,
     machines: [
-      { name: coming, zone: "source" },
-      { name: pacing, zone: "pacer" },
+      { name: sourceAddress, zone: "source" },
+      { name: pacerAddress, zone: "pacer" },
       ...servers.map((name) => ({ name, zone: "servers", cores })),
     ],
     placements: [
       place({
-        address: coming,
-        machine: coming,
+        address: sourceAddress,
+        machine: sourceAddress,
         role: source,
-        setup: { pacer: pacing, servers, service, jobs: samples, choices, room },
+        setup: { pacer: pacerAddress, servers, service, jobs: samples, choices, room },
       }),
-      place({ address: pacing, machine: pacing, role: pacer, setup: { source: coming } }),
+      place({
+        address: pacerAddress,
+        machine: pacerAddress,
+        role: pacer,
+        setup: { source: sourceAddress },
+      }),
       ...servers.map((address, index) =>
         place({ address, machine: address, role: server, setup: { server: index } }),
       ),
     ],
     network: {
-      withinZone: atOnce,
-      acrossZones: atOnce,
+      withinZone: noDelay,
+      acrossZones: noDelay,
       pairs: { "pacer>source": exponential({ mean: us(unit / (load * cores * count)) }) },
     },
     faults: cores > 1 ? [jobsMayOvertake] : [],
     mode: "fast",
     observers: [observer],
   });
-  simulation.runUntil(forEver);
+  simulation.runUntil(endOfTime);
   return result();
 }
 
-/** A link is ordered, through its receiver's processor too; with several cores the textbook's jobs are not. */
+/**
+ * A link normally delivers in order, even through the receiver's CPU. With several cores, textbook
+ * jobs can finish out of order.
+ */
 const jobsMayOvertake: Fault = {
   name: "jobs-may-overtake",
   about: "servers",
   from: at(us(0)),
-  until: forEver,
+  until: endOfTime,
   machines: [],
   zones: [],
   filter(_from, to, verdict) {
@@ -90,16 +98,16 @@ const jobsMayOvertake: Fault = {
   },
 };
 
-function stopwatch(jobs: number, unit: number) {
+function createJobObserver(jobs: number, unit: number) {
   const stays = new Float64Array(jobs);
   const waits = new Float64Array(jobs);
   const refused = new Float64Array(jobs);
-  let [came, served] = [0, 0];
-  let [here, since, jobTime, first] = [0, 0, 0, 0];
+  let [arrived, served] = [0, 0];
+  let [inSystem, since, jobTime, first] = [0, 0, 0, 0];
   const change = (now: number, by: number): void => {
-    jobTime += here * (now - since);
+    jobTime += inSystem * (now - since);
     since = now;
-    here += by;
+    inSystem += by;
   };
   const observer: Observer = {
     onMessage({ to, message, sentAt, now }) {
@@ -109,18 +117,18 @@ function stopwatch(jobs: number, unit: number) {
         waits[served] = (now - sentAt - sent.work) / unit;
         served += 1;
         change(now, -1);
-      } else if (sent.kind === "token" && to === "source" && came < jobs) {
-        if (came === 0) first = now;
-        came += 1;
+      } else if (sent.kind === "token" && to === "source" && arrived < jobs) {
+        if (arrived === 0) first = now;
+        arrived += 1;
         change(now, 1);
       }
     },
     onMark(_from, _name, now) {
-      refused[came - 1] = 1;
+      refused[arrived - 1] = 1;
       change(now, -1);
     },
   };
-  const result = (): Queue => ({
+  const result = (): QueueResults => ({
     refused,
     stays: stays.subarray(0, served),
     waits: waits.subarray(0, served),

@@ -1,22 +1,29 @@
 import { ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { Row, Table } from "../row.ts";
 
-type Given = Pick<Row, "measure" | "with" | "source"> & {
+type RowFields = Pick<Row, "measure" | "with" | "source"> & {
   readonly published: number;
   readonly samples?: number;
 };
 
-/** A figure of a queue, and by what share of itself it may be off. */
-const figure = (row: string, off: number, given: Given): Table["rows"][number] => ({
+/** Creates a row of the queue model with a relative tolerance. */
+const createRow = (
+  row: string,
+  relativeTolerance: number,
+  fields: RowFields,
+): Table["rows"][number] => ({
   row,
   model: "queue",
-  ...given,
-  tolerance: Number((given.published * off).toPrecision(2)),
+  ...fields,
+  tolerance: Number((fields.published * relativeTolerance).toPrecision(2)),
 });
 
 const rounded = (value: number): number => Number(value.toPrecision(4));
 
-/** The fuller, the longer jobs queue up behind one another, and the less so many of them tell. */
+/**
+ * At higher load, successive waits are more correlated, so more samples and a wider tolerance are
+ * needed.
+ */
 const loads = [
   { load: 0.1, off: 0.03, samples: 100_000 },
   { load: 0.5, off: 0.06, samples: 100_000 },
@@ -26,23 +33,23 @@ const loads = [
   { load: 0.95, off: 0.25, samples: 1_000_000 },
 ] as const;
 
-const oneServer = loads.flatMap(({ load, off, samples }) => {
-  const given = { with: { load }, samples, source: "Kleinrock, M/M/1" };
+const oneServer = loads.flatMap(({ load, off: relativeTolerance, samples }) => {
+  const fields = { with: { load }, samples, source: "Kleinrock, M/M/1" };
   const stay = 1 / (1 - load);
   return [
-    figure(`M/M/1 at ${load}: time in system`, off, {
-      ...given,
+    createRow(`M/M/1 at ${load}: time in system`, relativeTolerance, {
+      ...fields,
       measure: "timeInSystem",
       published: rounded(stay),
     }),
-    figure(`M/M/1 at ${load}: jobs in system`, off, {
-      ...given,
+    createRow(`M/M/1 at ${load}: jobs in system`, relativeTolerance, {
+      ...fields,
       measure: "jobsInSystem",
       published: rounded(load * stay),
     }),
     ...[0.5, 0.95, 0.99].map((share) =>
-      figure(`M/M/1 at ${load}: time, p${share * 100}`, 2 * off, {
-        ...given,
+      createRow(`M/M/1 at ${load}: time, p${share * 100}`, 2 * relativeTolerance, {
+        ...fields,
         with: { load, share },
         measure: "timeInSystemQuantile",
         published: rounded(-ln(1 - share) * stay),
@@ -51,8 +58,8 @@ const oneServer = loads.flatMap(({ load, off, samples }) => {
   ];
 });
 
-const equalJobs = loads.slice(1, 5).map(({ load, off, samples }) =>
-  figure(`M/D/1 at ${load}: wait`, off, {
+const deterministicService = loads.slice(1, 5).map(({ load, off: relativeTolerance, samples }) =>
+  createRow(`M/D/1 at ${load}: wait`, relativeTolerance, {
     with: { load, service: "1s" },
     samples,
     measure: "wait",
@@ -61,7 +68,7 @@ const equalJobs = loads.slice(1, 5).map(({ load, off, samples }) =>
   }),
 );
 
-const unequalJobs = figure("M/G/1 at 0.8, cv² 4: wait", 0.25, {
+const variableService = createRow("M/G/1 at 0.8, cv² 4: wait", 0.25, {
   with: { load: 0.8, service: "0.8873 of exponential 563500us | 0.1127 of exponential 4436600us" },
   samples: 400_000,
   measure: "wait",
@@ -78,16 +85,20 @@ const severalCores = (
     [8, 0.8, 0.4576, 0.286, 0.22],
     [16, 0.9, 0.5913, 0.3696, 0.4],
   ] as const
-).flatMap(([cores, load, waiting, wait, off]) => {
-  const given = { with: { cores, load }, source: "Erlang C" };
+).flatMap(([cores, load, waiting, wait, relativeTolerance]) => {
+  const fields = { with: { cores, load }, source: "Erlang C" };
   const about = `M/M/${cores} at ${load}`;
   return [
-    figure(`${about}: have to wait`, off / 2, { ...given, measure: "waiting", published: waiting }),
-    figure(`${about}: wait`, off, { ...given, measure: "wait", published: wait }),
+    createRow(`${about}: fraction that wait`, relativeTolerance / 2, {
+      ...fields,
+      measure: "waiting",
+      published: waiting,
+    }),
+    createRow(`${about}: wait`, relativeTolerance, { ...fields, measure: "wait", published: wait }),
   ];
 });
 
-/** Erlang's B: nobody waits. */
+/** Erlang B: there is no queue. */
 const noQueue = (
   [
     [1, 0.5, 0.3333],
@@ -97,7 +108,7 @@ const noQueue = (
     [20, 15, 0.0456],
   ] as const
 ).map(([cores, work, published]) =>
-  figure(`M/M/${cores}/${cores}, ${work} erlang: blocked`, 0.12, {
+  createRow(`M/M/${cores}/${cores}, ${work} erlang: blocked`, 0.12, {
     with: { cores, room: cores, load: rounded(work / cores) },
     measure: "blocked",
     published,
@@ -105,32 +116,32 @@ const noQueue = (
   }),
 );
 
-const littleRoom = (
+const finiteQueue = (
   [
     [0.8, 5, 0.0888, 1.868],
     [0.9, 10, 0.0508, 3.969],
     [1, 10, 0.0909, 5],
     [1.2, 10, 0.1926, 6.711],
   ] as const
-).flatMap(([load, room, turnedAway, present]) => {
-  const given = { with: { load, room }, source: "Kleinrock, M/M/1/K" };
+).flatMap(([load, room, blocked, present]) => {
+  const fields = { with: { load, room }, source: "Kleinrock, M/M/1/K" };
   const about = `M/M/1/${room} at ${load}`;
   return [
-    figure(`${about}: blocked`, 0.15, {
-      ...given,
+    createRow(`${about}: blocked`, 0.15, {
+      ...fields,
       measure: "blocked",
-      published: turnedAway,
+      published: blocked,
     }),
-    figure(`${about}: jobs in system`, 0.08, {
-      ...given,
+    createRow(`${about}: jobs in system`, 0.08, {
+      ...fields,
       measure: "jobsInSystem",
       published: present,
     }),
   ];
 });
 
-/** The formulas are of endlessly many servers. */
-const choosing = (
+/** The formulas assume infinitely many servers. */
+const powerOfChoices = (
   [
     [2, 0.5, 1.2657],
     [2, 0.7, 1.6145],
@@ -143,7 +154,7 @@ const choosing = (
     [3, 0.9, 2.0279],
   ] as const
 ).map(([choices, load, published]) =>
-  figure(`shortest of ${choices} queues, at ${load}`, 0.08, {
+  createRow(`shortest of ${choices} queues at load ${load}`, 0.08, {
     with: { servers: 300, choices, load },
     samples: load > 0.8 ? 400_000 : 150_000,
     measure: "timeInSystem",
@@ -154,14 +165,14 @@ const choosing = (
 
 export const queuesTable: Table = {
   name: "queues",
-  title: "Queues: jobs that wait for a processor, in units of the mean time that one takes",
+  title: "Queues: jobs waiting for a CPU, in units of the mean service time",
   rows: [
     ...oneServer,
-    ...equalJobs,
-    unequalJobs,
+    ...deterministicService,
+    variableService,
     ...severalCores,
     ...noQueue,
-    ...littleRoom,
-    ...choosing,
+    ...finiteQueue,
+    ...powerOfChoices,
   ],
 };

@@ -1,7 +1,7 @@
 /**
- * Elections by the thousand. Five hundred follow one another in each run, since building a
- * run takes longer than an election: at the end of each round every machine loses power and all that
- * is on its disk, and starts again as on the first day, while the random streams go on.
+ * Runs thousands of Raft elections. Each simulation holds 500 consecutive elections, because
+ * building one takes longer than an election. After each round, every machine crashes, loses its
+ * disk and restarts in its initial state, while the random streams continue.
  */
 
 import type { Fault } from "../../../sim/kernel/fault.ts";
@@ -10,7 +10,10 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime } from "../../../sim/kernel/time.ts";
 import type { NetworkSpec } from "../../../sim/kernel/topology.ts";
-import { type ClusterOptions, cluster } from "../../../sim/systems/raft-election/cluster.ts";
+import {
+  type ClusterOptions,
+  createRaftCluster,
+} from "../../../sim/systems/raft-election/cluster.ts";
 import type {
   ServerMessage,
   Term,
@@ -19,82 +22,103 @@ import type {
 import { server } from "../../../sim/systems/raft-election/server.ts";
 import type { ServerState } from "../../../sim/systems/raft-election/state.ts";
 
-export interface Trials {
+export interface ElectionTrials {
   readonly seed: number;
   readonly rounds: number;
-  /** How long a round lasts; who is elected sends heartbeats until its end. */
+  /** Length of a round. The elected leader sends heartbeats until it ends. */
   readonly length: Duration;
   readonly cluster: ClusterOptions;
   readonly network: NetworkSpec;
-  /** Machines that lose power in every round. */
+  /** Machines that crash in every round. */
   readonly down?: readonly string[];
-  /** When they do, counted from the round's start. Absent: at once. */
+  /** When they crash, measured from the start of the round. Defaults to immediately. */
   readonly downFrom?: (round: number) => Duration;
 }
 
-/** One election. Lengths are from the instant at which the machines went down. */
+/** One election. Durations are measured from the crash. */
 export interface Election {
-  /** Until the first server stood. */
+  /** Time until the first server started an election. */
   readonly stood: Duration;
-  /** Until a server had a majority of votes. */
+  /** Time until a server had a majority of the votes. */
   readonly won: Duration;
   readonly winner: Address;
-  /** Terms that it took; all but the last ended in split votes, or without a candidate fit to win. */
+  /**
+   * Number of terms needed. All but the last ended in a split vote or had no eligible candidate.
+   */
   readonly terms: number;
-  /** Until the running server next to the winner in the list heard it: one message after `won`. */
+  /**
+   * Time until the next running server in the list received the winner's heartbeat, one message
+   * after `won`.
+   */
   readonly heard: Duration;
 }
 
-type Draft = { -readonly [Field in keyof Election]?: Election[Field] } & {
+type PartialElection = { -readonly [Field in keyof Election]?: Election[Field] } & {
   firstTerm?: Term;
   term?: Term;
 };
 
-/** One entry a round; undefined where no leader was elected, and heard of, before its end. */
-export function runElections(trials: Trials): readonly (Election | undefined)[] {
-  const batches = Array.from({ length: Math.ceil(trials.rounds / batch) }, (_, index) => index);
+/**
+ * Returns one entry per round, which is undefined if no leader was elected and heard from before
+ * the round ended.
+ */
+export function runElections(trials: ElectionTrials): readonly (Election | undefined)[] {
+  const batches = Array.from(
+    { length: Math.ceil(trials.rounds / roundsPerBatch) },
+    (_, index) => index,
+  );
   return batches.flatMap((index) => {
-    const done = index * batch;
+    const done = index * roundsPerBatch;
     return runBatch({
       ...trials,
       seed: trials.seed + index,
-      rounds: Math.min(batch, trials.rounds - done),
+      rounds: Math.min(roundsPerBatch, trials.rounds - done),
       downFrom: (round) => trials.downFrom?.(done + round) ?? (0 as Duration),
     });
   });
 }
 
-/** Rounds of one run. The kernel looks at every fault of a run when one of them begins or ends. */
-const batch = 500;
+/**
+ * Rounds per simulation. This is limited because the kernel scans all faults whenever one starts or
+ * ends.
+ */
+const roundsPerBatch = 500;
 
-function runBatch(trials: Trials): readonly (Election | undefined)[] {
+function runBatch(trials: ElectionTrials): readonly (Election | undefined)[] {
   const { seed, rounds, length, network } = trials;
-  const drafts: Draft[] = Array.from({ length: rounds }, () => ({}));
-  const { machines, placements } = cluster(trials.cluster);
+  const drafts: PartialElection[] = Array.from({ length: rounds }, () => ({}));
+  const { machines, placements } = createRaftCluster(trials.cluster);
   const names = machines.map(({ name }) => name);
   const simulation = createSimulation({
     seed,
     machines,
     placements,
     network,
-    faults: drafts.map((_, round) => roundOf(trials, round, names)),
+    faults: drafts.map((_, round) => createRoundFault(trials, round, names)),
     mode: "fast",
-    observers: [stopwatch(trials, names, drafts)],
+    observers: [createElectionObserver(trials, names, drafts)],
   });
   simulation.runUntil(at((rounds * length - 1) as Duration));
   return drafts.map((draft) => (draft.heard === undefined ? undefined : (draft as Election)));
 }
 
-const downFrom = (trials: Trials, round: number): number =>
+const getCrashTime = (trials: ElectionTrials, round: number): number =>
   round * trials.length + (trials.downFrom?.(round) ?? 0);
 
-/** Takes the machines of a round down, and at its end makes all as it was at the start. */
-function roundOf(trials: Trials, round: number, machines: readonly string[]): Fault {
+/**
+ * Creates a fault that crashes the round's machines and resets the whole cluster when the round
+ * ends.
+ */
+function createRoundFault(
+  trials: ElectionTrials,
+  round: number,
+  machines: readonly string[],
+): Fault {
   const { down = [] } = trials;
   return {
     name: "round",
     about: String(round),
-    from: at(downFrom(trials, round) as Duration),
+    from: at(getCrashTime(trials, round) as Duration),
     until: at(((round + 1) * trials.length) as Duration),
     machines,
     zones: [],
@@ -109,8 +133,12 @@ function roundOf(trials: Trials, round: number, machines: readonly string[]): Fa
   };
 }
 
-/** Writes down the first election of every round after its machines went down. */
-function stopwatch(trials: Trials, names: readonly string[], drafts: readonly Draft[]): Observer {
+/** Records the first election after the crash in every round. */
+function createElectionObserver(
+  trials: ElectionTrials,
+  names: readonly string[],
+  drafts: readonly PartialElection[],
+): Observer {
   const running = names.filter((name) => trials.down?.includes(name) !== true);
   const nextTo = (winner: string): string =>
     running[(running.indexOf(winner) + 1) % running.length]!;
@@ -119,16 +147,16 @@ function stopwatch(trials: Trials, names: readonly string[], drafts: readonly Dr
     onStep(step, { now }) {
       const round = roundAt(now);
       const draft = drafts[round]!;
-      const since = (now - downFrom(trials, round)) as Duration;
+      const since = (now - getCrashTime(trials, round)) as Duration;
       if (since < 0 || draft.heard !== undefined) return;
       const move = step.by(server);
-      if (move !== undefined) note(draft, move, since, nextTo);
+      if (move !== undefined) recordStep(draft, move, since, nextTo);
     },
   };
 }
 
-function note(
-  draft: Draft,
+function recordStep(
+  draft: PartialElection,
   { who, event, effects }: Move<ServerState, ServerMessage, VoteRecord>,
   since: Duration,
   nextTo: (winner: string) => string,

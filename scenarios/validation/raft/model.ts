@@ -1,17 +1,17 @@
 import { constant, type Distribution, uniform } from "../../../sim/kernel/random/distribution.ts";
-import { streamsOf } from "../../../sim/kernel/random/random.ts";
+import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds, toMs } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
 import { count, duration, onOff, share } from "../../../sim/parts/setting.ts";
-import { meanOf, quantileOf, shareOf } from "../estimates.ts";
-import type { Model, Sample } from "../model.ts";
-import { type Election, runElections, type Trials } from "./elections.ts";
+import { estimateMean, estimateProportion, estimateQuantile } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
+import { type Election, type ElectionTrials, runElections } from "./elections.ts";
 
 const source = "Ongaro 2014, §9";
 
 const settings = {
-  servers: count({ default: 5, least: 1, meaning: "Members of the cluster.", source }),
-  failed: count({ default: 0, meaning: "How many of them are down.", source }),
+  servers: count({ default: 5, least: 1, meaning: "Number of servers in the cluster.", source }),
+  failed: count({ default: 0, meaning: "Number of servers that are down.", source }),
   latency: distribution({
     default: uniform({ min: ms(30), max: ms(40) }),
     meaning: "One-way delay of a message.",
@@ -20,30 +20,40 @@ const settings = {
   timerFrom: duration({
     default: ms(300),
     least: ms(1),
-    meaning: "The shortest time after which a server that hears no leader stands.",
+    meaning: "Minimum election timeout.",
     source,
   }),
-  timerUntil: duration({ default: ms(600), least: ms(1), meaning: "The longest.", source }),
-  write: duration({ default: ms(0), meaning: "Of a durable write, before each vote.", source }),
+  timerUntil: duration({
+    default: ms(600),
+    least: ms(1),
+    meaning: "Maximum election timeout.",
+    source,
+  }),
+  write: duration({
+    default: ms(0),
+    meaning: "Duration of the durable write before each vote.",
+    source,
+  }),
   leaderCrashes: onOff({
     default: false,
     meaning:
-      "Whether the last of those that fail has led until then, for up to half of the shortest timer.",
+      "Whether one of the failed servers is the leader, which crashes at a random time within half of the minimum election timeout.",
     source,
   }),
   unequalLogs: onOff({
     default: false,
-    meaning: "Whether all logs differ in length: nobody votes for a shorter one.",
+    meaning:
+      "Whether all logs have different lengths. A server never votes for a candidate with a shorter log.",
     source,
   }),
   limit: duration({
     default: seconds(5),
     least: ms(1),
     most: seconds(600),
-    meaning: "How long an election is followed.",
-    source: "a choice: far longer than it takes",
+    meaning: "Time limit for one election.",
+    source: "modeling choice: far longer than an election takes",
   }),
-  share: share({ default: 0.5, meaning: "Of a length, the quantile.", source }),
+  share: share({ default: 0.5, meaning: "The quantile to report for durations.", source }),
 };
 
 interface Config {
@@ -60,74 +70,82 @@ interface Config {
 
 interface Elections {
   readonly all: number;
-  /** Those that were over before the limit. */
+  /** Elections that finished within the limit. */
   readonly ended: readonly Election[];
 }
 
-/** Raft's elections alone, without a log: how long a cluster is without a leader. */
+/** Raft leader election without log replication. Measures how long a cluster has no leader. */
 export const raft: Model<typeof settings, Elections> = {
   name: "raft",
-  about: "elections of a cluster whose timers start together",
+  about: "elections in a cluster whose election timers start at the same time",
   usualSamples: 5_000,
   settings,
   measured: ["share"],
   refuse({ servers, failed, leaderCrashes, timerFrom, timerUntil }) {
     if (servers > 26) return `expected at most 26 servers, got ${servers}`;
     if (2 * failed >= servers)
-      return `expected less than half of ${servers} to fail, got ${failed}`;
-    if (leaderCrashes && failed === 0)
-      return "expected a leader that crashes to be among the failed";
-    return timerUntil < timerFrom ? "expected timerUntil of at least timerFrom" : undefined;
+      return `fewer than half of the ${servers} servers may fail, got ${failed}`;
+    if (leaderCrashes && failed === 0) return "leaderCrashes requires at least one failed server";
+    return timerUntil < timerFrom ? "timerUntil must be at least timerFrom" : undefined;
   },
   run(config, sample) {
-    const all = runElections(trialsOf(config, sample));
+    const all = runElections(buildTrials(config, sample));
     return { all: all.length, ended: all.filter((each) => each !== undefined) };
   },
   measures: {
     splitVotes: {
-      about: "share of first terms that end without a leader",
+      about: "fraction of first terms that end without a leader",
       unit: "share",
-      of: ({ all, ended }) => shareOf(all - ended.filter(({ terms }) => terms === 1).length, all),
+      of: ({ all, ended }) =>
+        estimateProportion(all - ended.filter(({ terms }) => terms === 1).length, all),
     },
     elected: {
-      about: "share of elections that are over within the limit",
+      about: "fraction of elections that finish within the limit",
       unit: "share",
-      of: ({ all, ended }) => shareOf(ended.length, all),
+      of: ({ all, ended }) => estimateProportion(ended.length, all),
     },
     election: {
-      about: "mean time until a server has a majority; after a crash, until another one hears it",
+      about:
+        "mean time until a server wins a majority or, after a leader crash, until another server hears from the winner",
       unit: "ms",
-      of: (elections, config) => meanOf(lengthsOf(elections, config)),
+      of: (elections, config) => estimateMean(extractElectionTimes(elections, config)),
     },
     electionQuantile: {
-      about: "the same, as a quantile",
+      about: "election time, as a quantile",
       unit: "ms",
-      of: (elections, config) => quantileOf(lengthsOf(elections, config), config.share),
+      of: (elections, config) =>
+        estimateQuantile(extractElectionTimes(elections, config), config.share),
     },
     firstTimer: {
-      about: "mean time until the first server stands",
+      about: "mean time until the first server starts an election",
       unit: "ms",
-      of: ({ ended }) => meanOf(Float64Array.from(ended, ({ stood }) => toMs(stood))),
+      of: ({ ended }) => estimateMean(Float64Array.from(ended, ({ stood }) => toMs(stood))),
     },
     terms: {
       about: "mean number of terms in an election",
       unit: "",
-      of: ({ ended }) => meanOf(Float64Array.from(ended, ({ terms }) => terms)),
+      of: ({ ended }) => estimateMean(Float64Array.from(ended, ({ terms }) => terms)),
     },
   },
 };
 
-/** Nothing, where an election outlasted the limit: without the longest a mean says too little. */
-const lengthsOf = ({ all, ended }: Elections, { leaderCrashes }: Config): Float64Array =>
+/**
+ * Returns no values if any election exceeded the limit, because the remaining samples would be
+ * biased low.
+ */
+const extractElectionTimes = (
+  { all, ended }: Elections,
+  { leaderCrashes }: Config,
+): Float64Array =>
   ended.length < all
     ? new Float64Array()
     : Float64Array.from(ended, ({ heard, won }) => toMs(leaderCrashes ? heard : won));
 
-function trialsOf(config: Config, { samples, seed }: Sample): Trials {
+function buildTrials(config: Config, { samples, seed }: SampleOptions): ElectionTrials {
   const { servers, failed, latency, timerFrom, timerUntil, write, leaderCrashes, limit } = config;
   const zones = Array.from({ length: servers }, (_, index) => String.fromCharCode(97 + index));
   const last = zones.at(-1)!;
-  const trials: Trials = {
+  const trials: ElectionTrials = {
     seed,
     rounds: samples,
     length: limit,
@@ -135,7 +153,7 @@ function trialsOf(config: Config, { samples, seed }: Sample): Trials {
       servers,
       electionTimer: { min: timerFrom, max: timerUntil },
       ...(write === 0 ? {} : { flush: constant(write) }),
-      // The longest is the leader's: it must be elected once.
+      // The leader has the longest log, so that it wins the initial election.
       ...(config.unequalLogs
         ? { logLengths: zones.map((zone, index) => (zone === last ? servers : servers - index)) }
         : {}),
@@ -144,20 +162,23 @@ function trialsOf(config: Config, { samples, seed }: Sample): Trials {
     down: zones.slice(servers - failed).map((zone) => `server-${zone}`),
   };
   if (!leaderCrashes) return trials;
-  const random = streamsOf(seed)("crash");
-  const instants = Array.from({ length: samples }, () => random.below(Math.ceil(timerFrom / 2)));
-  // Its messages take no time: its first heartbeat starts the timers of all others at one instant.
+  const random = createStreams(seed)("crash");
+  const crashOffsets = Array.from({ length: samples }, () =>
+    random.below(Math.ceil(timerFrom / 2)),
+  );
+  // The leader's messages take no time, so its first heartbeat starts all election timers at the
+  // same instant.
   const pairs = zones.flatMap((zone) => [
-    [`${last}>${zone}`, atOnce],
-    [`${zone}>${last}`, atOnce],
+    [`${last}>${zone}`, noDelay],
+    [`${zone}>${last}`, noDelay],
   ]);
   return {
     ...trials,
     cluster: { ...trials.cluster, firstLeader: last },
     network: { ...trials.network, pairs: Object.fromEntries(pairs) },
-    // Elected by one write.
-    downFrom: (round) => (write + instants[round]!) as Duration,
+    // The initial election takes one durable write.
+    downFrom: (round) => (write + crashOffsets[round]!) as Duration,
   };
 }
 
-const atOnce = constant(ms(0));
+const noDelay = constant(ms(0));

@@ -1,15 +1,18 @@
 import {
-  meanElection,
-  meanFirstTimer,
-  meanTerms,
-  splitVoteShare,
+  computeMeanElectionTime,
+  computeMeanFirstTimeout,
+  computeMeanTerms,
+  computeSplitVoteProbability,
 } from "../../../sim/systems/raft-election/closed-forms.ts";
 import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];
 
-/** Timers of 100 to 200 ms: the closed forms have their range as the unit of time. */
-const inUnits = { timerFrom: "100ms", timerUntil: "200ms", limit: "300ms" };
+/**
+ * Election timeouts of 100 to 200 ms. The closed forms use the width of this range as their unit of
+ * time.
+ */
+const unitTimeouts = { timerFrom: "100ms", timerUntil: "200ms", limit: "300ms" };
 
 /** Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, §9.2. */
 const splitVotes: Rows = [
@@ -25,11 +28,11 @@ const splitVotes: Rows = [
   [9, 4],
 ].flatMap(([members = 0, failed = 0]) =>
   [0.1, 0.2].map((latency) => {
-    const share = splitVoteShare({ members, running: members - failed, latency });
+    const share = computeSplitVoteProbability({ members, running: members - failed, latency });
     return {
-      row: `votes split, ${failed} of ${members} down, ${latency} apart`,
+      row: `split votes, ${failed} of ${members} down, latency ${latency} of the timeout range`,
       model: "raft",
-      with: { ...inUnits, servers: members, failed, latency: `${latency * 100}ms` },
+      with: { ...unitTimeouts, servers: members, failed, latency: `${latency * 100}ms` },
       measure: "splitVotes",
       published: Number(share.toFixed(4)),
       tolerance: share < 0.12 ? 0.02 : 0.04,
@@ -38,7 +41,7 @@ const splitVotes: Rows = [
   }),
 );
 
-/** Read off contours to about a whole per cent. */
+/** Read from a contour plot, accurate to about one percentage point. */
 const variableLatency: Rows = (
   [
     [5, 0, 0.058],
@@ -47,9 +50,9 @@ const variableLatency: Rows = (
     [9, 4, 0.556],
   ] as const
 ).map(([servers, failed, published]) => ({
-  row: `votes split, ${failed} of ${servers} down, 0.1-0.2`,
+  row: `split votes, ${failed} of ${servers} down, latency 0.1-0.2 of the timeout range`,
   model: "raft",
-  with: { ...inUnits, servers, failed, latency: "uniform 10ms..20ms" },
+  with: { ...unitTimeouts, servers, failed, latency: "uniform 10ms..20ms" },
   measure: "splitVotes",
   published,
   tolerance: 0.05,
@@ -59,37 +62,37 @@ const variableLatency: Rows = (
 const situation = { members: 5, running: 4, latency: 0.1 };
 const firstTerms = {
   model: "raft",
-  with: { ...inUnits, failed: 1, latency: "10ms", limit: "1200ms" },
+  with: { ...unitTimeouts, failed: 1, latency: "10ms", limit: "1200ms" },
   source: "Ongaro §9.2, formula",
 };
 
-const lengths: Rows = [
+const durationRows: Rows = [
   {
     ...firstTerms,
-    row: "first timer of four: mean",
+    row: "first of four timeouts: mean",
     measure: "firstTimer",
-    published: 100 + 100 * meanFirstTimer(4),
+    published: 100 + 100 * computeMeanFirstTimeout(4),
     tolerance: 2,
   },
   {
     ...firstTerms,
-    row: "terms of an election, 0.1 apart",
+    row: "terms per election, latency 0.1 of the timeout range",
     measure: "terms",
-    published: Number(meanTerms(situation).toFixed(3)),
+    published: Number(computeMeanTerms(situation).toFixed(3)),
     tolerance: 0.02,
   },
   {
     ...firstTerms,
-    row: "an election, 0.1 apart: mean",
+    row: "election time, latency 0.1 of the timeout range: mean",
     measure: "election",
-    published: Number((100 * meanElection(situation, 0)).toFixed(1)),
+    published: Number((100 * computeMeanElectionTime(situation, 0)).toFixed(1)),
     tolerance: 3,
   },
 ];
 
 /**
- * §9.4: ten thousand elections of the simulator AvailSim, read off a graph. Five servers, 30 to 40 ms
- * apart, with timers of 300 to 600 ms.
+ * Section 9.4: 10,000 elections in the AvailSim simulator, read from a graph. There are five
+ * servers, with 30 to 40 ms latency and timeouts of 300 to 600 ms.
  */
 const wideArea: Rows = (
   [
@@ -104,20 +107,20 @@ const wideArea: Rows = (
     [0.95, 526, 0.03],
     [0.99, 833, 0.07],
   ] as const
-).map(([of, published, off]) => ({
-  row: `30-40 ms apart: ${of === "mean" ? of : `p${of * 100}`}`,
+).map(([of, published, relativeTolerance]) => ({
+  row: `election time, 30-40 ms latency: ${of === "mean" ? of : `p${of * 100}`}`,
   model: "raft",
   with: { limit: "3s", ...(of === "mean" ? {} : { share: of }) },
   measure: of === "mean" ? "election" : "electionQuantile",
   samples: 10_000,
   published,
-  tolerance: Math.round(published * off),
+  tolerance: Math.round(published * relativeTolerance),
   source: "Ongaro §9.4, AvailSim",
 }));
 
 /**
- * With two failures our mean is some 2 % below the graph's, which is more than chance; nobody knows why. The
- * closed form, with the mean latency, gives 630 ms.
+ * With two failures, the simulated mean is about 2% below the graph's, which is more than sampling
+ * error. The cause is unknown. The closed form with the mean latency gives 630 ms.
  */
 const wideAreaWithFailures: Rows = (
   [
@@ -125,11 +128,11 @@ const wideAreaWithFailures: Rows = (
     [2, 632, 25, 3],
   ] as const
 ).flatMap(([failed, mean, tolerance, within]) => {
-  const given = { model: "raft", samples: 10_000, source: "Ongaro §9.4, AvailSim" };
-  const about = `30-40 ms apart, ${failed} of 5 down`;
+  const common = { model: "raft", samples: 10_000, source: "Ongaro §9.4, AvailSim" };
+  const about = `election time, 30-40 ms latency, ${failed} of 5 down`;
   return [
     {
-      ...given,
+      ...common,
       row: `${about}: mean`,
       with: { failed, limit: `${failed + 3}s` },
       measure: "election",
@@ -137,7 +140,7 @@ const wideAreaWithFailures: Rows = (
       tolerance,
     },
     {
-      ...given,
+      ...common,
       row: `${about}: < ${within} s`,
       with: { failed, limit: `${within}s` },
       measure: "elected",
@@ -148,27 +151,28 @@ const wideAreaWithFailures: Rows = (
 });
 
 /**
- * §9.4: real servers, whose leader crashed a thousand times, read off a graph. The thesis gives 15 ms for a
- * round trip with a durable write and no more: that messages take 2 to 4 ms and writes 5 was chosen to fit.
- * The narrower the timers' range, the more the scatter of real machines decides, which nobody knows.
+ * Section 9.4: 1,000 leader crashes on real servers, read from a graph. The thesis gives only 15 ms
+ * for a round trip with a durable write, so the 2 to 4 ms message delay and 5 ms write were chosen
+ * to fit. The narrower the timeout range, the more the result depends on the unknown timing
+ * variance of the real machines.
  */
-const oneNetwork: Rows = (
+const localNetworkRows: Rows = (
   [
     ["150 to 155 ms", "6s", 345, 287, 0.2],
     ["150 to 300 ms", "1500ms", 181, 171, 0.06],
     ["12 to 24 ms", "500ms", 34.7, 30, 0.2],
   ] as const
-).flatMap(([timers, limit, mean, median, off]) =>
+).flatMap(([timers, limit, mean, median, relativeTolerance]) =>
   [mean, median].map((published, index) => ({
-    ...crashes(timers, limit),
-    row: `crash, timers ${timers}: ${index === 0 ? "mean" : "median"}`,
+    ...createLeaderCrashRow(timers, limit),
+    row: `leader crash, timeouts of ${timers}: ${index === 0 ? "mean" : "median"}`,
     measure: index === 0 ? "election" : "electionQuantile",
     published,
-    tolerance: Number((published * off).toPrecision(2)),
+    tolerance: Number((published * relativeTolerance).toPrecision(2)),
   })),
 );
 
-function crashes(timers: string, limit: string) {
+function createLeaderCrashRow(timers: string, limit: string) {
   const [timerFrom = "", timerUntil = ""] = timers.replace(" ms", "").split(" to ");
   return {
     model: "raft",
@@ -186,11 +190,14 @@ function crashes(timers: string, limit: string) {
   };
 }
 
-/** Where all timers are alike, real machines took 9.9 s at least: only their scatter broke the tie. */
-const withoutChance: Rows = [
+/**
+ * With identical timeouts, real machines took at least 9.9 s, because only their timing variance
+ * broke the tie.
+ */
+const fixedTimeoutRows: Rows = [
   {
-    ...crashes("150 to 150 ms", "9s"),
-    row: "crash, all timers 150 ms: within 9 s",
+    ...createLeaderCrashRow("150 to 150 ms", "9s"),
+    row: "leader crash, all timeouts 150 ms: elected within 9 s",
     measure: "elected",
     samples: 300,
     published: 0,
@@ -198,14 +205,17 @@ const withoutChance: Rows = [
   },
 ];
 
-/** An etcd of three whose switch lost packets between two of them had no lasting leader for six minutes. */
-const halfHeard: Rows = (
+/**
+ * A three-node etcd cluster had no stable leader for six minutes when a switch dropped packets
+ * between two of the nodes.
+ */
+const partialPartitionRows: Rows = (
   [
     [false, 1, "Cloudflare, 2 November 2020"],
     [true, 0, "Ongaro §9.6"],
   ] as const
 ).map(([preVote, published, source]) => ({
-  row: `one of 3 cut off from the leader alone, ${preVote ? "pre-vote" : "no pre-vote"}: elections to the end`,
+  row: `1 of 3 cannot reach the leader, ${preVote ? "pre-vote" : "no pre-vote"}: elections never stop`,
   model: "half-heard-leader",
   with: { preVote },
   measure: "restless",
@@ -216,15 +226,15 @@ const halfHeard: Rows = (
 
 export const raftTable: Table = {
   name: "raft",
-  title: "Raft: how long a cluster is without a leader",
+  title: "Raft: how long a cluster has no leader",
   rows: [
     ...splitVotes,
     ...variableLatency,
-    ...lengths,
+    ...durationRows,
     ...wideArea,
     ...wideAreaWithFailures,
-    ...oneNetwork,
-    ...withoutChance,
-    ...halfHeard,
+    ...localNetworkRows,
+    ...fixedTimeoutRows,
+    ...partialPartitionRows,
   ],
 };

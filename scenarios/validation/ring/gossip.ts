@@ -4,37 +4,45 @@ import { at, ms, seconds } from "../../../sim/kernel/time.ts";
 import { count } from "../../../sim/parts/setting.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import { dynamo } from "../../../sim/systems/dynamo/system.ts";
-import { meanOf } from "../estimates.ts";
+import { estimateMean } from "../estimates.ts";
 import type { Model } from "../model.ts";
 
 const settings = {
   machines: count({
     default: 100,
     least: 4,
-    meaning: "Of which one has just joined the ring.",
-    source: "a choice",
+    meaning: "Number of machines, one of which has just joined the ring.",
+    source: "modeling choice",
   }),
 };
 
-/** A join a sample, in a whole Dynamo: after how many rounds of its gossip everybody knows. */
+/**
+ * Each sample adds a machine to a full Dynamo model and counts the gossip rounds until every
+ * machine knows about it.
+ */
 export const gossip: Model<typeof settings, Float64Array> = {
   name: "gossip",
-  about: "machines of Dynamo that tell one another who has joined",
+  about: "Dynamo machines that spread a membership change by gossip",
   usualSamples: 100,
   settings,
   measured: [],
   refuse: ({ machines }) =>
     machines > 10_000 ? `expected at most 10000 machines, got ${machines}` : undefined,
   run: ({ machines }, { samples, seed }) =>
-    Float64Array.from({ length: samples }, (_, index) => roundsOf(machines, seed + index)),
+    Float64Array.from({ length: samples }, (_, index) => countGossipRounds(machines, seed + index)),
   measures: {
-    rounds: { about: "mean number of rounds until all know", unit: "", of: meanOf },
+    rounds: {
+      about: "mean number of gossip rounds until every machine knows about the join",
+      unit: "",
+      of: estimateMean,
+    },
   },
 };
 
-function roundsOf(machines: number, seed: number): number {
+function countGossipRounds(machines: number, seed: number): number {
   const delay = constant(ms(1));
-  // All gossip at the full second: joined between two of them, the first round is the next one.
+  // Machines gossip on each full second. The join falls between two rounds, so the next one counts
+  // as round 1.
   const system = dynamo({ joining: 1, joinAfter: ms(500), antiEntropy: false, tokens: 1 });
   const deployment = system.deploy({ zones: [{ name: "a", machines }], clients: 1 });
   const simulation = createSimulation({

@@ -2,7 +2,10 @@ import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];
 
-/** With one token each, the largest of S pieces of a broken stick: 1 + 1/2 + ... + 1/S means. */
+/**
+ * With one token per machine, the largest share is the largest of S pieces of a broken stick: 1 +
+ * 1/2 + ... + 1/S times the mean.
+ */
 const oneToken: Rows = (
   [
     [10, 2.929],
@@ -17,16 +20,16 @@ const oneToken: Rows = (
   samples: 2_000,
   published,
   tolerance: 0.15,
-  source: "broken stick",
+  source: "broken-stick model",
 }));
 
 const tokens = [8, 16, 100, 256];
 
-/** Rings of few tokens differ most, and are laid fastest. */
-const ringsOf = (machines: number, tokensEach: number): number =>
+/** Rings with few tokens vary the most and are the fastest to build, so they get more samples. */
+const chooseSampleCount = (machines: number, tokensEach: number): number =>
   Math.round(400_000 / (machines * tokensEach));
 
-/** As sixty rings of another program have it, to 3 %. */
+/** Reference values from 60 rings computed by a separate program, accurate to 3%. */
 const manyTokens: Rows = (
   [
     [10, [1.65, 1.43, 1.16, 1.1]],
@@ -39,7 +42,7 @@ const manyTokens: Rows = (
     model: "ring",
     with: { machines, tokens: tokens[index]! },
     measure: "largestShare",
-    samples: ringsOf(machines, tokens[index]!),
+    samples: chooseSampleCount(machines, tokens[index]!),
     published,
     tolerance: Number((published * 0.05).toFixed(2)),
     source: "60 rings, computed",
@@ -51,7 +54,7 @@ const variations: Rows = [16, 100].map((each) => ({
   model: "ring",
   with: { tokens: each },
   measure: "variation",
-  samples: ringsOf(30, each),
+  samples: chooseSampleCount(30, each),
   published: Number((1 / Math.sqrt(each)).toFixed(3)),
   tolerance: Number((0.08 / Math.sqrt(each)).toFixed(3)),
   source: "1 / √T",
@@ -70,10 +73,11 @@ const equalShares: Rows = [
 ];
 
 /**
- * §6.2: at low load, when few keys are asked for, some 20 % of the machines were out of balance, and at high load 10 %.
- * How many keys that were is not told: more of them must leave fewer machines out of balance.
+ * Section 6.2 reports that about 20% of the machines were out of balance at low load, when few keys
+ * are accessed, and 10% at high load. It gives no key counts, so the row only checks that more keys
+ * leave fewer machines out of balance.
  */
-const busyKeys = (keys: number) => ({
+const createBalanceMeasurement = (keys: number) => ({
   model: "ring",
   with: { tokens: 8, strategy: "equal-shares", keys },
   measure: "outOfBalance",
@@ -81,16 +85,16 @@ const busyKeys = (keys: number) => ({
 });
 const balance: Rows = [
   {
-    ...busyKeys(8_000),
-    row: "30 machines out of balance: 8000 keys, or 1000",
-    published: busyKeys(1_000),
+    ...createBalanceMeasurement(8_000),
+    row: "30 machines: fewer out of balance with 8000 keys than with 1000",
+    published: createBalanceMeasurement(1_000),
     tolerance: 1,
     side: "below",
     source: "Dynamo 2007, §6.2",
   },
 ];
 
-/** Each machine tells one, and both know afterwards what either knew. */
+/** In push-pull gossip, each machine contacts one peer, and both learn what either knew. */
 const rounds: Rows = (
   [
     [10, 3.5, 200],
@@ -111,6 +115,6 @@ const rounds: Rows = (
 export const ringTable: Table = {
   name: "ring",
   title:
-    "Ring and gossip of Dynamo: shares of the keys, in means, and how soon all know who joined",
+    "Dynamo ring and gossip: key shares as multiples of the mean, and gossip rounds to spread a join",
   rows: [...oneToken, ...manyTokens, ...variations, ...equalShares, ...balance, ...rounds],
 };

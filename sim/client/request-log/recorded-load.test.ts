@@ -1,7 +1,7 @@
 import test from "ava";
 import { readRequestLog } from "../../../scenarios/inputs/request-log/read-log.ts";
 import { recorded } from "../workload/workload.ts";
-import { callAt, dueAt, entriesFor, entryOf } from "./recorded-load.ts";
+import { entryToCall, getClientEntry, getEntryTime, listClientEntries } from "./recorded-load.ts";
 
 const never = () => {
   throw new RangeError("expected no draw");
@@ -18,16 +18,18 @@ const log = readRequestLog([
   '{"time":9,"op":"delete","key":"bb","client":"x"}',
 ]);
 
-test("a recorded client's entries all go to one client, the others in turn", (t) => {
-  t.deepEqual(entriesFor(log, 0, 2), [0, 2, 3, 4, 7]);
-  t.deepEqual(entriesFor(log, 1, 2), [1, 5, 6]);
-  t.is(entryOf(log, 1, 2, 2), 6);
-  t.is(entryOf(log, 1, 2, 3), undefined);
+test("a recorded client's entries all go to one client, and other entries are assigned round-robin", (t) => {
+  t.deepEqual(listClientEntries(log, 0, 2), [0, 2, 3, 4, 7]);
+  t.deepEqual(listClientEntries(log, 1, 2), [1, 5, 6]);
+  t.is(getClientEntry(log, 1, 2, 2), 6);
+  t.is(getClientEntry(log, 1, 2, 3), undefined);
 });
 
-test("together the clients have every entry once, each in the order of the log", (t) => {
+test("every entry is assigned to exactly one client, in log order", (t) => {
   for (const clients of [1, 2, 3, 20]) {
-    const shares = Array.from({ length: clients }, (_, client) => entriesFor(log, client, clients));
+    const shares = Array.from({ length: clients }, (_, client) =>
+      listClientEntries(log, client, clients),
+    );
     t.deepEqual(
       shares.flat().sort((a, b) => a - b),
       [0, 1, 2, 3, 4, 5, 6, 7],
@@ -40,16 +42,16 @@ test("together the clients have every entry once, each in the order of the log",
   }
 });
 
-test("entries are due at their own times, or sooner by the scale", (t) => {
+test("entries are due at their recorded times divided by the scale", (t) => {
   const due = (scale: number): number[] =>
-    [0, 1, 7].map((entry) => dueAt(recorded({ log, scale }), entry));
+    [0, 1, 7].map((entry) => getEntryTime(recorded({ log, scale }), entry));
   t.deepEqual(due(1), [0, 1_000_000, 4_000_000]);
   t.deepEqual(due(2), [0, 500_000, 2_000_000]);
 });
 
-test("each recorded operation becomes its request", (t) => {
+test("each recorded operation is converted to the matching request", (t) => {
   const workload = recorded({ log, reads: "eventual" });
-  const calls = log.times.map((_, entry) => callAt(workload, entry, never));
+  const calls = log.times.map((_, entry) => entryToCall(workload, entry, never));
   const conditional = { kind: "put", key: "a", bytes: 1 } as const;
   t.deepEqual(calls, [
     { kind: "get", key: "a", consistency: "eventual", bytes: 1 },
@@ -61,5 +63,5 @@ test("each recorded operation becomes its request", (t) => {
     { kind: "update", key: "n", condition: undefined, add: -1, bytes: 1 },
     { kind: "delete", key: "bb", condition: undefined, bytes: 2 },
   ]);
-  t.throws(() => callAt(workload, 8, never), { message: "expected an entry below 8, got 8" });
+  t.throws(() => entryToCall(workload, 8, never), { message: "expected an entry below 8, got 8" });
 });

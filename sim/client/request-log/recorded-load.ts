@@ -1,4 +1,7 @@
-/** A recorded log as a load: which client asks which entries, when each is due, what it asks. */
+/**
+ * Replays a request log as a workload: which client sends each entry, when it is due, and what it
+ * requests.
+ */
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { Scratch } from "../../kernel/scratch.ts";
@@ -6,83 +9,98 @@ import { StoredNumbers } from "../../kernel/stored-numbers.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { storedList } from "../../parts/stored-list.ts";
 import type { AnyCall } from "../call.ts";
-import { itemKeyOf } from "../item-key.ts";
-import { nextConsistency } from "../workload/next-call.ts";
+import { toItemKey } from "../item-key.ts";
+import { drawReadConsistency } from "../workload/next-call.ts";
 import type { RecordedWorkload } from "../workload/workload.ts";
 import type { RecordedLog } from "./recorded-log.ts";
 
-/** Entries by client. */
-type Shares = readonly (readonly number[])[];
+/** The entry indexes of each client. */
+type EntryAssignment = readonly (readonly number[])[];
 
-/** By log and number of clients: shared out once, and no part of a client's state. */
-const shares = new WeakMap<RecordedLog, Map<number, Shares>>();
+/** Caches assignments by log and client count, outside the clients' state. */
+const assignmentCache = new WeakMap<RecordedLog, Map<number, EntryAssignment>>();
 
 /**
- * The entries that client number `client` of `clients` asks, in the order of the log. A recorded
- * client's requests all go to one client; entries without one are dealt out in turn.
+ * Returns the entries of one client, in log order. All requests of a recorded client go to the same
+ * simulated client. Entries without a client are assigned round-robin.
  */
-export function entriesFor(log: RecordedLog, client: number, clients: number): readonly number[] {
-  const ofLog = shares.get(log) ?? new Map<number, Shares>();
-  let shared = ofLog.get(clients);
-  if (shared === undefined) {
-    shared = shareOut(log, clients);
-    shares.set(log, ofLog.set(clients, shared));
+export function listClientEntries(
+  log: RecordedLog,
+  client: number,
+  clients: number,
+): readonly number[] {
+  const byClientCount = assignmentCache.get(log) ?? new Map<number, EntryAssignment>();
+  let assignment = byClientCount.get(clients);
+  if (assignment === undefined) {
+    assignment = assignEntries(log, clients);
+    assignmentCache.set(log, byClientCount.set(clients, assignment));
   }
-  return shared[client] ?? [];
+  return assignment[client] ?? [];
 }
 
-function shareOut(log: RecordedLog, clients: number): Shares {
+function assignEntries(log: RecordedLog, clients: number): EntryAssignment {
   const { scratch } = log;
-  if (scratch !== undefined) return shareOutside(log, clients, scratch);
-  const shared = Array.from({ length: clients }, (): number[] => []);
+  if (scratch !== undefined) return assignEntriesExternally(log, clients, scratch);
+  const assignment = Array.from({ length: clients }, (): number[] => []);
   log.clients.forEach((recorded, entry) => {
-    shared[clientOf(recorded, entry, clients)]?.push(entry);
+    assignment[chooseClient(recorded, entry, clients)]?.push(entry);
   });
-  return shared;
+  return assignment;
 }
 
-/** Each client reads its own from one end to the other: a page of them at hand will do. */
-function shareOutside(log: RecordedLog, clients: number, scratch: Scratch): Shares {
-  const shared = Array.from(
+/** Each client reads its entries sequentially, so one cached page is enough. */
+function assignEntriesExternally(
+  log: RecordedLog,
+  clients: number,
+  scratch: Scratch,
+): EntryAssignment {
+  const assignment = Array.from(
     { length: clients },
     () => new StoredNumbers(scratch, 1, { pagesAtHand: 1 }),
   );
   log.clients.forEach((recorded, entry) => {
-    shared[clientOf(recorded, entry, clients)]?.push([entry]);
+    assignment[chooseClient(recorded, entry, clients)]?.push([entry]);
   });
-  return shared.map((own) => storedList({ length: own.length, at: (place) => own.at(place, 0) }));
+  return assignment.map((entries) =>
+    storedList({ length: entries.length, at: (index) => entries.at(index, 0) }),
+  );
 }
 
-const clientOf = (recorded: number, entry: number, clients: number): number =>
+const chooseClient = (recorded: number, entry: number, clients: number): number =>
   (recorded < 0 ? entry : recorded) % clients;
 
-/** The entry at this position among the client's own; undefined behind the last. */
-export const entryOf = (
+/** Returns the client's entry at this position, or undefined after its last entry. */
+export const getClientEntry = (
   log: RecordedLog,
   client: number,
   clients: number,
   position: number,
-): number | undefined => entriesFor(log, client, clients)[position];
+): number | undefined => listClientEntries(log, client, clients)[position];
 
-/** When an entry is due, on a clock that starts with the load. */
-export const dueAt = ({ arrivals }: RecordedWorkload, entry: number): LocalTime =>
+/** Returns when an entry is due, measured from the start of the workload. */
+export const getEntryTime = ({ arrivals }: RecordedWorkload, entry: number): LocalTime =>
   Math.round((arrivals.log.times[entry] ?? 0) / arrivals.scale) as LocalTime;
 
-/** What an entry asks for. Draws only where the workload's share of strong reads is a matter of luck. */
-export function callAt(workload: RecordedWorkload, entry: number, u32: () => number): AnyCall {
+/**
+ * Converts an entry to a call. It uses randomness only if the workload makes a fraction of its
+ * reads strongly consistent.
+ */
+export function entryToCall(workload: RecordedWorkload, entry: number, u32: () => number): AnyCall {
   const { log } = workload.arrivals;
-  const written = log.calls?.[entry];
-  if (written !== undefined) return written;
+  const explicitCall = log.calls?.[entry];
+  if (explicitCall !== undefined) return explicitCall;
   const key = log.keyNames[log.keys[entry] ?? -1];
   const operation = log.operations[entry];
   if (key === undefined || operation === undefined) {
-    throw new RangeError(`expected an entry below ${log.times.length}, got ${entry}`);
+    throw new RangeError(
+      `log entry ${entry} does not exist: the log has ${log.times.length} entries`,
+    );
   }
   const bytes = log.bytes[entry] ?? 0;
-  const item = itemKeyOf({ key, table: workload.table });
+  const item = toItemKey({ key, table: workload.table });
   switch (operation) {
     case "get": {
-      const consistency = log.consistencies?.[entry] ?? nextConsistency(workload.reads, u32);
+      const consistency = log.consistencies?.[entry] ?? drawReadConsistency(workload.reads, u32);
       return { kind: "get", ...item, consistency, bytes: key.length };
     }
     case "put":

@@ -2,56 +2,59 @@ import type { Scratch } from "../../kernel/scratch.ts";
 import type { AnyCall } from "../call.ts";
 import type { Consistency } from "../operation.ts";
 
-/** A log of requests, one column an array: entry i is at place i of each. */
+/** A request log in columnar form. Entry i is at index i of each array. */
 export interface RecordedLog {
   readonly format: LogFormat;
-  /** µs since the first entry; never going back. */
+  /** Microseconds since the first entry, in nondecreasing order. */
   readonly times: readonly number[];
   readonly operations: readonly RecordedOperation[];
-  /** Places in `keyNames`. */
+  /** Indexes into `keyNames`. */
   readonly keys: readonly number[];
-  /** Size of the item, key and value. */
+  /** Size of the item (key plus value). */
   readonly bytes: readonly number[];
-  /** Recorded clients, numbered as they appear; -1 where the log names none. */
+  /** Recorded clients, numbered in order of first appearance. -1 if the entry has no client. */
   readonly clients: readonly number[];
-  /** Of reads, where the log says; absent if it never does. */
+  /** Read consistency for each entry that specifies it. Absent if none does. */
   readonly consistencies?: readonly (Consistency | undefined)[];
-  /** Written by ourselves: what each entry asks, where it is more than the columns can say. */
+  /** For generated logs, the full call of each entry, which the columns cannot express. */
   readonly calls?: readonly AnyCall[];
-  /** Every key once, in the order of its first appearance. */
+  /** The distinct keys, in order of first appearance. */
   readonly keyNames: readonly string[];
-  /** Where the columns lie, if not in memory; they can be read all the same. */
+  /**
+   * The external storage that backs the columns, if they are not in memory. They are read in the
+   * same way.
+   */
   readonly scratch?: Scratch;
-  /** The first ten thousand rejected lines, in the order of the log. */
+  /** The first 10,000 rejected lines, in log order. */
   readonly rejected: readonly RejectedLine[];
-  /** How many there are in all. */
+  /** Total number of rejected lines. */
   readonly rejectedCount: number;
-  /** Which of the log's names were taken for what. */
-  readonly columns?: readonly ColumnTaken[];
-  /** What else was taken for granted, in words that fit behind "FILE: ". */
+  /** Which of the log's names was used for each column. */
+  readonly columns?: readonly ColumnMapping[];
+  /** Assumptions that the parser made, phrased to follow "FILE: ". */
   readonly remarks?: readonly string[];
 }
 
 export type LogFormat =
   /** Seven columns without a header, as in Twitter's cache traces (OSDI 2020). */
   | "twitter"
-  /** A table: a header names the columns, in any order. */
+  /** A header names the columns, which may be in any order. */
   | "csv"
-  /** One JSON object a line. */
+  /** One JSON object per line. */
   | "jsonl"
-  /** JSON objects in an array, or over several lines each. */
+  /** JSON objects in an array, or spanning several lines each. */
   | "json";
 
-/** A line that is no request, and why. */
+/** A line that is not a valid request, and the reason. */
 export interface RejectedLine {
-  /** From 1, blank lines counted. */
+  /** The 1-based line number, counting blank lines. */
   readonly line: number;
-  /** Its first 80 characters; empty for a line that is wrong only beside the others. */
+  /** The first 80 characters. Empty if the line is invalid only in relation to other lines. */
   readonly text: string;
   readonly why: string;
 }
 
-/** What a recorded request did, in this simulator's terms. */
+/** The operation of a recorded request, in the simulator's terms. */
 export type RecordedOperation =
   | "get"
   | "put"
@@ -64,11 +67,11 @@ export type RecordedOperation =
 
 export type Column =
   | "time"
-  /** Where `time` has the time of day alone. */
+  /** Used if `time` has only the time of day. */
   | "date"
   | "operation"
   | "key"
-  /** Size of the item, key and value. */
+  /** Size of the item (key plus value). */
   | "bytes"
   | "keyBytes"
   | "valueBytes"
@@ -76,8 +79,8 @@ export type Column =
   | "consistent"
   | "timeToLive";
 
-/** Which of a log's names was taken for what. */
-export interface ColumnTaken {
+/** Maps a column to the name that the log uses for it. */
+export interface ColumnMapping {
   readonly column: Column;
   readonly name: string;
 }

@@ -1,22 +1,22 @@
 import type { AnyCall } from "../call.ts";
 import type { RecordedLog } from "./recorded-log.ts";
 
-/** One request, written down. */
+/** An explicitly specified request. */
 export interface WrittenRequest {
-  /** µs since the start of the run, by the client's own clock. */
+  /** Microseconds since the start of the run, by the client's clock. */
   readonly at: number;
-  /** Who asks, by its place among those that share the load, from 0. */
+  /** Zero-based index of the client among those that share the workload. */
   readonly client: number;
   readonly call: AnyCall;
 }
 
-/** Requests written one by one, as a log to replay. They must be in the order of their times. */
+/** Builds a replayable log from explicit requests, which must be sorted by time. */
 export const writtenLog = (requests: readonly WrittenRequest[]): RecordedLog => ({
   format: "jsonl",
   times: requests.map(({ at }) => at),
   clients: requests.map(({ client }) => client),
   calls: requests.map(({ call }) => call),
-  // What a log of another's making says in columns, the calls say.
+  // These columns are empty because `calls` holds the same information.
   operations: [],
   keys: [],
   bytes: [],

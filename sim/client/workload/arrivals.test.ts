@@ -1,38 +1,39 @@
 import test from "ava";
 import { constant, uniform } from "../../kernel/random/distribution.ts";
-import { streamsOf } from "../../kernel/random/random.ts";
+import { createStreams } from "../../kernel/random/random.ts";
 import { type LocalTime, ms, seconds, us } from "../../kernel/time.ts";
-import { nextGap, nextThink, poisson, rateAt, workers } from "./arrivals.ts";
+import { drawArrivalGap, drawThinkTime, poisson, rateAt, workers } from "./arrivals.ts";
 
 const stream = (name: string) => {
-  const drawn = streamsOf(11)(`arrivals.test/${name}`);
+  const drawn = createStreams(11)(`arrivals.test/${name}`);
   return (): number => drawn.u32();
 };
 
-/** Arrivals of one client up to `end`, µs. */
+/** Returns one client's arrival times up to `end`, in µs. */
 function arrivalTimes(perSecond: number, clients: number, client: number, end: number): number[] {
   const arrivals = poisson({ perSecond });
   const u32 = stream(`${client}`);
   const times: number[] = [];
-  for (let at = nextGap(arrivals, perSecond, clients, u32); at < end; ) {
+  for (let at = drawArrivalGap(arrivals, perSecond, clients, u32); at < end; ) {
     times.push(at);
-    at = us(at + nextGap(arrivals, perSecond, clients, u32));
+    at = us(at + drawArrivalGap(arrivals, perSecond, clients, u32));
   }
   return times;
 }
 
-test("the clients together come at the given rate, however many they are", (t) => {
+test("the total arrival rate does not depend on the number of clients", (t) => {
   for (const clients of [1, 7, 100]) {
     let count = 0;
     for (let client = 0; client < clients; client += 1) {
       count += arrivalTimes(500, clients, client, 100_000_000).length;
     }
-    // 50,000 are expected; a Poisson count strays by more than 3.3 times its root once in 1000.
+    // 50,000 are expected. A Poisson count deviates by more than 3.3 standard deviations once in
+    // 1,000 runs.
     t.true(Math.abs(count - 50_000) < 3.3 * Math.sqrt(50_000), `${clients} clients: ${count}`);
   }
 });
 
-test("arrivals of all clients in equal windows vary as Poisson counts do", (t) => {
+test("arrival counts in equal windows have Poisson variance", (t) => {
   const counts = new Array<number>(2_000).fill(0);
   for (let client = 0; client < 10; client += 1) {
     for (const time of arrivalTimes(500, 10, client, 40_000_000))
@@ -44,15 +45,15 @@ test("arrivals of all clients in equal windows vary as Poisson counts do", (t) =
   t.true(Math.abs(variance / mean - 1) < 0.12, `variance ${variance}`);
 });
 
-test("a worker thinks as long as its distribution says", (t) => {
-  t.is(nextThink(workers({}), stream("think")), us(0));
-  t.is(nextThink(workers({ think: constant(ms(3)) }), stream("think")), ms(3));
+test("a worker's think time follows its distribution", (t) => {
+  t.is(drawThinkTime(workers({}), stream("think")), us(0));
+  t.is(drawThinkTime(workers({ think: constant(ms(3)) }), stream("think")), ms(3));
   const think = uniform({ min: ms(1), max: ms(2) });
-  const drawn = nextThink(workers({ perClient: 4, think }), stream("think"));
+  const drawn = drawThinkTime(workers({ perClient: 4, think }), stream("think"));
   t.true(drawn >= ms(1) && drawn <= ms(2), `${drawn}`);
 });
 
-test("the rate of an instant is that of the last step before it", (t) => {
+test("the rate at a given time is that of the latest step before it", (t) => {
   const arrivals = poisson({
     perSecond: 10,
     rates: [
@@ -77,7 +78,7 @@ test("the rate of an instant is that of the last step before it", (t) => {
   t.throws(() => poisson({ perSecond: 1, rates: late }), { message: /in the order of time/ });
 });
 
-test("arrivals that make no load are refused", (t) => {
+test("arrivals that would generate no requests are rejected", (t) => {
   t.throws(() => poisson({ perSecond: 0 }), {
     message: "expected a rate above 0 requests per second, got 0",
   });

@@ -1,4 +1,7 @@
-/** When requests come: as plain data, and as draws from a source of u32. */
+/**
+ * Arrival processes, as plain data and as functions that draw from a source of 32-bit random
+ * integers.
+ */
 
 import {
   constant,
@@ -9,26 +12,29 @@ import {
 } from "../../kernel/random/distribution.ts";
 import { type Duration, type LocalTime, us } from "../../kernel/time.ts";
 
-/** Requests come whether or not the last was answered: Poisson, all clients together. */
+/**
+ * Open-loop Poisson arrivals, which do not wait for responses. The rate is the total over all
+ * clients.
+ */
 export interface OpenArrivals {
   readonly kind: "open";
   readonly perSecond: number;
-  /** From each instant on another rate, the earliest first. Absent: the same throughout. */
+  /** Rate changes, sorted by time. By default the rate is constant. */
   readonly rates?: readonly RateStep[];
 }
 
-/** From this instant of the run, all clients together; 0 is a pause. */
+/** The total rate from this time on. 0 pauses the workload. */
 export interface RateStep {
   readonly from: Duration;
   readonly perSecond: number;
 }
 
-/** Each of a client's workers asks again some time after its answer. */
+/** Closed-loop arrivals: each worker sends its next request some time after it gets a response. */
 export interface ClosedArrivals {
   readonly kind: "closed";
-  /** From an answer to the worker's next request. */
+  /** Time from a response to the worker's next request. */
   readonly think: Distribution;
-  /** Workers of one client: it has as many requests under way, at most. */
+  /** Workers per client, which is the client's maximum number of requests in flight. */
   readonly perClient: number;
 }
 
@@ -43,7 +49,7 @@ export function poisson(options: {
   return withRates({ kind: "open", perSecond }, rates);
 }
 
-/** The same arrivals with steps in their rate. */
+/** Returns the same arrivals with rate steps. */
 export function withRates(
   arrivals: OpenArrivals,
   rates: readonly RateStep[] | undefined,
@@ -54,13 +60,15 @@ export function withRates(
       throw new RangeError(`expected a rate of 0 or more requests per second, got ${perSecond}`);
     }
     if (index > 0 && from <= rates[index - 1]!.from) {
-      throw new RangeError(`expected steps of the rate in the order of time, got ${from} µs late`);
+      throw new RangeError(
+        `rate steps must be in increasing order of time, but the step at ${from} µs is not after the previous one`,
+      );
     }
   });
   return { ...arrivals, rates };
 }
 
-/** The rate at an instant, and when it changes next. */
+/** Returns the rate at a given time, and the time of the next change. */
 export function rateAt(
   { perSecond, rates = [] }: OpenArrivals,
   at: LocalTime,
@@ -73,7 +81,7 @@ export function rateAt(
   return { perSecond: rate, until: Number.POSITIVE_INFINITY };
 }
 
-/** By default one worker, which does not stop to think. */
+/** Defaults to one worker with no think time. */
 export function workers(options: {
   readonly perClient?: number;
   readonly think?: Distribution;
@@ -83,31 +91,31 @@ export function workers(options: {
   throw new RangeError(`expected at least 1 worker per client, got ${perClient}`);
 }
 
-/** By arrivals and mean: compiled once, and never part of a client's state. */
-const gaps = new WeakMap<OpenArrivals, Map<number, Sampler>>();
+/** Caches compiled samplers by arrivals and mean, outside the clients' state. */
+const samplerCache = new WeakMap<OpenArrivals, Map<number, Sampler>>();
 
 /**
- * From one arrival at this client to its next, at a rate of the arrivals. Exponential, so that all
- * `clients` together make a Poisson process of that rate. `u32` is uniform on the whole numbers of
- * [0, 2^32).
+ * Draws the time until this client's next arrival. It is exponential, so all `clients` together
+ * form a Poisson process with the given rate. `u32` returns uniform integers in [0, 2^32).
  */
-export function nextGap(
+export function drawArrivalGap(
   arrivals: OpenArrivals,
   perSecond: number,
   clients: number,
   u32: () => number,
 ): Duration {
-  const ofArrivals = gaps.get(arrivals) ?? new Map<number, Sampler>();
-  // Not rounded to whole µs: each of a thousand clients would be off, and all the same way.
+  const byMean = samplerCache.get(arrivals) ?? new Map<number, Sampler>();
+  // The mean is not rounded to whole µs, because every client would be biased in the same
+  // direction.
   const mean = ((clients * 1_000_000) / perSecond) as Duration;
-  let gap = ofArrivals.get(mean);
+  let gap = byMean.get(mean);
   if (gap === undefined) {
     gap = sampler(exponential({ mean }));
-    gaps.set(arrivals, ofArrivals.set(mean, gap));
+    samplerCache.set(arrivals, byMean.set(mean, gap));
   }
   return gap({ u32 });
 }
 
-/** From an answer to the same worker's next request. */
-export const nextThink = (arrivals: ClosedArrivals, u32: () => number): Duration =>
+/** Draws the time from a response to the same worker's next request. */
+export const drawThinkTime = (arrivals: ClosedArrivals, u32: () => number): Duration =>
   sampler(arrivals.think)({ u32 });

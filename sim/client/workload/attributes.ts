@@ -1,33 +1,39 @@
-/** Attributes that puts give their items, for indexes to be keyed by. */
+/** Generates the attributes that puts give their items, for use as index keys. */
 
 import { type LocalTime, toSeconds } from "../../kernel/time.ts";
 import { keyHash } from "../../parts/key-hash.ts";
 import type { Call } from "../call.ts";
-import { type ItemKey, itemName, sortBytes } from "../item-key.ts";
+import { type ItemKey, itemName, sortKeyBytes } from "../item-key.ts";
 import type { Attributes, SortKey } from "../operation.ts";
-import { chooseKeyName, drawBelow, happens, type KeyChoice } from "./keys.ts";
+import { chooseKeyName, drawBelow, drawChance, type KeyChoice } from "./keys.ts";
 
-/** Whole seconds since the start on the client's clock: `from` seconds from now on, evenly up to `below`. */
-export interface Instants {
+/**
+ * A time in whole seconds on the client's clock, uniformly between `from` and `below` seconds from
+ * now.
+ */
+export interface RelativeTimeRange {
   readonly kind: "instants";
   readonly from: number;
   readonly below: number;
 }
 
-/** One attribute: what its values are, and how many items have it. */
+/** Describes one attribute: its values, and the fraction of items that have it. */
 export interface AttributeChoice {
   readonly name: string;
-  /** Names, as keys are chosen; whole numbers below this one; or instants, for a time to live. */
-  readonly values: KeyChoice | { readonly kind: "numbers"; readonly below: number } | Instants;
-  /** Share of puts that leave it out. Default 0. */
+  /** The values: strings chosen like keys, integers below a bound, or times for a TTL. */
+  readonly values:
+    | KeyChoice
+    | { readonly kind: "numbers"; readonly below: number }
+    | RelativeTimeRange;
+  /** Fraction of puts that omit the attribute. Default 0. */
   readonly absent?: number;
-  /** Whether it follows from the item's key, so that no put changes it. Default false. */
+  /** If true, the value is derived from the item's key, so no put changes it. Default false. */
   readonly stays?: boolean;
-  /** No index is by it, so that items which are there before a run may have it. Default false. */
+  /** If true, the attribute is not an index key, so preloaded items may have it. Default false. */
   readonly unindexed?: boolean;
 }
 
-/** The put with attributes as the choices draw them; it weighs as much more. */
+/** Adds random attributes to a put, and adds their size to the item's. */
 export function withAttributes(
   call: Call,
   choices: readonly AttributeChoice[],
@@ -39,7 +45,7 @@ export function withAttributes(
   return { ...call, attributes, bytes: call.bytes + attributeBytes(attributes) };
 }
 
-/** What a put gives the item, as the choices draw it. */
+/** Draws the attributes of an item. */
 export function drawAttributes(
   item: ItemKey,
   choices: readonly AttributeChoice[],
@@ -48,35 +54,36 @@ export function drawAttributes(
 ): Attributes {
   const attributes: Record<string, SortKey> = {};
   for (const choice of choices) {
-    const value = valueFor(choice, item, u32, at);
+    const value = drawOptionalValue(choice, item, u32, at);
     if (value !== undefined) attributes[choice.name] = value;
   }
   return attributes;
 }
 
-function valueFor(
+function drawOptionalValue(
   choice: AttributeChoice,
   item: ItemKey,
   u32: () => number,
   at: LocalTime,
 ): SortKey | undefined {
-  const source = choice.stays === true ? fixed(`${itemName(item)} ${choice.name}`) : u32;
-  return happens(choice.absent ?? 0, source) ? undefined : drawValue(choice, source, at);
+  const source =
+    choice.stays === true ? createSeededSource(`${itemName(item)} ${choice.name}`) : u32;
+  return drawChance(choice.absent ?? 0, source) ? undefined : drawValue(choice, source, at);
 }
 
-/** A value of those that the choice gives to items. */
+/** Draws one value of the attribute. */
 export function drawValue({ values }: AttributeChoice, u32: () => number, at: LocalTime): SortKey {
   if (values.kind === "numbers") return drawBelow(values.below, u32);
   if (values.kind === "instants") {
     const { from, below } = values;
     return Math.floor(toSeconds(at)) + from + drawBelow(below - from, u32);
   }
-  const wanted = { inserts: false, counter: false };
-  return chooseKeyName(values, { next: 0, stride: 1 }, wanted, u32);
+  const purpose = { inserts: false, counter: false };
+  return chooseKeyName(values, { next: 0, stride: 1 }, purpose, u32);
 }
 
-/** Numbers that follow from a text. */
-function fixed(text: string): () => number {
+/** Returns a deterministic random source seeded by a string. */
+function createSeededSource(text: string): () => number {
   let draws = 0;
   return () => {
     draws += 1;
@@ -84,9 +91,9 @@ function fixed(text: string): () => number {
   };
 }
 
-/** Names and values, in bytes. */
+/** Returns the total size of the attribute names and values, in bytes. */
 export const attributeBytes = (attributes: Attributes): number =>
   Object.entries(attributes).reduce(
-    (sum, [name, value]) => sum + name.length + sortBytes(value),
+    (sum, [name, value]) => sum + name.length + sortKeyBytes(value),
     0,
   );

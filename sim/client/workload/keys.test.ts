@@ -1,5 +1,5 @@
 import test from "ava";
-import { streamsOf } from "../../kernel/random/random.ts";
+import { createStreams } from "../../kernel/random/random.ts";
 import {
   autoIncrement,
   chooseKey,
@@ -7,8 +7,8 @@ import {
   firstKeyState,
   hotSpot,
   keyName,
-  knownKeys,
   latest,
+  listKnownKeys,
   type NumberedKeys,
   prefixed,
   sequential,
@@ -17,17 +17,17 @@ import {
 } from "./keys.ts";
 
 function chosen(choice: NumberedKeys, count: number, client = 0, clients = 1): number[] {
-  const stream = streamsOf(5)(`keys.test/${client}`);
+  const stream = createStreams(5)(`keys.test/${client}`);
   const u32 = (): number => stream.u32();
   const state = firstKeyState(choice, client, clients);
   return Array.from({ length: count }, () => chooseKey(choice, state, false, u32));
 }
 
-test("keys have names", (t) => {
+test("keys are named after their numbers", (t) => {
   t.is(keyName(17), "key-17");
 });
 
-test("uniform goes to all keys alike", (t) => {
+test("a uniform distribution chooses all keys equally often", (t) => {
   const counts = new Array<number>(10).fill(0);
   for (const key of chosen(uniformKeys({ keys: 10 }), 100_000)) counts[key]! += 1;
   t.is(counts.length, 10);
@@ -43,12 +43,12 @@ test("Zipf's hottest key is key-0", (t) => {
   t.true(keys.every((key) => key >= 0 && key < 1000));
 });
 
-test("sequential clients take turns and begin again after the last key", (t) => {
+test("sequential clients take turns and wrap around after the last key", (t) => {
   t.deepEqual(chosen(sequential({ keys: 5 }), 7), [0, 1, 2, 3, 4, 0, 1]);
   t.deepEqual(chosen(sequential({ keys: 6 }), 4, 1, 3), [1, 4, 1, 4]);
 });
 
-test("latest: puts insert new keys, two clients never the same one", (t) => {
+test("latest: puts insert new keys, and no two clients insert the same one", (t) => {
   const choice = latest({ keys: 10, exponent: 0.99 });
   const never = () => t.fail("an insertion draws nothing") as never;
   const inserted = [0, 1].flatMap((client) => {
@@ -61,7 +61,7 @@ test("latest: puts insert new keys, two clients never the same one", (t) => {
 test("latest: reads go to keys that exist, most often to the newest", (t) => {
   const choice = latest({ keys: 100, exponent: 0.99 });
   const state = firstKeyState(choice, 1, 2);
-  const stream = streamsOf(5)("latest");
+  const stream = createStreams(5)("latest");
   const u32 = (): number => stream.u32();
   const before = Array.from({ length: 1000 }, () => chooseKey(choice, state, false, u32));
   t.true(before.every((key) => key >= 0 && key < 100));
@@ -75,7 +75,7 @@ test("latest: reads go to keys that exist, most often to the newest", (t) => {
   t.true(Math.abs(share - 1 / total) < 0.01, `${share}, expected ${1 / total}`);
 });
 
-test("auto-increment hands out 1, 2, 3 ..., the clients in turn", (t) => {
+test("auto-increment allocates 1, 2, 3 and so on, with clients taking turns", (t) => {
   const never = () => t.fail("a number in turn draws nothing") as never;
   const wanted = { inserts: true, counter: false };
   const taken = [0, 1].map((client) => {
@@ -90,11 +90,11 @@ test("auto-increment hands out 1, 2, 3 ..., the clients in turn", (t) => {
 
 const plain = { inserts: false, counter: false };
 
-test("a hot spot takes its share of requests, its keys alike; the rest go to the others", (t) => {
+test("a hot spot gets its fraction of requests, spread evenly over its keys", (t) => {
   const others = uniformKeys({ keys: 50 });
   const choice = hotSpot({ share: 0.4, of: ["hot-a", "hot-b"], others });
   const state = firstKeyState(choice, 0, 1);
-  const stream = streamsOf(5)("hot");
+  const stream = createStreams(5)("hot");
   const u32 = (): number => stream.u32();
   const counts = new Map<string, number>();
   for (let draw = 0; draw < 50_000; draw += 1) {
@@ -115,7 +115,7 @@ test("a hot spot takes its share of requests, its keys alike; the rest go to the
   t.regex(counter, /^counter-hot-[ab]$/);
 });
 
-test("prefixed keys are the same keys under other names, taken in the same turn", (t) => {
+test("prefixed keys are the same keys in the same order, with a prefix", (t) => {
   const keys = latest({ keys: 10, exponent: 0.99 });
   const choice = prefixed({ prefix: "shop/", keys });
   const state = firstKeyState(choice, 1, 2);
@@ -123,19 +123,19 @@ test("prefixed keys are the same keys under other names, taken in the same turn"
   t.is(chooseKeyName(choice, state, { ...plain, inserts: true }, never), "shop/key-11");
 });
 
-test("the keys that can be told beforehand are the hot ones, then the likeliest", (t) => {
+test("the keys known in advance are the hot keys followed by the most likely others", (t) => {
   const others = uniformKeys({ keys: 50 });
   const hot = hotSpot({ share: 0.5, of: ["a", "key-1"], others });
-  t.deepEqual(knownKeys(hot, false, 4), ["a", "key-1", "key-0", "key-2"]);
-  t.deepEqual(knownKeys(prefixed({ prefix: "x-", keys: others }), true, 2), [
+  t.deepEqual(listKnownKeys(hot, false, 4), ["a", "key-1", "key-0", "key-2"]);
+  t.deepEqual(listKnownKeys(prefixed({ prefix: "x-", keys: others }), true, 2), [
     "x-counter-0",
     "x-counter-1",
   ]);
-  t.deepEqual(knownKeys(autoIncrement, false, 9), []);
-  t.deepEqual(knownKeys(hotSpot({ share: 1, of: ["a"], others }), false, 9), ["a"]);
+  t.deepEqual(listKnownKeys(autoIncrement, false, 9), []);
+  t.deepEqual(listKnownKeys(hotSpot({ share: 1, of: ["a"], others }), false, 9), ["a"]);
 });
 
-test("a hot spot without keys, or with more than all requests, is refused", (t) => {
+test("a hot spot with no keys or a fraction above 1 is rejected", (t) => {
   const others = uniformKeys({ keys: 5 });
   t.throws(() => hotSpot({ share: 0.5, of: [], others }), {
     message: "expected the name of a hot key, got none",
@@ -145,14 +145,14 @@ test("a hot spot without keys, or with more than all requests, is refused", (t) 
   });
 });
 
-test("first keys of a seed do not change", (t) => {
+test("the first keys of a seed are stable", (t) => {
   const first = (choice: NumberedKeys) => chosen(choice, 8);
   t.deepEqual(first(uniformKeys({ keys: 1000 })), [84, 395, 981, 519, 807, 431, 919, 752]);
   t.deepEqual(first(zipf({ keys: 1000, exponent: 0.99 })), [540, 54, 0, 21, 1, 41, 0, 3]);
   t.deepEqual(first(zipf({ keys: 1_000_000, exponent: 1.7366 })), [16, 1, 0, 0, 0, 1, 0, 0]);
 });
 
-test("numbers that choose no key are refused with what was expected", (t) => {
+test("invalid key counts and exponents are rejected with the expected range", (t) => {
   t.throws(() => uniformKeys({ keys: 0 }), { message: "expected 1 to 1073741824 keys, got 0" });
   t.throws(() => sequential({ keys: 1.5 }), { message: "expected 1 to 1073741824 keys, got 1.5" });
   t.throws(() => zipf({ keys: 2 ** 31, exponent: 1 }), {

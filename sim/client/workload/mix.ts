@@ -1,42 +1,47 @@
-/** The kinds of requests a workload makes, by weight. The weights need not add up to 1. */
+/**
+ * The relative weights of a workload's request types. They need not add up to 1, and an omitted
+ * weight is 0.
+ */
 export interface Mix {
   readonly get: number;
   readonly put: number;
   /** Adds 1 to a counter. */
   readonly update: number;
   readonly delete: number;
-  /** A put that requires that there is no item. */
+  /** A put on the condition that the item does not exist. */
   readonly putIfAbsent: number;
-  /** A put that requires the item as this client last saw it: compare-and-set. */
+  /** A compare-and-set put, on the condition that the item is as this client last saw it. */
   readonly conditionalPut: number;
-  /** An update with the same requirement: the read-modify-write of a counter. */
+  /** A counter update with the same compare-and-set condition. */
   readonly conditionalUpdate: number;
   /**
-   * The read-modify-write of a counter as many applications do it: a strong read, then a put of one
-   * more than was found, whatever may have come between. Absent: none.
+   * An unsafe read-modify-write, as in many applications: a strongly consistent read, then an
+   * unconditional put of the value plus one.
    */
   readonly increment?: number;
-  /** The same, and the put requires that the counter is still as it was read. Absent: none. */
+  /**
+   * The same read-modify-write, on the condition that the counter has not changed since the read.
+   */
   readonly conditionalIncrement?: number;
-  /** Adds the client's own number to a set: see `workload/word-sets.ts`. Absent: none. */
+  /** Adds the request's ID to a set. See `workload/word-sets.ts`. */
   readonly addToSet?: number;
-  /** Items of one partition key, in order. Absent: none. */
+  /** Reads the items of one partition key in order. */
   readonly query?: number;
-  /** Items of the whole table. Absent: none. */
+  /** Reads the whole table. */
   readonly scan?: number;
-  /** Several items written at once, or none: see `workload/transactions.ts`. Absent: none. */
+  /** Writes several items atomically. See `workload/transactions.ts`. */
   readonly transactWrite?: number;
-  /** A transfer by single requests: see `moving-money.ts`. Absent: none. */
+  /** A money transfer made with single-item requests. See `transfer-steps.ts`. */
   readonly move?: number;
-  /** A transfer in one transaction of several requests: see `interactive.ts`. Absent: none. */
+  /** An interactive transaction, such as a transfer. See `interactive.ts`. */
   readonly transaction?: number;
-  /** Several items read as of one instant. Absent: none. */
+  /** Reads several items from one consistent snapshot. */
   readonly transactGet?: number;
 }
 
 export type MixKind = keyof Mix;
 
-const nothing = {
+const zeroWeights = {
   get: 0,
   put: 0,
   update: 0,
@@ -47,7 +52,7 @@ const nothing = {
 };
 
 const kinds = [
-  ...Object.keys(nothing),
+  ...Object.keys(zeroWeights),
   "increment",
   "conditionalIncrement",
   "query",
@@ -59,50 +64,55 @@ const kinds = [
   "addToSet",
 ] as readonly MixKind[];
 
-const weightOf = (mix: Mix, kind: MixKind): number => mix[kind] ?? 0;
+const getWeight = (mix: Mix, kind: MixKind): number => mix[kind] ?? 0;
 
-/** A mix of what is named and nothing else. Throws a RangeError when no request could be drawn. */
-export function mixOf(weights: Partial<Mix>): Mix {
-  const mix = { ...nothing, ...weights };
+/**
+ * Creates a mix in which all omitted weights are 0.
+ *
+ * @throws RangeError if a weight is invalid or all weights are 0
+ */
+export function createMix(weights: Partial<Mix>): Mix {
+  const mix = { ...zeroWeights, ...weights };
   for (const kind of kinds) {
-    const weight = weightOf(mix, kind);
+    const weight = getWeight(mix, kind);
     if (!(weight >= 0 && weight < Number.POSITIVE_INFINITY)) {
       throw new RangeError(`expected a weight of 0 or more for ${kind}, got ${weight}`);
     }
   }
-  if (!kinds.some((kind) => weightOf(mix, kind) > 0)) {
-    throw new RangeError("expected a mix with a weight above 0, got none");
+  if (!kinds.some((kind) => getWeight(mix, kind) > 0)) {
+    throw new RangeError("the request mix is empty: expected at least one weight above 0");
   }
   return mix;
 }
 
 /**
- * The share of keys that hold counters. A number cannot be added to a text, so a workload that both
- * puts and updates has two kinds of keys, and its reads and deletes go to both in the same shares.
+ * Returns the fraction of keys that hold counters. A number cannot be added to a string, so a
+ * workload with both puts and updates has two sets of keys. Its reads and deletes are split between
+ * them in the same proportion.
  */
-export function shareOfCounters(mix: Mix): number {
-  const updates = mix.update + mix.conditionalUpdate + incrementsOf(mix);
+export function computeCounterFraction(mix: Mix): number {
+  const updates = mix.update + mix.conditionalUpdate + getIncrementWeight(mix);
   const puts = mix.put + mix.putIfAbsent + mix.conditionalPut;
   return updates === 0 ? 0 : updates / (updates + puts);
 }
 
-/** Weight of those that read before they write. */
-export const incrementsOf = ({ increment = 0, conditionalIncrement = 0 }: Mix): number =>
+/** Returns the total weight of read-modify-write increments. */
+export const getIncrementWeight = ({ increment = 0, conditionalIncrement = 0 }: Mix): number =>
   increment + conditionalIncrement;
 
-/** Draws kinds of requests by their weights, one u32 each. */
-export function kindSampler(mix: Mix): (u32: () => number) => MixKind {
-  const drawn = kinds.filter((kind) => weightOf(mix, kind) > 0);
-  const total = drawn.reduce((sum, kind) => sum + weightOf(mix, kind), 0);
+/** Creates a function that draws a request type by weight, using one random number per draw. */
+export function createKindSampler(mix: Mix): (u32: () => number) => MixKind {
+  const activeKinds = kinds.filter((kind) => getWeight(mix, kind) > 0);
+  const total = activeKinds.reduce((sum, kind) => sum + getWeight(mix, kind), 0);
   let sum = 0;
-  const limits = drawn.map((kind) => {
-    sum += weightOf(mix, kind);
+  const limits = activeKinds.map((kind) => {
+    sum += getWeight(mix, kind);
     return Math.round((sum / total) * 0x1_0000_0000);
   });
   return (u32) => {
     const draw = u32();
     let index = 0;
     while (draw >= limits[index]!) index += 1;
-    return drawn[index]!;
+    return activeKinds[index]!;
   };
 }

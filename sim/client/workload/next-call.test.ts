@@ -1,9 +1,9 @@
 import test from "ava";
-import { streamsOf } from "../../kernel/random/random.ts";
+import { createStreams } from "../../kernel/random/random.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Call } from "../call.ts";
 import { poisson } from "./arrivals.ts";
-import { firstPlace } from "./choose-item.ts";
+import { createWorkloadKeyState } from "./choose-item.ts";
 import { autoIncrement, latest, uniformKeys, zipf } from "./keys.ts";
 import { nextCall } from "./next-call.ts";
 import { drawnSorts, timeSortable } from "./sort-keys.ts";
@@ -13,9 +13,9 @@ const workload = (load: Load): DrawnWorkload =>
   openLoop({ arrivals: poisson({ perSecond: 100 }), ...load });
 
 function calls(from: DrawnWorkload, count: number, seed = 1): Call[] {
-  const stream = streamsOf(seed)("next-call.test");
+  const stream = createStreams(seed)("next-call.test");
   const u32 = (): number => stream.u32();
-  const keys = firstPlace(from, 0, 1);
+  const keys = createWorkloadKeyState(from, 0, 1);
   const at = (index: number) => (index * 10_000) as LocalTime;
   return Array.from({ length: count }, (_, index) => nextCall(from, keys, u32, at(index)));
 }
@@ -25,13 +25,13 @@ const share = (all: readonly Call[], wanted: (call: Call) => boolean): number =>
 
 const keys = uniformKeys({ keys: 10 });
 
-test("a share of writes gives that many puts, and gets for the rest", (t) => {
+test("the write fraction determines the number of puts, and the rest are gets", (t) => {
   const all = calls(workload({ writes: 0.3, keys }), 20_000);
   t.true(Math.abs(share(all, ({ kind }) => kind === "put") - 0.3) < 0.012);
   t.true(all.every(({ kind }) => kind === "put" || kind === "get"));
 });
 
-test("reads are strong, eventual, or strong in a share of cases", (t) => {
+test("reads are strong, eventual, or strong with a given probability", (t) => {
   const strong = (reads: Load["reads"] & {}) =>
     share(
       calls(workload({ writes: 0, reads, keys }), 10_000),
@@ -43,7 +43,7 @@ test("reads are strong, eventual, or strong in a share of cases", (t) => {
   t.true(Math.abs(strong({ strong: 0.25 }) - 0.25) < 0.015);
 });
 
-test("sizes count key and value; a get sends its key alone", (t) => {
+test("a write's size includes key and value, and a get sends only its key", (t) => {
   const plain = calls(workload({ mix: { get: 1, put: 1 }, keys, valueBytes: 100 }), 50);
   for (const call of plain) {
     t.is(call.bytes, call.kind === "get" ? call.key.length : call.key.length + 100);
@@ -52,7 +52,7 @@ test("sizes count key and value; a get sends its key alone", (t) => {
   for (const call of calls(sized, 50)) t.is(call.bytes, call.kind === "delete" ? 54 : 58);
 });
 
-test("each kind of the mix becomes its request with its condition", (t) => {
+test("each type in the mix becomes the matching request and condition", (t) => {
   const only = (mix: Load["mix"] & {}) => calls(workload({ mix, keys, keyBytes: 8 }), 1)[0];
   t.like(only({ putIfAbsent: 1 }), { kind: "put", condition: { kind: "absent" } });
   t.like(only({ conditionalPut: 1 }), { kind: "put", condition: "unchanged" });
@@ -65,7 +65,7 @@ test("each kind of the mix becomes its request with its condition", (t) => {
   t.like(only({ put: 1 }), { kind: "put", condition: undefined, bytes: 908 });
 });
 
-test("no key is both put and counted, and reads go to both sorts", (t) => {
+test("no key is used for both puts and counters, and reads go to both kinds", (t) => {
   const all = calls(
     workload({ mix: { get: 0.72, update: 0.18, put: 0.1, delete: 0.1 }, keys }),
     20_000,
@@ -77,14 +77,14 @@ test("no key is both put and counted, and reads go to both sorts", (t) => {
   t.true(Math.abs(share(reads, counted) - 0.18 / 0.28) < 0.02, `${share(reads, counted)}`);
 });
 
-test("with latest keys, puts make new items and gets ask for what exists", (t) => {
+test("with latest keys, puts create new items and gets read existing ones", (t) => {
   const all = calls(workload({ writes: 0.05, keys: latest({ keys: 50, exponent: 0.99 }) }), 2_000);
   const puts = all.filter(({ kind }) => kind === "put").map(({ key }) => key);
   t.deepEqual(puts.slice(0, 3), ["key-50", "key-51", "key-52"]);
   t.is(new Set(puts).size, puts.length);
 });
 
-test("puts make ids that rise with time; reads go to what was made, queries to the partition", (t) => {
+test("puts create time-ordered IDs, reads go to created items, and queries go to the partition", (t) => {
   const mix = { put: 0.5, get: 0.3, query: 0.2 };
   const all = calls(workload({ mix, keys, sort: timeSortable, table: "orders", keyBytes: 5 }), 400);
   const puts = all.filter(({ kind }) => kind === "put");
@@ -101,7 +101,7 @@ test("puts make ids that rise with time; reads go to what was made, queries to t
   t.true(queries.every((query) => !("sort" in query)));
 });
 
-test("updates of made counters add to one that is there, never to what was put", (t) => {
+test("updates with generated keys go to existing counters and never to put items", (t) => {
   const all = calls(workload({ mix: { put: 0.5, update: 0.5 }, keys, sort: timeSortable }), 400);
   const name = ({ key, sort }: Call) => `${key} ${sort}`;
   const updated = all.filter(({ kind }) => kind === "update").map(name);
@@ -110,7 +110,7 @@ test("updates of made counters add to one that is there, never to what was put",
   t.true(new Set(updated).size < updated.length);
 });
 
-test("drawn sort keys are found again by all requests; scans ask for no key", (t) => {
+test("drawn sort keys are shared by all requests, and scans have no key", (t) => {
   const mix = { put: 1, get: 1, query: 1, scan: 1 };
   const queries = { wants: { kind: "equals" }, limit: 5, follow: false } as const;
   const all = calls(workload({ mix, keys, sort: drawnSorts({ of: 3 }), queries }), 400);
@@ -122,7 +122,7 @@ test("drawn sort keys are found again by all requests; scans ask for no key", (t
   t.like(scan, { key: "", limit: undefined, follow: true, consistency: "strong" });
 });
 
-test("auto-increment: puts move the front, reads stay behind it", (t) => {
+test("auto-increment: puts advance the sequence, and reads stay behind it", (t) => {
   const all = calls(workload({ writes: 0.5, keys: autoIncrement }), 200);
   const puts = all.filter(({ kind }) => kind === "put").map(({ key }) => key);
   t.deepEqual(puts.slice(0, 3), ["key-1", "key-2", "key-3"]);
@@ -132,7 +132,7 @@ test("auto-increment: puts move the front, reads stay behind it", (t) => {
   t.true(gets.every(({ key }) => puts.includes(key)));
 });
 
-test("first calls of a seed do not change", (t) => {
+test("the first calls of a seed are stable", (t) => {
   const mixed = workload({
     mix: { get: 0.5, put: 0.2, conditionalPut: 0.1, update: 0.1, delete: 0.1 },
     reads: { strong: 0.5 },

@@ -1,20 +1,25 @@
 import { assertNever } from "../../kernel/assert.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { AnyCall, BatchCall, Call, GetCall, InteractiveCall, WriteCall } from "../call.ts";
-import { type ItemKey, itemKeyOf, itemName, sortBytes } from "../item-key.ts";
-import type { Attributes, Consistency, Shown, SortKey } from "../operation.ts";
+import { type ItemKey, itemName, sortKeyBytes, toItemKey } from "../item-key.ts";
+import type { Attributes, Consistency, ResultSelection, SortKey } from "../operation.ts";
 import { drawValue, withAttributes } from "./attributes.ts";
 import { chooseItem, type ItemChoice } from "./choose-item.ts";
-import { happens, type KeyState } from "./keys.ts";
-import { kindSampler, type Mix, type MixKind, shareOfCounters } from "./mix.ts";
-import { type IndexQueries, type Paging, type Queries, queryAsked } from "./page-choice.ts";
+import { drawChance, type KeyState } from "./keys.ts";
+import { computeCounterFraction, createKindSampler, type Mix, type MixKind } from "./mix.ts";
+import {
+  buildQueryParameters,
+  type IndexQueries,
+  type Paging,
+  type Queries,
+} from "./page-choice.ts";
 import { nextTransaction } from "./transactions.ts";
 import type { DrawnWorkload, Reads } from "./workload.ts";
 
 /**
- * What a client asks next, at an instant of its own clock. A function of the workload, the client's
- * place in its keys (changed only where keys are taken in turn or made), and a source of uniform
- * whole numbers in [0, 2^32).
+ * Generates a client's next request. It depends only on the workload, the client's key state
+ * (mutated if keys are sequential or generated), the client's local time, and a source of uniform
+ * integers in [0, 2^32).
  */
 export function nextRequest(
   workload: DrawnWorkload,
@@ -22,16 +27,21 @@ export function nextRequest(
   u32: () => number,
   at: LocalTime,
 ): AnyCall {
-  const kind = compiledOf(workload.mix).kindOf(u32);
-  if (workload.batch === undefined || !isBatched(kind)) return one(workload, keys, kind, u32, at);
-  return batchOf(workload.batch, () => one(workload, keys, kind, u32, at) as GetCall | WriteCall);
+  const kind = compileMix(workload.mix).kindOf(u32);
+  if (workload.batch === undefined || !canBeBatched(kind))
+    return drawSingleCall(workload, keys, kind, u32, at);
+  return drawBatch(
+    workload.batch,
+    () => drawSingleCall(workload, keys, kind, u32, at) as GetCall | WriteCall,
+  );
 }
 
-/** Conditions and additions cannot go in a batch. */
-const isBatched = (kind: MixKind): boolean => kind === "get" || kind === "put" || kind === "delete";
+/** Conditional writes and updates cannot be batched. */
+const canBeBatched = (kind: MixKind): boolean =>
+  kind === "get" || kind === "put" || kind === "delete";
 
-/** Different items: one drawn twice is drawn again, and where there are no more the batch is smaller. */
-function batchOf(size: number, draw: () => GetCall | WriteCall): BatchCall {
+/** Draws distinct items, redrawing duplicates. The batch is smaller if there are too few items. */
+function drawBatch(size: number, draw: () => GetCall | WriteCall): BatchCall {
   const calls = new Map<string, GetCall | WriteCall>();
   for (let drawn = 0; calls.size < size && drawn < 20 * size; drawn += 1) {
     const call = draw();
@@ -47,15 +57,15 @@ function batchOf(size: number, draw: () => GetCall | WriteCall): BatchCall {
   };
 }
 
-function one(
+function drawSingleCall(
   workload: DrawnWorkload,
   keys: KeyState,
   kind: MixKind,
   u32: () => number,
   at: LocalTime,
 ): Call | InteractiveCall {
-  const { shareOfCounters } = compiledOf(workload.mix);
-  if (kind === "scan") return scanOf(workload, u32, at);
+  const { shareOfCounters } = compileMix(workload.mix);
+  if (kind === "scan") return buildScan(workload, u32, at);
   if (
     kind === "transactWrite" ||
     kind === "transactGet" ||
@@ -66,15 +76,18 @@ function one(
   }
   const counter =
     kind === "get" || kind === "delete" || kind === "query"
-      ? happens(shareOfCounters, u32)
-      : !putsTexts(kind);
+      ? drawChance(shareOfCounters, u32)
+      : !writesStrings(kind);
   const inserts = kind === "put" || kind === "putIfAbsent";
   const item = chooseItem(workload, keys, { inserts, counter, kind }, u32, at);
-  if (kind === "query") return queryOf(workload, item, u32, at);
-  const drawn = callOf(workload, kind, item, u32);
+  if (kind === "query") return buildQuery(workload, item, u32, at);
+  const drawn = buildItemCall(workload, kind, item, u32);
   const { writeConsistency: consistency } = workload;
-  const asked = consistency === undefined || kind === "get" ? drawn : { ...drawn, consistency };
-  const call = isSingleWrite(asked) ? onAttributes(asked, workload, u32, at) : asked;
+  const withConsistency =
+    consistency === undefined || kind === "get" ? drawn : { ...drawn, consistency };
+  const call = isSingleWrite(withConsistency)
+    ? addAttributeClauses(withConsistency, workload, u32, at)
+    : withConsistency;
   return workload.attributes === undefined
     ? call
     : withAttributes(call, workload.attributes, u32, at);
@@ -83,34 +96,34 @@ function one(
 const isSingleWrite = (call: Call): call is WriteCall =>
   call.kind === "put" || call.kind === "update" || call.kind === "delete";
 
-/** What it requires of the item's attributes, and an update makes of them. */
-function onAttributes(
+/** Adds attribute conditions to a write, and attribute assignments to an update. */
+function addAttributeClauses(
   call: WriteCall,
   { requires, sets, returnsOld, attributes = [] }: DrawnWorkload,
   u32: () => number,
   at: LocalTime,
 ): WriteCall {
-  const drawnOf = (names: readonly string[]): Attributes => {
+  const drawFor = (names: readonly string[]): Attributes => {
     const choices = attributes.filter(({ name }) => names.includes(name));
     return Object.fromEntries(choices.map((each) => [each.name, drawValue(each, u32, at)]));
   };
-  const told = returnsOld === undefined ? call : { ...call, returnsOld };
+  const withReturnsOld = returnsOld === undefined ? call : { ...call, returnsOld };
   const required =
     requires === undefined
-      ? told
+      ? withReturnsOld
       : {
-          ...told,
-          condition: told.condition ?? ({ kind: "exists" } as const),
-          requires: drawnOf(requires),
+          ...withReturnsOld,
+          condition: withReturnsOld.condition ?? ({ kind: "exists" } as const),
+          requires: drawFor(requires),
         };
   if (sets === undefined || required.kind !== "update") return required;
-  return { ...required, sets: drawnOf(sets) };
+  return { ...required, sets: drawFor(sets) };
 }
 
-/** The same of loads without transactions of several requests. */
+/** Like `nextRequest`, for workloads without batches or interactive transactions. */
 export const nextCall = (...of: Parameters<typeof nextRequest>): Call => nextRequest(...of) as Call;
 
-const putsTexts = (kind: MixKind): boolean =>
+const writesStrings = (kind: MixKind): boolean =>
   kind === "put" || kind === "putIfAbsent" || kind === "conditionalPut" || kind === "addToSet";
 
 interface CompiledMix {
@@ -118,18 +131,18 @@ interface CompiledMix {
   readonly shareOfCounters: number;
 }
 
-/** Beside the workload, never in a client's state. */
-const compiled = new WeakMap<Mix, CompiledMix>();
+/** Cached outside the clients' state, which must be plain data. */
+const compiledMixes = new WeakMap<Mix, CompiledMix>();
 
-function compiledOf(mix: Mix): CompiledMix {
-  const known = compiled.get(mix);
-  if (known !== undefined) return known;
-  const made = { kindOf: kindSampler(mix), shareOfCounters: shareOfCounters(mix) };
-  compiled.set(mix, made);
-  return made;
+function compileMix(mix: Mix): CompiledMix {
+  const cached = compiledMixes.get(mix);
+  if (cached !== undefined) return cached;
+  const created = { kindOf: createKindSampler(mix), shareOfCounters: computeCounterFraction(mix) };
+  compiledMixes.set(mix, created);
+  return created;
 }
 
-function callOf(
+function buildItemCall(
   workload: DrawnWorkload,
   kind: Exclude<
     MixKind,
@@ -138,11 +151,11 @@ function callOf(
   { item, idFrom }: ItemChoice,
   u32: () => number,
 ): Call {
-  const keyBytes = (workload.keyBytes ?? item.key.length) + sortBytes(item.sort);
+  const keyBytes = (workload.keyBytes ?? item.key.length) + sortKeyBytes(item.sort);
   const bytes = keyBytes + workload.valueBytes;
   switch (kind) {
     case "get": {
-      const consistency = nextConsistency(workload.reads, u32);
+      const consistency = drawReadConsistency(workload.reads, u32);
       return { kind, ...item, consistency, bytes: keyBytes };
     }
     case "put":
@@ -168,7 +181,7 @@ function callOf(
   }
 }
 
-function queryOf(
+function buildQuery(
   workload: DrawnWorkload,
   { item }: ItemChoice,
   u32: () => number,
@@ -176,22 +189,24 @@ function queryOf(
 ): Call {
   const { queries = { wants: { kind: "all" } }, reads, keyBytes } = workload;
   if (queries.index !== undefined) {
-    return indexQueryOf({ ...queries, index: queries.index }, workload, item, u32, at);
+    return buildIndexQuery({ ...queries, index: queries.index }, workload, item, u32, at);
   }
   const { sort, ...partition } = item;
   return {
     kind: "query",
     ...partition,
-    ...queryAsked(queries, sort, at),
-    ...shownOf(queries, workload, u32, at),
-    consistency: nextConsistency(reads, u32),
+    ...buildQueryParameters(queries, sort, at),
+    ...drawResultSelection(queries, workload, u32, at),
+    consistency: drawReadConsistency(reads, u32),
     startAfter: undefined,
-    bytes: (keyBytes ?? item.key.length) + sortBytes(sort),
+    bytes: (keyBytes ?? item.key.length) + sortKeyBytes(sort),
   };
 }
 
-/** What a global index is asked for is a value that puts may have given to its attribute. */
-function indexQueryOf(
+/**
+ * A GSI query uses a key drawn from the same values that puts give to the index's key attribute.
+ */
+function buildIndexQuery(
   queries: Queries & { readonly index: IndexQueries },
   workload: DrawnWorkload,
   { key: tableKey, table }: ItemKey,
@@ -200,47 +215,47 @@ function indexQueryOf(
 ): Call {
   const { attributes = [], keyBytes } = workload;
   const { name, by, sortBy, fetches = false, reads = "eventual" } = queries.index;
-  const drawnOf = (attribute: string | undefined): SortKey | undefined => {
+  const drawFor = (attribute: string | undefined): SortKey | undefined => {
     const choice = attributes.find((one) => one.name === attribute);
     return choice === undefined ? undefined : drawValue(choice, u32, at);
   };
-  const key = by === undefined ? tableKey : String(drawnOf(by) ?? "");
+  const key = by === undefined ? tableKey : String(drawFor(by) ?? "");
   return {
     kind: "query",
-    ...itemKeyOf({ key, table }),
-    ...queryAsked(queries, drawnOf(sortBy), at),
+    ...toItemKey({ key, table }),
+    ...buildQueryParameters(queries, drawFor(sortBy), at),
     index: name,
     ...(fetches ? { fetches } : {}),
-    ...shownOf(queries, workload, u32, at),
-    consistency: nextConsistency(reads, u32),
+    ...drawResultSelection(queries, workload, u32, at),
+    consistency: drawReadConsistency(reads, u32),
     startAfter: undefined,
     bytes: keyBytes ?? key.length,
   };
 }
 
-function scanOf(workload: DrawnWorkload, u32: () => number, at: LocalTime): Call {
+function buildScan(workload: DrawnWorkload, u32: () => number, at: LocalTime): Call {
   const { scans = {}, reads, table } = workload;
   const { limit, follow = true } = scans;
   return {
     kind: "scan",
     key: "",
     ...(table === undefined ? {} : { table }),
-    consistency: nextConsistency(reads, u32),
+    consistency: drawReadConsistency(reads, u32),
     limit,
     follow,
     startAfter: undefined,
     bytes: 0,
-    ...shownOf(scans, workload, u32, at),
+    ...drawResultSelection(scans, workload, u32, at),
   };
 }
 
-/** A filter is for a value that puts may have given to its attribute. */
-function shownOf(
+/** A filter uses a value drawn from the same values that puts give to its attribute. */
+function drawResultSelection(
   { filterBy, projection }: Paging,
   { attributes = [] }: DrawnWorkload,
   u32: () => number,
   at: LocalTime,
-): Shown {
+): ResultSelection {
   const choice = attributes.find(({ name }) => name === filterBy);
   const value = choice === undefined ? undefined : drawValue(choice, u32, at);
   return {
@@ -251,14 +266,14 @@ function shownOf(
   };
 }
 
-/** A scan in several segments is as many calls at a time. */
-export function inSegments(call: AnyCall, { scans }: DrawnWorkload): readonly AnyCall[] {
+/** Splits a parallel scan into one call per segment. */
+export function splitIntoSegments(call: AnyCall, { scans }: DrawnWorkload): readonly AnyCall[] {
   const of = scans?.segments ?? 1;
   if (call.kind !== "scan" || of === 1) return [call];
   return Array.from({ length: of }, (_, index) => ({ ...call, segment: { index, of } }));
 }
 
-export function nextConsistency(reads: Reads, u32: () => number): Consistency {
+export function drawReadConsistency(reads: Reads, u32: () => number): Consistency {
   if (typeof reads === "string") return reads;
-  return happens(reads.strong, u32) ? "strong" : "eventual";
+  return drawChance(reads.strong, u32) ? "strong" : "eventual";
 }

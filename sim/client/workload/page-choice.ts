@@ -1,38 +1,44 @@
-/** Which pages a workload asks for: what queries want of a partition key, and how far they go. */
+/** Describes the queries and scans of a workload: their key conditions and how they paginate. */
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { Consistency, SortKey, SortWanted } from "../operation.ts";
+import type { Consistency, SortKey, SortKeyCondition } from "../operation.ts";
 import { ulidTime } from "./sort-keys.ts";
 
-/** How a query or scan goes through what it found. */
+/** Pagination and filtering options of a query or scan. */
 export interface Paging {
-  /** Most items to look at in one page. Default: as many as fit. */
+  /** Maximum number of items to read per page. Defaults to as many as fit. */
   readonly limit?: number;
-  /** Whether it goes on to the end, page by page. Default true. */
+  /** Whether to keep requesting pages until the end. Default true. */
   readonly follow?: boolean;
-  /** Only items are wanted that have a value of this attribute, as puts give them. Absent: all. */
+  /**
+   * Filters on one value of this attribute, drawn from the values that puts use. Defaults to no
+   * filter.
+   */
   readonly filterBy?: string;
-  /** Bytes that a projection leaves of an item. Absent: all. */
+  /** Bytes per item after projection. Defaults to the whole item. */
   readonly projection?: number;
 }
 
-/** A scan may go through its table in several parts at a time. */
+/** A scan may read several segments in parallel. */
 export interface Scans extends Paging {
   /** Default 1. */
   readonly segments?: number;
 }
 
-/** What queries want. Where they start from an item, it is chosen as a get chooses one. */
+/**
+ * The key condition of a query. A condition that starts from an item chooses that item as a get
+ * would.
+ */
 export type QueryChoice =
   | { readonly kind: "all" }
-  /** The newest so many: backwards, one page. */
+  /** The newest `count` items, read backward in one page. */
   | { readonly kind: "newest"; readonly count: number }
-  /** Time-sortable ids made within this time by now, by the client's clock. */
+  /** Time-sortable IDs created within this duration before now, by the client's clock. */
   | { readonly kind: "last"; readonly within: Duration }
-  /** Those that begin as some item does. Of texts. */
+  /** String sort keys that share a prefix with a chosen item. */
   | { readonly kind: "prefix"; readonly letters: number }
-  /** So many numbers up to some item's. */
+  /** The `count` numeric sort keys up to that of a chosen item. */
   | { readonly kind: "up-to"; readonly count: number }
   /** Exactly one item. */
   | { readonly kind: "equals" };
@@ -40,46 +46,53 @@ export type QueryChoice =
 export interface Queries extends Paging {
   readonly wants: QueryChoice;
   readonly backwards?: boolean;
-  /** By an index: for a value that puts give to this attribute. Absent: by the table's own key. */
+  /**
+   * Queries an index, for a value that puts give to its key attribute. Defaults to the base table.
+   */
   readonly index?: IndexQueries;
 }
 
 export interface IndexQueries {
   readonly name: string;
-  /** The attribute that the index is keyed by. A local index's queries are by the table's key. */
+  /**
+   * The index's partition key attribute. Omitted for an LSI, which uses the table's partition key.
+   */
   readonly by?: string;
-  /** The attribute that sorts it, where queries start from one of its values. */
+  /** The index's sort key attribute, for conditions that start from one of its values. */
   readonly sortBy?: string;
-  /** Whether queries want all of the items, also what a local index does not hold. Default false. */
+  /** Whether queries fetch attributes that an LSI does not project. Default false. */
   readonly fetches?: boolean;
-  /** A global index gives no strong reads. Default "eventual". */
+  /** Default "eventual". A GSI does not support strongly consistent reads. */
   readonly reads?: Consistency | { readonly strong: number };
 }
 
-export interface QueryAsked {
-  readonly wanted: SortWanted;
+export interface QueryParameters {
+  readonly wanted: SortKeyCondition;
   readonly backwards: boolean;
   readonly limit: number | undefined;
   readonly follow: boolean;
 }
 
-/** @param sort some item's sort key, for what starts from one; undefined: none is known */
-export function queryAsked(
+/**
+ * @param sort the sort key of a chosen item, for conditions that start from one, or undefined if
+ * none is known
+ */
+export function buildQueryParameters(
   { wants, backwards = false, limit, follow = true }: Queries,
   sort: SortKey | undefined,
   at: LocalTime,
-): QueryAsked {
+): QueryParameters {
   if (wants.kind === "newest") {
     return { wanted: { kind: "all" }, backwards: true, limit: wants.count, follow: false };
   }
-  return { wanted: wantedOf(wants, sort, at), backwards, limit, follow };
+  return { wanted: buildSortKeyCondition(wants, sort, at), backwards, limit, follow };
 }
 
-function wantedOf(
+function buildSortKeyCondition(
   wants: Exclude<QueryChoice, { kind: "newest" }>,
   sort: SortKey | undefined,
   at: LocalTime,
-): SortWanted {
+): SortKeyCondition {
   switch (wants.kind) {
     case "all":
       return { kind: "all" };

@@ -1,5 +1,5 @@
 import test from "ava";
-import { streamsOf } from "../../kernel/random/random.ts";
+import { createStreams } from "../../kernel/random/random.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { writeUnits } from "../../parts/capacity-units.ts";
 import { firstKeyState } from "./keys.ts";
@@ -8,7 +8,7 @@ import { preset, presets } from "./presets.ts";
 import type { DrawnWorkload } from "./workload.ts";
 
 function calls(workload: DrawnWorkload, count: number) {
-  const stream = streamsOf(1)("presets.test");
+  const stream = createStreams(1)("presets.test");
   const u32 = (): number => stream.u32();
   const keys = firstKeyState(workload.keys, 0, 1);
   return Array.from({ length: count }, () => nextCall(workload, keys, u32, 0 as LocalTime));
@@ -22,7 +22,7 @@ test("there are five YCSB workloads and eleven Twitter clusters, each with its s
   for (const { source } of presets) t.regex(source, /SoCC 2010|OSDI 2020/);
 });
 
-test("every preset makes requests", (t) => {
+test("every preset generates requests", (t) => {
   for (const { name, workload } of presets) {
     t.is(calls(workload({ keys: 50 }), 20).length, 20, name);
   }
@@ -39,26 +39,26 @@ test("a preset has the published rate, sizes and mix", (t) => {
   t.true(Math.abs(share("delete") - 0.22) < 0.012);
 });
 
-test("the scale multiplies the rate; keys and reads can be chosen", (t) => {
+test("the scale multiplies the rate, and the key count and read consistency can be set", (t) => {
   const workload = preset("cluster18").workload({ scale: 0.1, keys: 10, reads: "eventual" });
   t.like(workload.arrivals, { perSecond: 2_640 });
   t.like(workload.keys, { keys: 10, exponent: 2.0994 });
   t.is(workload.reads, "eventual");
 });
 
-test("a write of cluster8 costs ten write units", (t) => {
+test("a write of cluster8 consumes 10 WCU", (t) => {
   const put = calls(preset("cluster8").workload(), 50).find(({ kind }) => kind === "put");
   t.is(writeUnits(0, put?.bytes ?? 0), 10);
 });
 
-test("YCSB's D inserts new keys, its F changes counters if they are unchanged", (t) => {
+test("YCSB D inserts new keys, and YCSB F updates counters conditionally", (t) => {
   const inserted = calls(preset("ycsb-d").workload(), 200).filter(({ kind }) => kind === "put");
   t.is(inserted[0]?.key, "key-1000");
   const changed = calls(preset("ycsb-f").workload(), 50).find(({ kind }) => kind === "update");
   t.like(changed, { condition: "unchanged", add: 1 });
 });
 
-test("a name that does not exist is answered with the nearest that does", (t) => {
+test("an unknown name is rejected with the closest match", (t) => {
   t.throws(() => preset("ycbs-a"), {
     instanceOf: RangeError,
     message: 'there is no workload "ycbs-a"; the nearest is "ycsb-a"',

@@ -1,4 +1,4 @@
-/** Named workloads with published figures. */
+/** Named workloads based on published benchmarks and traces. */
 
 import { suggestNearest } from "../../parts/nearest.ts";
 import { poisson } from "./arrivals.ts";
@@ -10,7 +10,10 @@ import { type DrawnWorkload, openLoop, type Reads } from "./workload.ts";
 export interface PresetOptions {
   /** Multiplies the rate. Default 1. */
   readonly scale?: number;
-  /** How many keys. Default 1,000 for YCSB, as there; 100,000 for Twitter, whose table does not say. */
+  /**
+   * Number of keys. Defaults to 1,000 for YCSB, as in YCSB itself, and to 100,000 for Twitter,
+   * whose data gives no key count.
+   */
   readonly keys?: number;
   /** Default "strong". */
   readonly reads?: Reads;
@@ -18,7 +21,7 @@ export interface PresetOptions {
 
 export interface Preset {
   readonly name: string;
-  /** What it is like, in a few words. */
+  /** A short description. */
   readonly meaning: string;
   readonly source: string;
   workload(options?: PresetOptions): DrawnWorkload;
@@ -27,10 +30,10 @@ export interface Preset {
 const ycsbSource = "Cooper et al., Benchmarking Cloud Serving Systems with YCSB, SoCC 2010";
 
 /**
- * YCSB's updates write whole items, so they are puts; its items are ten fields of 100 bytes. It runs
- * as fast as it is answered: the rate is ours.
+ * YCSB's updates write whole items, so they are modeled as puts. Its items have ten fields of 100
+ * bytes. YCSB is closed-loop, so the request rate is Quorate's choice.
  */
-function ycsb(
+function createYcsbPreset(
   name: string,
   meaning: string,
   mix: Partial<Mix>,
@@ -51,7 +54,7 @@ function ycsb(
   };
 }
 
-const twitter = (cluster: TwitterCluster): Preset => ({
+const createTwitterPreset = (cluster: TwitterCluster): Preset => ({
   name: cluster.name,
   meaning: cluster.meaning,
   source:
@@ -68,20 +71,37 @@ const twitter = (cluster: TwitterCluster): Preset => ({
     }),
 });
 
-/** YCSB's E is missing: it scans keys in their order, and partition keys are hashed: they have none. */
+/**
+ * YCSB workload E is omitted because it scans keys in order, and hashed partition keys have no
+ * order.
+ */
 export const presets: readonly Preset[] = [
-  ycsb("ycsb-a", "half reads, half updates", { get: 0.5, put: 0.5 }, zipf),
-  ycsb("ycsb-b", "reads, few updates", { get: 0.95, put: 0.05 }, zipf),
-  ycsb("ycsb-c", "reads only", { get: 1 }, zipf),
-  ycsb("ycsb-d", "reads of the latest, few inserts", { get: 0.95, put: 0.05 }, latest),
-  ycsb("ycsb-f", "half reads, half read-modify-write", { get: 0.5, conditionalUpdate: 0.5 }, zipf),
-  ...twitterClusters.map(twitter),
+  createYcsbPreset("ycsb-a", "half reads, half updates", { get: 0.5, put: 0.5 }, zipf),
+  createYcsbPreset("ycsb-b", "mostly reads, few updates", { get: 0.95, put: 0.05 }, zipf),
+  createYcsbPreset("ycsb-c", "reads only", { get: 1 }, zipf),
+  createYcsbPreset(
+    "ycsb-d",
+    "reads of the newest items, few inserts",
+    { get: 0.95, put: 0.05 },
+    latest,
+  ),
+  createYcsbPreset(
+    "ycsb-f",
+    "half reads, half read-modify-write",
+    { get: 0.5, conditionalUpdate: 0.5 },
+    zipf,
+  ),
+  ...twitterClusters.map(createTwitterPreset),
 ];
 
-/** The preset of this name; a RangeError that names the nearest where there is none. */
+/**
+ * Returns the named preset.
+ *
+ * @throws RangeError with the closest name if it does not exist
+ */
 export function preset(name: string): Preset {
-  const found = presets.find((one) => one.name === name);
+  const found = presets.find((candidate) => candidate.name === name);
   if (found !== undefined) return found;
-  const names = presets.map((one) => one.name);
+  const names = presets.map((candidate) => candidate.name);
   throw new RangeError(`there is no workload "${name}"; ${suggestNearest(name, names)}`);
 }

@@ -1,19 +1,23 @@
-/** The second half of composite keys: which sort key an item is written under. */
+/** Chooses the sort keys under which items are written. */
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { SortKey } from "../operation.ts";
 
 export type SortChoice =
-  /** Ids that sort by the time they were made at, by the client's own clock: ULIDs. */
+  /** ULIDs, which sort by their creation time on the client's clock. */
   | { readonly kind: "time-sortable" }
-  /** Ids without any order: UUIDs, version 4. */
+  /** Unordered IDs (version 4 UUIDs). */
   | { readonly kind: "random" }
-  /** 1, 2, 3 ..., the clients in turn: a moving front. */
+  /**
+   * 1, 2, 3 and so on, with clients taking turns, so that writes always go to the end of the range.
+   */
   | { readonly kind: "sequence" }
-  /** Handed out by a counter item: each insert adds 1 to it first. Claim W6. */
+  /** Allocated from a counter item, which each insert increments first. Claim W6. */
   | { readonly kind: "handed-out"; readonly counter: string }
-  /** One of the numbers 0 .. of - 1, all alike: items that are there to be found again. */
+  /**
+   * A uniformly chosen number from 0 to `of` - 1, so that later requests can find the same items.
+   */
   | { readonly kind: "drawn"; readonly of: number };
 
 export const timeSortable: SortChoice = { kind: "time-sortable" };
@@ -31,12 +35,12 @@ export const handedOutSorts = ({ counter = "next-id" } = {}): SortChoice => ({
   counter,
 });
 
-/** One client's place among the ids it makes: plain data. */
+/** One client's state for generating sort keys. Plain data. */
 export interface SortState {
-  /** "sequence": the next number that is this client's to take. */
+  /** For "sequence", the next number that belongs to this client. */
   next: number;
   readonly stride: number;
-  /** "time-sortable": the last id made. */
+  /** For "time-sortable", the last ID generated. */
   last: string;
 }
 
@@ -46,16 +50,16 @@ export const firstSortState = (client: number, clients: number): SortState => ({
   last: "",
 });
 
-/** Whether the name of an item is made with it, so that only its maker knows it. */
-export const isMade = (choice: SortChoice | undefined): boolean =>
+/** True if sort keys are generated on insert, so that only the inserting client knows them. */
+export const isGeneratedSortKey = (choice: SortChoice | undefined): boolean =>
   choice !== undefined && choice.kind !== "drawn";
 
-/** Whether the table's sort keys are numbers; the others are texts. */
-export const isNumeric = ({ kind }: SortChoice): boolean =>
+/** True if the sort keys are numbers rather than strings. */
+export const hasNumericSortKeys = ({ kind }: SortChoice): boolean =>
   kind === "sequence" || kind === "handed-out" || kind === "drawn";
 
-/** The sort key of a new item. `u32` is uniform on [0, 2^32). */
-export function newSort(
+/** Returns the sort key of a new item. `u32` is uniform on [0, 2^32). */
+export function nextSortKey(
   choice: SortChoice,
   state: SortState,
   at: LocalTime,
@@ -73,7 +77,7 @@ export function newSort(
       return taken;
     }
     case "handed-out":
-      // Not known yet: the counter will say.
+      // A placeholder until the counter returns the real value.
       return 0;
     case "drawn":
       return Math.floor((u32() / 0x1_0000_0000) * choice.of);
@@ -82,46 +86,47 @@ export function newSort(
   }
 }
 
-const digits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+const base32Digits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 const timeLength = 10;
 
-/** The first ten letters of ULIDs made in this millisecond. */
+/** Returns the 10-character timestamp prefix of ULIDs generated in this millisecond. */
 export function ulidTime(at: number): string {
-  let left = Math.max(0, Math.floor(at / 1_000));
+  let remaining = Math.max(0, Math.floor(at / 1_000));
   let text = "";
-  for (let place = 0; place < timeLength; place += 1) {
-    text = digits[left % 32]! + text;
-    left = Math.floor(left / 32);
+  for (let position = 0; position < timeLength; position += 1) {
+    text = base32Digits[remaining % 32]! + text;
+    remaining = Math.floor(remaining / 32);
   }
   return text;
 }
 
 /**
- * 48 bits of ms, then 80 of luck, in Crockford's base 32. In one ms, or when the clock went back, it
- * is the last one's successor. Source: github.com/ulid/spec, with its monotonic factory.
+ * Generates a ULID: a 48-bit time in ms followed by 80 random bits, in Crockford's base 32. Within
+ * the same ms, or if the clock went backward, it increments the last ID. Source:
+ * github.com/ulid/spec, monotonic factory.
  */
 export function nextUlid(last: string, at: LocalTime, u32: () => number): string {
   const time = ulidTime(at);
-  if (time <= last.slice(0, timeLength)) return successor(last);
-  let luck = "";
+  if (time <= last.slice(0, timeLength)) return incrementId(last);
+  let randomPart = "";
   for (let draw = 0; draw < 4; draw += 1) {
     let bits = u32();
     for (let letter = 0; letter < 4; letter += 1) {
-      luck += digits[bits & 31];
+      randomPart += base32Digits[bits & 31];
       bits >>>= 5;
     }
   }
-  return time + luck;
+  return time + randomPart;
 }
 
-function successor(id: string): string {
+function incrementId(id: string): string {
   const end = id.length - 1;
-  const value = digits.indexOf(id[end]!);
-  if (value < 31) return id.slice(0, end) + digits[value + 1];
-  return successor(id.slice(0, end)) + digits[0];
+  const value = base32Digits.indexOf(id[end]!);
+  if (value < 31) return id.slice(0, end) + base32Digits[value + 1];
+  return incrementId(id.slice(0, end)) + base32Digits[0];
 }
 
-/** 122 bits of luck, as RFC 9562 writes them. */
+/** Generates a version 4 UUID with 122 random bits, formatted as in RFC 9562. */
 function uuid(u32: () => number): string {
   const hex = Array.from({ length: 4 }, () => u32().toString(16).padStart(8, "0")).join("");
   const variant = "89ab"[Number.parseInt(hex[16]!, 16) & 3];

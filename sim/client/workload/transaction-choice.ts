@@ -2,48 +2,62 @@ import type { Duration } from "../../kernel/time.ts";
 import type { Consistency } from "../operation.ts";
 import type { KeyChoice } from "./keys.ts";
 
+/** Describes the transactions of a workload. */
 export interface TransactionChoice {
-  /** Items of one transaction. */
+  /** Number of items per transaction. */
   readonly items: number;
-  /** So many of them are drawn as those of single requests are, the rest from `others`. Default: all. */
+  /**
+   * This many items are drawn from the workload's own keys, and the rest from `others`. Defaults to
+   * all.
+   */
   readonly hot?: number;
   readonly others?: KeyChoice;
   /**
-   * "put": the same number in every item. "update": 1 more in each; one that is asked request by request reads
-   * them all, and adds 1 to the first, if that is there. "move": an amount from the first
-   * account to the second, `items` being the accounts that a read transaction looks at. The kind
-   * "move" does the same by single requests. "upsert": asked request by request, 1 more in each, and those that
-   * are not there are inserted.
+   * What a transaction writes.
+   *
+   * "put" writes the same value to every item.
+   * "update" adds 1 to each item. An interactive transaction instead reads all items and adds 1 to
+   * the first, if it exists.
+   * "upsert" (interactive only) adds 1 to each item and inserts missing ones.
+   * A `Moves` value transfers money between two accounts, and `items` is then the number of
+   * accounts that a read transaction reads. The "move" request type does the same with single-item
+   * requests.
    */
   readonly writes?: "put" | "update" | "upsert" | Moves;
-  /** Of the kind "transaction", which names it. Absent: the system's usual. */
+  /** Isolation level of interactive transactions. Defaults to the system's default. */
   readonly isolation?: Consistency;
-  /** Whether such a transaction locks what it reads, as SELECT ... FOR UPDATE does. Default: no. */
+  /**
+   * Interactive transactions lock the items that they read, like SELECT ... FOR UPDATE. Off by
+   * default.
+   */
   readonly locks?: true;
-  /** Whether such a transaction reads its items again after its writes. Default: no. */
+  /** Interactive transactions read their items again after writing. Off by default. */
   readonly rereads?: true;
   /**
-   * With "update" or "upsert": each such transaction draws which of its items it writes, possibly none, and
-   * interleaves those writes with its reads. Default: no.
+   * With "update" or "upsert", each interactive transaction writes a random subset of its items,
+   * possibly none, and interleaves those writes with its reads. Off by default.
    */
   readonly randomSteps?: true;
   /**
-   * Errors of a write that such a transaction takes no notice of: it goes on, and commits what it has. Default:
-   * none.
+   * Write errors that an interactive transaction ignores, committing its remaining writes. Defaults
+   * to none.
    */
   readonly goesOnAfter?: readonly string[];
-  /** How long such a transaction thinks before each request. Default: not at all. */
+  /** Think time before each request of an interactive transaction. Defaults to none. */
   readonly think?: readonly [shortest: Duration, longest: Duration];
-  /** Whether attempts of one request share a token. Default true. */
+  /** Whether all attempts of a request share an idempotency token. Default true. */
   readonly token?: boolean;
 }
 
-/** Accounts "account-0", "account-1" ..., which the clients open before anything else. */
+/**
+ * Money transfers between the accounts "account-0", "account-1" and so on, which the clients create
+ * first.
+ */
 export interface Moves {
   readonly accounts: number;
-  /** What each begins with. */
+  /** The opening balance of each account. */
   readonly opening: number;
   readonly amount: number;
-  /** Whether there must be enough, and somebody to receive it, by conditions. Default true. */
+  /** Whether conditions require a sufficient balance and an existing recipient. Default true. */
   readonly checked?: boolean;
 }

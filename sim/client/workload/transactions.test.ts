@@ -2,9 +2,9 @@ import test from "ava";
 import { type LocalTime, seconds } from "../../kernel/time.ts";
 import type { Call, InteractiveCall } from "../call.ts";
 import type { RequestId } from "../operation.ts";
-import { requestOf } from "../request-of.ts";
+import { buildRequest } from "../request-builder.ts";
 import { poisson } from "./arrivals.ts";
-import { firstPlace } from "./choose-item.ts";
+import { createWorkloadKeyState } from "./choose-item.ts";
 import { uniformKeys } from "./keys.ts";
 import { nextCall } from "./next-call.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
@@ -20,22 +20,22 @@ const workload = (mix: Parameters<typeof openLoop>[0]["mix"], transactions: Tran
     transactions,
   });
 
-/** The calls of one client of two. */
+/** Returns the calls of one of two clients. */
 function calls(of: ReturnType<typeof workload>, count: number): readonly Call[] {
   let state = 1;
   const u32 = () => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return state;
   };
-  const keys = firstPlace(of, 0, 2);
+  const keys = createWorkloadKeyState(of, 0, 2);
   return Array.from({ length: count }, () =>
     nextCall(of, keys, u32, seconds(5) as number as LocalTime),
   );
 }
 
-const sentAs = (call: Call) => requestOf(call, 5 as RequestId, 3, undefined);
+const sentAs = (call: Call) => buildRequest(call, 5 as RequestId, 3, undefined);
 
-test("a transaction is about different items, so many of them hot", (t) => {
+test("a transaction uses distinct items, of which the given number are hot", (t) => {
   const choice = { items: 3, hot: 1, others: uniformKeys({ keys: 1_000 }) };
   for (const call of calls(workload({ transactWrite: 1 }, choice), 50)) {
     const request = sentAs(call);
@@ -46,7 +46,7 @@ test("a transaction is about different items, so many of them hot", (t) => {
   }
 });
 
-test("what a transaction puts has the attributes that a single put would have", (t) => {
+test("a put in a transaction has the same attributes as a single put", (t) => {
   const attributes = [{ name: "total", values: { kind: "numbers", below: 9 } }] as const;
   const of = { ...workload({ transactWrite: 1 }, { items: 2 }), attributes };
   const request = sentAs(calls(of, 1)[0]!);
@@ -58,7 +58,7 @@ test("what a transaction puts has the attributes that a single put would have", 
   }
 });
 
-test("every item of a transaction is put the number of its first attempt, under one token", (t) => {
+test("a transaction writes the ID of its first attempt to every item, under one token", (t) => {
   const [call] = calls(workload({ transactWrite: 1 }, { items: 2 }), 1);
   t.like(sentAs(call!), {
     token: "t3",
@@ -69,14 +69,14 @@ test("every item of a transaction is put the number of its first attempt, under 
   });
 });
 
-test("without a token every attempt is a transaction of its own", (t) => {
+test("without a token, every attempt is a separate transaction", (t) => {
   const [call] = calls(workload({ transactWrite: 1 }, { items: 2, token: false }), 1);
   t.false("token" in sentAs(call!));
 });
 
 const moves = { accounts: 3, opening: 100, amount: 7 };
 
-test("a client opens its accounts before it moves money", (t) => {
+test("a client creates its accounts before it transfers money", (t) => {
   const [first, second, third] = calls(
     workload({ transactWrite: 1 }, { items: 3, writes: moves }),
     3,
@@ -87,7 +87,7 @@ test("a client opens its accounts before it moves money", (t) => {
   t.is(third?.kind, "transact-write");
 });
 
-test("a transfer takes as much from one account as it gives to another, if there is enough", (t) => {
+test("a transfer debits and credits the same amount if the balance is sufficient", (t) => {
   const all = calls(workload({ transactWrite: 1 }, { items: 3, writes: moves }), 40).slice(2);
   for (const call of all) {
     const request = sentAs(call);
@@ -99,7 +99,7 @@ test("a transfer takes as much from one account as it gives to another, if there
   }
 });
 
-test("a read transaction looks at all accounts", (t) => {
+test("a read transaction reads all accounts", (t) => {
   const [, , call] = calls(workload({ transactGet: 1 }, { items: 3, writes: moves }), 3);
   t.deepEqual(call?.kind === "transact-get" ? call.items.map(({ key }) => key) : [], [
     "account-0",
@@ -108,7 +108,7 @@ test("a read transaction looks at all accounts", (t) => {
   ]);
 });
 
-test("asked request by request, a transaction reads all of its items and adds 1 to the first", (t) => {
+test("an interactive transaction reads all of its items and adds 1 to the first", (t) => {
   const choice = { items: 2, writes: "update", isolation: "serializable" } as const;
   const [call] = calls(workload({ transaction: 1 }, choice), 1) as readonly { kind: string }[];
   const { steps, isolation } = call as unknown as InteractiveCall;
@@ -121,7 +121,7 @@ test("asked request by request, a transaction reads all of its items and adds 1 
   t.notDeepEqual(steps[1]!.item, steps[0]!.item);
 });
 
-test("an upsert reads all of its items, locked if asked to, and inserts those that are not there", (t) => {
+test("an upsert reads all of its items, optionally with locks, and inserts missing ones", (t) => {
   const choice = { items: 2, writes: "upsert", locks: true } as const;
   const [call] = calls(workload({ transaction: 1 }, choice), 1) as readonly { kind: string }[];
   const { steps } = call as unknown as InteractiveCall;

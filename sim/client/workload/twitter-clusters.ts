@@ -1,6 +1,6 @@
 import type { Mix } from "./mix.ts";
 
-/** One key-value cluster of Twitter's, as measured. */
+/** Published measurements of one of Twitter's key-value clusters. */
 export interface TwitterCluster {
   readonly name: string;
   readonly meaning: string;
@@ -8,13 +8,14 @@ export interface TwitterCluster {
   readonly valueBytes: number;
   readonly thousandPerSecond: number;
   readonly mix: Partial<Mix>;
-  /** Of the Zipf distribution fitted to how often each key is asked for. */
+  /** The exponent of the Zipf distribution fitted to key popularity. */
   readonly exponent: number;
 }
 
 /**
- * Eleven that differ widely, from the published table of all clusters (means over a week in March
- * 2020). Mapped as: set to put, add to put-if-absent, cas to conditional put, incr to update.
+ * Eleven diverse clusters from the published table (means over a week in March 2020). Operations
+ * are mapped as follows: set to put, add to put-if-absent, cas to conditional put, and incr to
+ * update.
  */
 export const twitterClusters: readonly TwitterCluster[] = [
   {
@@ -28,7 +29,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster4",
-    meaning: "mixed, large values",
+    meaning: "reads and writes of large values",
     keyBytes: 67,
     valueBytes: 2_439,
     thousandPerSecond: 5.26,
@@ -46,7 +47,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster8",
-    meaning: "half writes of 9 KB: ten write units each",
+    meaning: "50% writes of 9 KB, at 10 WCU each",
     keyBytes: 23,
     valueBytes: 9_497,
     thousandPerSecond: 2.11,
@@ -55,7 +56,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster12",
-    meaning: "many writes, most keys once",
+    meaning: "write-heavy, with most keys used once",
     keyBytes: 44,
     valueBytes: 1_030,
     thousandPerSecond: 4.36,
@@ -64,7 +65,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster14",
-    meaning: "with deletes",
+    meaning: "includes deletes",
     keyBytes: 96,
     valueBytes: 414,
     thousandPerSecond: 5.81,
@@ -73,7 +74,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster18",
-    meaning: "with conditional writes",
+    meaning: "includes conditional writes",
     keyBytes: 18,
     valueBytes: 37,
     thousandPerSecond: 26.4,
@@ -91,7 +92,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster23",
-    meaning: "counters, all keys almost alike",
+    meaning: "counters with nearly uniform keys",
     keyBytes: 35,
     valueBytes: 224,
     thousandPerSecond: 8.69,
@@ -109,7 +110,7 @@ export const twitterClusters: readonly TwitterCluster[] = [
   },
   {
     name: "cluster32",
-    meaning: "writes only, every key alike",
+    meaning: "almost only writes, with uniform keys",
     keyBytes: 41,
     valueBytes: 138,
     thousandPerSecond: 7.35,

@@ -1,22 +1,22 @@
 import test from "ava";
 import type { Done } from "../operation.ts";
-import { setRead, withChange } from "./word-sets.ts";
+import { applySetChange, parseSetResponse } from "./word-sets.ts";
 
 const read = (...carts: readonly string[]) =>
-  setRead({
+  parseSetResponse({
     kind: "done",
     context: "seen",
     ...(carts.length > 1 ? { siblings: carts } : { value: carts[0] }),
   } as Done);
 
-test("DY-34, DY-35: what is in any version stays, also what another one had taken out", (t) => {
+test("DY-34, DY-35: a word in any version is kept, even if another version removed it", (t) => {
   const both = read("a", "a b c");
   t.deepEqual(both, { words: ["a", "b", "c"], context: "seen" });
-  t.is(withChange(both, { kind: "add", word: "d" }, 7), "a b c d");
-  t.is(withChange(both, { kind: "remove", word: "b" }, 7), "a c");
+  t.is(applySetChange(both, { kind: "add", word: "d" }, 7), "a b c d");
+  t.is(applySetChange(both, { kind: "remove", word: "b" }, 7), "a c");
 });
 
-test("a word is in a set once; who names none adds its own number", (t) => {
-  t.is(withChange(read("a b"), { kind: "add", word: "a" }, 7), "b a");
-  t.is(withChange(read(), { kind: "add" }, 7), "7");
+test("a word appears in a set once, and an addition without a word uses the request ID", (t) => {
+  t.is(applySetChange(read("a b"), { kind: "add", word: "a" }, 7), "b a");
+  t.is(applySetChange(read(), { kind: "add" }, 7), "7");
 });

@@ -1,37 +1,37 @@
 /**
- * Items that are sets: words in one text, such as a shopping cart with "book pen". Who changes one reads
- * it first. Where the store returns several versions, the client puts all that is in any of them
- * (DeCandia et al., SOSP 2007, §4.4).
+ * Set-valued items, stored as space-separated words, such as a shopping cart "book pen". A client
+ * reads a set before changing it. If the store returns several versions, the client writes their
+ * union (DeCandia et al., SOSP 2007, §4.4).
  */
 
 import type { Value } from "../../parts/condition.ts";
 import type { Done } from "../operation.ts";
 
 export type SetChange =
-  /** Absent: the client's own number, so that no two additions are alike. */
+  /** `word` defaults to the request's ID, so that every addition is unique. */
   | { readonly kind: "add"; readonly word?: string }
   | { readonly kind: "remove"; readonly word: string };
 
-/** What a client has read of a set. */
+/** The result of reading a set. */
 export interface SetRead {
-  /** In any of its versions. */
+  /** The union of all versions. */
   readonly words: readonly string[];
-  /** Of the versions that it read: its write replaces these and no others. */
+  /** The context of the versions read. The client's write replaces exactly these versions. */
   readonly context: string | undefined;
 }
 
-export const setRead = ({ value = "", siblings = [value], context }: Done): SetRead => ({
-  words: [...new Set(siblings.flatMap(wordsOf))],
+export const parseSetResponse = ({ value = "", siblings = [value], context }: Done): SetRead => ({
+  words: [...new Set(siblings.flatMap(splitWords))],
   context,
 });
 
-export const wordsOf = (value: Value): readonly string[] =>
+export const splitWords = (value: Value): readonly string[] =>
   String(value)
     .split(" ")
     .filter((word) => word !== "");
 
-export function withChange({ words }: SetRead, change: SetChange, own: Value): string {
-  const word = change.word ?? String(own);
+export function applySetChange({ words }: SetRead, change: SetChange, defaultWord: Value): string {
+  const word = change.word ?? String(defaultWord);
   const others = words.filter((each) => each !== word);
   return (change.kind === "add" ? [...others, word] : others).join(" ");
 }

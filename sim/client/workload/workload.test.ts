@@ -4,13 +4,13 @@ import { constant } from "../../kernel/random/distribution.ts";
 import { ms } from "../../kernel/time.ts";
 import { poisson } from "./arrivals.ts";
 import { uniformKeys, zipf } from "./keys.ts";
-import { mixOf } from "./mix.ts";
+import { createMix } from "./mix.ts";
 import { closedLoop, isRecorded, openLoop, recorded } from "./workload.ts";
 
 const keys = uniformKeys({ keys: 10 });
 const arrivals = poisson({ perSecond: 500 });
 
-test("a workload is plain data: it survives JSON", (t) => {
+test("a workload is plain data that survives a JSON round trip", (t) => {
   const load = openLoop({
     arrivals,
     writes: 0.5,
@@ -19,7 +19,7 @@ test("a workload is plain data: it survives JSON", (t) => {
   });
   t.deepEqual(load, {
     arrivals: { kind: "open", perSecond: 500 },
-    mix: mixOf({ get: 0.5, put: 0.5 }),
+    mix: createMix({ get: 0.5, put: 0.5 }),
     reads: "eventual",
     keys: { kind: "zipf", keys: 100, exponent: 0.99 },
     valueBytes: 900,
@@ -28,7 +28,7 @@ test("a workload is plain data: it survives JSON", (t) => {
   t.deepEqual(JSON.parse(JSON.stringify(load)), load);
 });
 
-test("a closed loop has workers that think", (t) => {
+test("a closed loop has workers with think time", (t) => {
   const load = closedLoop({
     perClient: 4,
     think: constant(ms(5)),
@@ -41,14 +41,14 @@ test("a closed loop has workers that think", (t) => {
   t.is(load.reads, "strong");
 });
 
-test("a recorded workload is told from a drawn one", (t) => {
+test("a recorded workload is distinguished from a generated one", (t) => {
   const log = readRequestLog(["0,k,1,2,7,get,0"]);
   t.true(isRecorded(recorded({ log })));
   t.is(recorded({ log }).arrivals.scale, 1);
   t.false(isRecorded(openLoop({ arrivals, writes: 0, keys })));
 });
 
-test("loads that say too little, too much or nonsense are refused", (t) => {
+test("incomplete, contradictory or invalid workloads are rejected", (t) => {
   const log = readRequestLog([]);
   const refused = (make: () => unknown, message: string) =>
     t.throws(make, { instanceOf: RangeError, message });

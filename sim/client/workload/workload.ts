@@ -1,4 +1,7 @@
-/** What clients ask for and when: arrivals x mix of requests x keys, as plain data. */
+/**
+ * A workload describes what clients request and when: arrivals, request mix and keys. It is plain
+ * data.
+ */
 
 import type { Distribution } from "../../kernel/random/distribution.ts";
 import type { Consistency } from "../operation.ts";
@@ -7,90 +10,94 @@ import type { ReservedIds } from "../scripted-ids.ts";
 import { type ClosedArrivals, type OpenArrivals, workers } from "./arrivals.ts";
 import type { AttributeChoice } from "./attributes.ts";
 import type { KeyChoice } from "./keys.ts";
-import { incrementsOf, type Mix, mixOf } from "./mix.ts";
+import { createMix, getIncrementWeight, type Mix } from "./mix.ts";
 import type { Paging, Queries, Scans } from "./page-choice.ts";
 import type { SortChoice } from "./sort-keys.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
 
-/** The consistency of all reads, or which share of them is strong, the rest being eventual. */
+/** The consistency level of all reads, or the fraction that is strong, with the rest eventual. */
 export type Reads = Consistency | { readonly strong: number };
 
+/** A workload whose requests are generated at random. */
 export interface DrawnWorkload {
   readonly arrivals: OpenArrivals | ClosedArrivals;
   readonly mix: Mix;
   readonly reads: Reads;
-  /** Of writes to one item. Absent: the system's usual. */
+  /** Consistency level of single-item writes. Defaults to the system's default. */
   readonly writeConsistency?: Consistency;
   readonly keys: KeyChoice;
   readonly valueBytes: number;
-  /** Size of a key on the wire and on disk. Absent: the length of its name. */
+  /** Size of a key on the wire and on disk. Defaults to the length of its name. */
   readonly keyBytes?: number;
-  /** Absent: the system has one table. */
+  /** Omitted if the system has only one table. */
   readonly table?: string;
-  /** Sort keys; absent: the table's primary key is the partition key alone. */
+  /** Omitted if the table has no sort key. */
   readonly sort?: SortChoice;
-  /** What queries ask for. Absent: all items of a partition key, to the end. */
+  /** Defaults to reading all items of a partition key, over all pages. */
   readonly queries?: Queries;
-  /** How scans go through the table. Absent: to the end, as much at a time as fits. */
+  /** Defaults to reading the whole table in full pages. */
   readonly scans?: Scans;
-  /** What puts give their items beside a value. Absent: nothing. */
+  /** Attributes that puts write in addition to the value. Defaults to none. */
   readonly attributes?: readonly AttributeChoice[];
-  /** Attributes that a write requires to have a value that is drawn. Absent: none. */
+  /** Each write has a condition that these attributes equal a random value. Defaults to none. */
   readonly requires?: readonly string[];
-  /** Attributes that an update sets to a value that is drawn. Absent: none. */
+  /** Attributes that an update sets to a random value. Defaults to none. */
   readonly sets?: readonly string[];
-  /** Whoever is refused for a condition is told what the item is, and goes by that. Absent: nobody is. */
+  /**
+   * A failed conditional write returns the existing item, which the client uses for its next
+   * condition.
+   */
   readonly returnsOld?: true;
-  /** What transactions are about. Absent: one item each. */
+  /** Defaults to one item per transaction. */
   readonly transactions?: TransactionChoice;
-  /** Each time it asks for so many items at once: gets, puts and deletes. Absent: one by one. */
+  /** Number of items per batch of gets, puts or deletes. Defaults to no batching. */
   readonly batch?: number;
-  /** Whether what failed is tried again, as far as the client's own settings allow. */
+  /** Whether failed requests are retried, subject to the client's settings. */
   readonly retries: boolean;
   /**
-   * The items that it asks for are there when it begins: so many, those that it asks for most; true: as far as there
-   * is room. Absent: none is.
+   * Preloads this many of the most frequently requested items. `true` uses a default limit. By
+   * default the table starts empty.
    */
   readonly finds?: true | number;
 }
 
-/** Requests as a log has them. */
+/** A workload that replays a request log. */
 export interface RecordedWorkload {
   readonly arrivals: {
     readonly kind: "recorded";
     readonly log: RecordedLog;
-    /** 1: at the recorded times; 2: twice as many requests per second. */
+    /** 1 replays at the recorded speed, and 2 at twice the request rate. */
     readonly scale: number;
   };
   /** In a shrunk run: the workload that the requests were recorded from. */
   readonly original?: Workload;
   readonly reservedIds?: ReservedIds;
-  /** Logs do not say. */
+  /** The read consistency for entries that do not specify one. */
   readonly reads: Reads;
-  /** Which table all of its keys are of. Absent: the system has one table. */
+  /** The table of all keys in the log. Omitted if the system has only one table. */
   readonly table?: string;
   readonly retries: boolean;
 }
 
 export type Workload = DrawnWorkload | RecordedWorkload;
 
-/** The same load of a table, if it names none itself. */
-export const ofTable = (workload: Workload, table: string | undefined): Workload =>
+/** Assigns the workload to a table, unless it already names one. */
+export const withDefaultTable = (workload: Workload, table: string | undefined): Workload =>
   table === undefined || workload.table !== undefined ? workload : { ...workload, table };
 
 export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
   workload.arrivals.kind === "recorded";
 
-/** What is asked for, however the requests arrive. */
+/** The options of a workload that do not depend on its arrival process. */
 export interface Load {
-  /** Share of puts; the rest are gets. Either this or `mix`. */
+  /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
   readonly mix?: Partial<Mix>;
   /** Default "strong". */
   readonly reads?: Reads;
   readonly writeConsistency?: Consistency;
   readonly keys: KeyChoice;
-  /** Default 900: the items of the measurements in USENIX ATC '22, section 7. */
+  /** Default 900, the item size in the measurements of USENIX ATC '22, section 7. */
   readonly valueBytes?: number;
   readonly keyBytes?: number;
   readonly table?: string;
@@ -99,23 +106,26 @@ export interface Load {
   readonly scans?: Scans;
   readonly attributes?: readonly AttributeChoice[];
   readonly transactions?: TransactionChoice;
-  /** Default: one by one. */
+  /** Defaults to no batching. */
   readonly batch?: number;
   /** Default true. */
   readonly retries?: boolean;
-  /** Whether the items that it asks for are there when it begins. Default false. */
+  /** Whether the requested items exist at the start. Default false. */
   readonly finds?: true | number;
 }
 
 export const openLoop = (load: Load & { readonly arrivals: OpenArrivals }): DrawnWorkload => ({
   arrivals: load.arrivals,
-  ...loadOf(load),
+  ...resolveOptions(load),
 });
 
-/** `perClient` workers each ask, wait for the answer, `think`, and ask again: see `workers`. */
+/**
+ * Each of `perClient` workers sends a request, waits for the response, pauses for `think`, and
+ * repeats. See `workers`.
+ */
 export const closedLoop = (
   load: Load & { readonly perClient?: number; readonly think?: Distribution },
-): DrawnWorkload => ({ arrivals: workers(load), ...loadOf(load) });
+): DrawnWorkload => ({ arrivals: workers(load), ...resolveOptions(load) });
 
 export const recorded = (load: {
   readonly log: RecordedLog;
@@ -123,25 +133,25 @@ export const recorded = (load: {
   readonly reads?: Reads;
   readonly retries?: boolean;
 }): RecordedWorkload => ({
-  arrivals: { kind: "recorded", log: load.log, scale: checkedScale(load.scale ?? 1) },
-  reads: checkedReads(load.reads ?? "strong"),
+  arrivals: { kind: "recorded", log: load.log, scale: validateScale(load.scale ?? 1) },
+  reads: validateReads(load.reads ?? "strong"),
   retries: load.retries ?? true,
 });
 
-function loadOf(load: Load): Omit<DrawnWorkload, "arrivals"> {
+function resolveOptions(load: Load): Omit<DrawnWorkload, "arrivals"> {
   const { keys, reads = "strong", valueBytes = 900, keyBytes, retries = true } = load;
   return {
-    mix: mixOfLoad(load),
-    reads: checkedReads(reads),
+    mix: resolveMix(load),
+    reads: validateReads(reads),
     keys,
-    valueBytes: checkedBytes(valueBytes),
-    ...(keyBytes === undefined ? {} : { keyBytes: checkedBytes(keyBytes) }),
-    ...itemsOf(load),
+    valueBytes: validateBytes(valueBytes),
+    ...(keyBytes === undefined ? {} : { keyBytes: validateBytes(keyBytes) }),
+    ...pickOptionalFields(load),
     retries,
   };
 }
 
-const itemsOf = ({
+const pickOptionalFields = ({
   writeConsistency,
   table,
   sort,
@@ -155,51 +165,52 @@ const itemsOf = ({
   ...(writeConsistency === undefined ? {} : { writeConsistency }),
   ...(table === undefined ? {} : { table }),
   ...(sort === undefined ? {} : { sort }),
-  ...(queries === undefined ? {} : { queries: checkedPaging(queries) }),
-  ...(scans === undefined ? {} : { scans: checkedPaging(scans) }),
+  ...(queries === undefined ? {} : { queries: validatePaging(queries) }),
+  ...(scans === undefined ? {} : { scans: validatePaging(scans) }),
   ...(attributes === undefined ? {} : { attributes }),
   ...(transactions === undefined ? {} : { transactions }),
-  ...(batch === undefined ? {} : { batch: checkedBatch(batch) }),
+  ...(batch === undefined ? {} : { batch: validateBatchSize(batch) }),
   ...(finds === undefined ? {} : { finds }),
 });
 
-function checkedPaging<Pages extends Paging>(pages: Pages): Pages {
+function validatePaging<Pages extends Paging>(pages: Pages): Pages {
   const { limit = 1 } = pages;
   if (Number.isInteger(limit) && limit >= 1) return pages;
   throw new RangeError(`expected a limit of at least 1 item, got ${limit}`);
 }
 
-function checkedBatch(batch: number): number {
+function validateBatchSize(batch: number): number {
   if (Number.isInteger(batch) && batch >= 1) return batch;
   throw new RangeError(`expected a batch of at least 1 item, got ${batch}`);
 }
 
-function mixOfLoad({ writes, mix }: Load): Mix {
+function resolveMix({ writes, mix }: Load): Mix {
   if ((writes === undefined) === (mix === undefined)) {
     const got = mix === undefined ? "neither" : "both";
-    throw new RangeError(`expected the share of writes or a mix of requests, got ${got}`);
+    throw new RangeError(`a workload needs exactly one of "writes" and "mix", got ${got}`);
   }
-  if (writes === undefined) return mixOf(mix ?? {});
-  if (writes >= 0 && writes <= 1) return mixOf({ get: 1 - writes, put: writes });
-  throw new RangeError(`expected a share of writes from 0 to 1, got ${writes}`);
+  if (writes === undefined) return createMix(mix ?? {});
+  if (writes >= 0 && writes <= 1) return createMix({ get: 1 - writes, put: writes });
+  throw new RangeError(`expected a write fraction from 0 to 1, got ${writes}`);
 }
 
-function checkedReads(reads: Reads): Reads {
+function validateReads(reads: Reads): Reads {
   if (typeof reads === "string" || (reads.strong >= 0 && reads.strong <= 1)) return reads;
-  throw new RangeError(`expected a share of strong reads from 0 to 1, got ${reads.strong}`);
+  throw new RangeError(`expected a fraction of strong reads from 0 to 1, got ${reads.strong}`);
 }
 
-function checkedBytes(bytes: number): number {
+function validateBytes(bytes: number): number {
   if (Number.isInteger(bytes) && bytes >= 0) return bytes;
   throw new RangeError(`expected a size in whole bytes, got ${bytes}`);
 }
 
-function checkedScale(scale: number): number {
+function validateScale(scale: number): number {
   if (scale > 0 && scale < Number.POSITIVE_INFINITY) return scale;
   throw new RangeError(`expected a scale above 0, got ${scale}`);
 }
 
-/** Only compare-and-set and increments need to know what was seen. */
-export const comparesWithSeen = (workload: Workload): boolean =>
+/** True if clients must remember the values that they saw, for compare-and-set or increments. */
+export const needsLastSeenValues = (workload: Workload): boolean =>
   isRecorded(workload) ||
-  workload.mix.conditionalPut + workload.mix.conditionalUpdate + incrementsOf(workload.mix) > 0;
+  workload.mix.conditionalPut + workload.mix.conditionalUpdate + getIncrementWeight(workload.mix) >
+    0;

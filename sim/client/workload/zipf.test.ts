@@ -1,15 +1,15 @@
 import test from "ava";
-import { streamsOf } from "../../kernel/random/random.ts";
-import { zipfOf } from "./zipf.ts";
+import { createStreams } from "../../kernel/random/random.ts";
+import { createZipf } from "./zipf.ts";
 
 const stream = (name: string) => {
-  const drawn = streamsOf(3)(`zipf.test/${name}`);
+  const drawn = createStreams(3)(`zipf.test/${name}`);
   return (): number => drawn.u32();
 };
 
 function counted(exponent: number, count: number, draws: number): number[] {
   const u32 = stream(`${exponent}`);
-  const zipf = zipfOf(exponent);
+  const zipf = createZipf(exponent);
   const counts = new Array<number>(count).fill(0);
   for (let draw = 0; draw < draws; draw += 1) {
     const rank = zipf.rank(count, u32);
@@ -24,9 +24,9 @@ function shares(exponent: number, count: number): number[] {
   return heights.map((height) => height / total);
 }
 
-// 100 ranks leave 99 degrees of freedom: above 149 comes once in a thousand times by chance.
+// 100 ranks give 99 degrees of freedom, so chi-squared exceeds 149 by chance once in 1,000 runs.
 for (const exponent of [0, 0.274, 0.7624, 0.99, 1, 1.0000001, 1.2232]) {
-  test(`ranks come as often as exponent ${exponent} says`, (t) => {
+  test(`rank frequencies match exponent ${exponent}`, (t) => {
     const draws = 200_000;
     const counts = counted(exponent, 100, draws);
     let chiSquare = 0;
@@ -39,7 +39,7 @@ for (const exponent of [0, 0.274, 0.7624, 0.99, 1, 1.0000001, 1.2232]) {
   });
 }
 
-test("steep exponents put the published share on the hottest key", (t) => {
+test("steep exponents give the hottest key its published fraction", (t) => {
   for (const [exponent, count] of [
     [1.7366, 1_000_000],
     [2.6774, 1_000_000],
@@ -51,9 +51,9 @@ test("steep exponents put the published share on the hottest key", (t) => {
   }
 });
 
-test("a thousand million ranks take no longer than ten, and all are within reach", (t) => {
+test("a billion ranks take no longer than ten, and all can be drawn", (t) => {
   const u32 = stream("many");
-  const zipf = zipfOf(0.5);
+  const zipf = createZipf(0.5);
   let upperHalf = 0;
   for (let draw = 0; draw < 10_000; draw += 1) {
     const rank = zipf.rank(2 ** 30, u32);
@@ -69,7 +69,7 @@ test("extreme draws stay in range, for any exponent", (t) => {
     for (const count of [1, 2, 1000]) {
       for (const draw of [0, 1, 0x7fff_ffff, 0xffff_ffff]) {
         const draws = [draw, 0xffff_ffff, 0x8000_0000, 0];
-        const rank = zipfOf(exponent).rank(count, () => draws.shift() ?? 0xffff_ffff);
+        const rank = createZipf(exponent).rank(count, () => draws.shift() ?? 0xffff_ffff);
         t.true(
           Number.isInteger(rank) && rank >= 1 && rank <= count,
           `${exponent} ${count}: ${rank}`,

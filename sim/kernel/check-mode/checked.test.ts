@@ -1,88 +1,91 @@
 import test from "ava";
 import type { SimulationOptions } from "../simulation-options.ts";
-import { sketch } from "../sketch.test-helper.ts";
+import { createTestRole } from "../sketch.test-helper.ts";
 import { at, ms, seconds } from "../time.ts";
-import { checked, refusal, withList } from "./checked.test-helper.ts";
+import { captureViolation, createListRole, runChecked } from "./checked.test-helper.ts";
 
-test("a handler that counts outside of its state is caught", (t) => {
+test("detects a handler that keeps a counter outside its state", (t) => {
   let hidden = 0;
-  const role = withList((_, _event, effects) => effects.mark(`seen-${hidden++}`));
+  const role = createListRole((_, _event, effects) => effects.mark(`seen-${hidden++}`));
   t.regex(
-    refusal(role),
+    captureViolation(role),
     /^b at list from a: b, run twice on the same event, gives another effect 1: first .*seen-0.*seen-1/,
   );
 });
 
-test("a handler whose state depends on what it hides is caught", (t) => {
+test("detects a handler whose state depends on hidden data", (t) => {
   let hidden = 0;
-  const role = withList((state) => {
+  const role = createListRole((state) => {
     state.count = hidden++;
   });
-  t.regex(refusal(role), /gives another state/);
+  t.regex(captureViolation(role), /gives another state/);
 });
 
-test("a start that differs from one time to the other is caught", (t) => {
+test("detects a nondeterministic start", (t) => {
   let hidden = 0;
-  const role = withList(
+  const role = createListRole(
     () => {},
     () => ({ list: [], count: hidden++ }),
   );
-  t.regex(refusal(role), /^b at start: b, run twice on the same event, gives another state/);
+  t.regex(
+    captureViolation(role),
+    /^b at start: b, run twice on the same event, gives another state/,
+  );
 });
 
-test("a handler that asks for more picks the second time is caught", (t) => {
+test("detects a handler that requests more picks on the second execution", (t) => {
   let hidden = 0;
-  const role = withList((_, _event, effects) => {
+  const role = createListRole((_, _event, effects) => {
     for (let left = hidden++; left > 0; left--) effects.pick(3);
   });
-  t.regex(refusal(role), /picks nothing more the first time and one of 3 the second/);
+  t.regex(captureViolation(role), /picks nothing more the first time and one of 3 the second/);
 });
 
-test("picks are the same in both runs of an event", (t) => {
-  const role = withList((state, _event, effects) => {
+test("picks are the same in both executions of an event", (t) => {
+  const role = createListRole((state, _event, effects) => {
     state.count = effects.pick(1_000_000);
   });
-  t.is(refusal(role), "nothing is wrong");
+  t.is(captureViolation(role), "nothing is wrong");
 });
 
-test("a change that only every other run makes is caught, in a large state soon", (t) => {
+test("detects a change made by only one of the two executions, promptly even in a large state", (t) => {
   const start = () => ({ list: Array.from({ length: 100 }, (_, n) => [n]), count: 0 });
   let calls = 0;
-  const role = sketch<ReturnType<typeof start>>({
+  const role = createTestRole<ReturnType<typeof start>>({
     start,
     handle: (state) => {
       if (calls++ % 2 === 0) state.list[50]![0]! += 1;
     },
   });
-  const simulation = checked(role);
+  const simulation = runChecked(role);
   t.throws(() => simulation.runUntil(at(ms(1_000))), { message: /gives another state/ });
   t.true(calls / 2 <= 102 / 4 + 1, `${calls / 2} events went by`);
 });
 
-test("keeping a part of the state outside of it is caught", (t) => {
+test("detects a reference to part of the state that is retained between events", (t) => {
   let kept: number[] | undefined;
-  const role = withList((state) => {
+  const role = createListRole((state) => {
     if (kept !== undefined) kept.push(1);
     kept = state.list;
   });
-  t.regex(refusal(role), /b, run twice on the same event, gives another state/);
+  t.regex(captureViolation(role), /b, run twice on the same event, gives another state/);
 });
 
-test("a state that is not plain data is caught", (t) => {
-  const role = withList((state) => {
+test("detects a state that is not plain data", (t) => {
+  const role = createListRole((state) => {
     (state as unknown as Record<string, unknown>).bytes = new Uint8Array(3);
   });
   t.regex(
-    refusal(role),
+    captureViolation(role),
     /the state of b holds a Uint8Array, expected objects, arrays, Map and Set/,
   );
 });
 
-test("patches of the last events are kept on demand", (t) => {
-  const role = withList((state, event) => {
+test("patches of the most recent events are kept on request", (t) => {
+  const role = createListRole((state, event) => {
     if (event.kind === "message") state.count += event.message.list!.length;
   });
-  const simulation = checked(role, { keepPatches: 3 });
+  const simulation = runChecked(role, { keepPatches: 3 });
   simulation.runUntil(at(ms(22)));
   const changes = simulation.patches.filter(({ role: address }) => address === "b");
   t.deepEqual(
@@ -94,12 +97,12 @@ test("patches of the last events are kept on demand", (t) => {
   );
 });
 
-test("after the window a role goes on with a state that it may change", (t) => {
-  const role = withList((state, event) => {
+test("after the check window, a role continues with a mutable state", (t) => {
+  const role = createListRole((state, event) => {
     if (event.kind === "message") state.list.push(state.count++);
   });
   const lists = (mode: SimulationOptions["mode"]) => {
-    const simulation = checked(role, { mode });
+    const simulation = runChecked(role, { mode });
     simulation.runUntil(at(seconds(1)));
     return simulation.world.playing(role)[0]?.state.list;
   };
@@ -109,8 +112,8 @@ test("after the window a role goes on with a state that it may change", (t) => {
   t.deepEqual(windowed, lists("check"));
 });
 
-test("fast mode lets the same mistakes pass: that is why there is check mode", (t) => {
+test("fast mode does not detect the bugs that check mode detects", (t) => {
   let hidden = 0;
-  const role = withList((_, _event, effects) => effects.mark(`seen-${hidden++}`));
-  t.notThrows(() => checked(role, { mode: "fast" }).runUntil(at(ms(100))));
+  const role = createListRole((_, _event, effects) => effects.mark(`seen-${hidden++}`));
+  t.notThrows(() => runChecked(role, { mode: "fast" }).runUntil(at(ms(100))));
 });

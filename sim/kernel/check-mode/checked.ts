@@ -1,19 +1,20 @@
 /**
- * Check mode: every event is run twice, once as in fast mode and once as an immer recipe over a
- * shadow of the role's state; states, effects and picks must come out the same. Messages, records,
- * facts and setups are frozen. A handler that hides state, makes its own luck, or changes what it
- * shares with a message is caught at the event where it does so.
+ * Check mode verifies that handlers are deterministic. It executes every event twice: once
+ * directly, as in fast mode, and once as an immer recipe on a shadow copy of the role's state. The
+ * states, effects and random picks must match. Messages, records, facts and setups are frozen. A
+ * handler that keeps hidden state, uses its own randomness or mutates shared data fails at the
+ * event where it does so.
  *
- * The direct run is the one that counts, so both modes leave the same trace. It is also why the
- * second run is not direct: an object at two places of a state is one object to a handler and two
- * to immer, and a part of the state kept from an earlier event is void in a recipe.
+ * The direct execution is authoritative, so both modes produce the same trace. The second execution
+ * uses immer because that exposes aliasing: an object referenced twice in a state is one object to
+ * a handler but two to immer, and a draft retained from an earlier event is revoked.
  *
- * What is compared, and what that catches:
- * - effects: a handler that counts or remembers outside of its state;
- * - picks, played back: a handler that draws differently the second time;
- * - containers that the recipe changed: a state that comes out differently, at this event;
- * - the whole state, from time to time: a change that only the direct run makes;
- * - frozen messages, records and setups: data that somebody changes after sending.
+ * The comparisons detect the following:
+ * - effects: a handler that keeps data outside its state;
+ * - replayed picks: a handler that requests different random numbers the second time;
+ * - containers that the recipe changed: a state that diverges at this event;
+ * - the whole state, periodically: a change that only the direct execution makes;
+ * - frozen messages, records and setups: data that is mutated after it is sent.
  */
 
 import { enableMapSet, enablePatches, Immer, type Patch } from "immer";
@@ -26,31 +27,33 @@ import type { RoleInstance } from "../role-instance.ts";
 import type { Run } from "../run.ts";
 import type { LocalTime } from "../time.ts";
 import { canonicalText } from "../trace/canonical-text.ts";
-import { compareChanged, refuseOddities } from "./compare-states.ts";
-import { deepFreeze, type Effort, sameData, thawed } from "./plain-data.ts";
+import { assertPlainData, compareChanged } from "./compare-states.ts";
+import { type ComparisonCost, cloneMutable, deepFreeze, sameData } from "./plain-data.ts";
 
 enableMapSet();
 enablePatches();
-// Nothing but recipes ever touches a shadow, and freezing it would cost a third more.
+// Only recipes access a shadow, and freezing it would add a third to the cost.
 const immer = new Immer({ autoFreeze: false });
 
-/** A role's state as immer has it. */
+/** The copy of a role's state that immer maintains. */
 export interface Shadow {
   state: unknown;
-  /** What it cost to compare it as a whole, the last time. */
-  readonly effort: Effort;
-  /** Events since then. */
+  /** The cost of the last full comparison. */
+  readonly effort: ComparisonCost;
+  /** The number of events since the last full comparison. */
   unseen: number;
 }
 
-/** What one event changed. */
+/** The state changes made by one event. */
 export interface PatchedEvent {
   readonly event: number;
   readonly role: string;
   readonly patches: readonly Patch[];
 }
 
-/** Comparing whole states costs, per event, about as much as comparing this many objects. */
+/**
+ * Full comparisons are spaced so that their amortized cost is about this many objects per event.
+ */
 const comparedPerEvent = 4;
 
 export class Checker {
@@ -68,49 +71,54 @@ export class Checker {
     this.second.chooser = this.tape;
   }
 
-  /** What the last events changed, oldest first. */
+  /** Returns the state changes of the most recent events, oldest first. */
   patches(): readonly PatchedEvent[] {
     return this.kept.toArray();
   }
 
-  /** Starts the role, and leaves its state in the instance. Returns what it asked for. */
+  /** Starts the role, stores its state in the instance and returns its effects. */
   start(instance: RoleInstance, at: LocalTime): EffectBuffer {
     deepFreeze(instance.setup);
     deepFreeze(instance.survived());
     const startOnce = (buffer: EffectBuffer): unknown => {
       buffer.clear();
       const { role, address, setup } = instance;
-      return guarded(instance, () => role.start(address, setup, instance.survived(), at, buffer));
+      return callGuarded(instance, () =>
+        role.start(address, setup, instance.survived(), at, buffer),
+      );
     };
     this.tape.record(instance.picks);
     instance.state = startOnce(this.first);
     this.tape.rewind();
-    const again = startOnce(this.second);
+    const secondState = startOnce(this.second);
     const effort = { objects: 0 };
-    if (!sameData(instance.state, again, effort))
-      throw differs(instance, "state", instance.state, again);
-    refuseOddities(instance.address, again);
-    refuseSameObject(instance, again);
+    if (!sameData(instance.state, secondState, effort))
+      throw createMismatchError(instance, "state", instance.state, secondState);
+    assertPlainData(instance.address, secondState);
+    assertDistinctStates(instance, secondState);
     this.compareEffects(instance);
-    instance.shadow = { state: again, effort, unseen: 0 };
+    instance.shadow = { state: secondState, effort, unseen: 0 };
     this.publish();
     return this.first;
   }
 
-  /** Has the role handle the event, and change its state in the instance. */
+  /**
+   * Has the role handle the event, which updates its state in the instance, and returns its
+   * effects.
+   */
   handle(instance: RoleInstance, event: Event<AnyMessage, unknown>): EffectBuffer {
-    instance.shadow ??= { state: thawed(instance.state), effort: { objects: 0 }, unseen: 0 };
+    instance.shadow ??= { state: cloneMutable(instance.state), effort: { objects: 0 }, unseen: 0 };
     if (event.kind === "message") deepFreeze(event.message);
     if (event.kind === "persisted") deepFreeze(event.record);
-    const seen = Object.freeze({ ...event });
+    const frozenEvent = Object.freeze({ ...event });
 
     this.tape.record(instance.picks);
     this.first.clear();
-    guarded(instance, () => instance.role.handle(instance.state, seen, this.first));
+    callGuarded(instance, () => instance.role.handle(instance.state, frozenEvent, this.first));
     this.tape.rewind();
-    const next = this.runRecipe(instance, instance.shadow, seen);
+    const next = this.runRecipe(instance, instance.shadow, frozenEvent);
     if (!compareChanged(instance.address, instance.shadow.state, next, instance.state)) {
-      throw differs(instance, "state", instance.state, next);
+      throw createMismatchError(instance, "state", instance.state, next);
     }
     instance.shadow.state = next;
     if (++instance.shadow.unseen * comparedPerEvent >= instance.shadow.effort.objects) {
@@ -120,13 +128,16 @@ export class Checker {
     return this.first;
   }
 
-  /** The next event of this role runs fast. */
+  /** Ends checking for this role, so that its next event runs in fast mode. */
   leave(instance: RoleInstance): void {
     this.compareWhole(instance);
     instance.shadow = undefined;
   }
 
-  /** The second run. What it asked for is compared here, for its drafts are void afterwards. */
+  /**
+   * Performs the second execution. Effects are compared inside the recipe, because its drafts are
+   * revoked afterward.
+   */
   private runRecipe(
     instance: RoleInstance,
     shadow: Shadow,
@@ -135,7 +146,7 @@ export class Checker {
     const buffer = this.second;
     buffer.clear();
     const recipe = (draft: unknown): void => {
-      guarded(instance, () => instance.role.handle(draft, event, buffer));
+      callGuarded(instance, () => instance.role.handle(draft, event, buffer));
       this.compareEffects(instance);
     };
     if (this.keep === 0) return immer.produce(shadow.state, recipe);
@@ -150,22 +161,29 @@ export class Checker {
     for (let at = 0; at < Math.max(first.count, second.count); at++) {
       const one = at < first.count ? first.written[at] : undefined;
       const other = at < second.count ? second.written[at] : undefined;
-      if (!sameData(one, other)) throw differs(instance, `effect ${at + 1}`, one, other);
+      if (!sameData(one, other))
+        throw createMismatchError(instance, `effect ${at + 1}`, one, other);
     }
   }
 
-  /** Finds what the comparison of the changed parts cannot: a change that the recipe did not make. */
+  /**
+   * Compares the entire state, to detect changes that the direct execution made but the recipe did
+   * not.
+   */
   private compareWhole(instance: RoleInstance): void {
     const { shadow, state } = instance;
     if (shadow === undefined) return;
     shadow.effort.objects = 0;
     shadow.unseen = 0;
     if (!sameData(state, shadow.state, shadow.effort)) {
-      throw differs(instance, "state", state, shadow.state);
+      throw createMismatchError(instance, "state", state, shadow.state);
     }
   }
 
-  /** What was sent, stored or noted is no longer anybody's own: whoever holds it may only read it. */
+  /**
+   * Freezes everything that was sent, persisted or noted, because that data is now shared and
+   * read-only.
+   */
   private publish(): void {
     for (let at = 0; at < this.first.count; at++) {
       const effect = this.first.written[at]!;
@@ -177,15 +195,19 @@ export class Checker {
   }
 }
 
-function refuseSameObject(instance: RoleInstance, again: unknown): void {
-  if (typeof again !== "object" || again === null || again !== instance.state) return;
+function assertDistinctStates(instance: RoleInstance, secondState: unknown): void {
+  if (typeof secondState !== "object" || secondState === null || secondState !== instance.state)
+    return;
   throw new InvariantViolation(
-    `${instance.address} starts twice with one and the same state object`,
+    `${instance.address} returned the same state object from two starts, expected a new object each time`,
   );
 }
 
-/** The two runs part; the texts begin shortly before the place where they do. */
-function differs(
+/**
+ * Creates the error for a mismatch between the two executions, with excerpts around the first
+ * difference.
+ */
+function createMismatchError(
   instance: RoleInstance,
   what: string,
   one: unknown,
@@ -196,26 +218,29 @@ function differs(
   while (at < first.length && first[at] === second[at]) at++;
   const excerpt = (text: string): string => text.slice(Math.max(0, at - 60), at + 60);
   return new InvariantViolation(
-    `${instance.address}, run twice on the same event, gives another ${what}: first ` +
+    `${instance.address} is nondeterministic: ${what} differs between two executions of the same event: first ` +
       `${excerpt(first)}, then ${excerpt(second)}`,
   );
 }
 
-/** Says what a handler did when it wrote to something frozen, or used a draft of an earlier event. */
-export function guarded<T>(instance: RoleInstance, call: () => T): T {
+/**
+ * Calls a handler. If it writes to frozen data or uses a draft from an earlier event, the resulting
+ * error is converted to a descriptive InvariantViolation.
+ */
+export function callGuarded<T>(instance: RoleInstance, call: () => T): T {
   try {
     return call();
   } catch (error) {
     if (error instanceof InvariantViolation || !(error instanceof Error)) throw error;
     if (/revoked/.test(error.message)) {
       throw new InvariantViolation(
-        `${instance.address} keeps a part of its state outside of it, from one event to another`,
+        `${instance.address} kept a reference to part of its state outside the state between events`,
       );
     }
     if (/read only|not extensible|frozen|[Cc]annot (delete|define|assign)/.test(error.message)) {
       throw new InvariantViolation(
-        `${instance.address} changes what it may only read: a message, a record, its setup, or an ` +
-          `object that it has put into one (${error.message})`,
+        `${instance.address} modified read-only data: a message, a record, its setup, or an ` +
+          `object that it stored in one of those (${error.message})`,
       );
     }
     throw error;

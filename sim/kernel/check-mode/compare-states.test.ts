@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { enableMapSet, Immer } from "immer";
 import { InvariantViolation } from "../assert.ts";
 import { compareChanged } from "./compare-states.ts";
-import { sameData, thawed } from "./plain-data.ts";
+import { cloneMutable, sameData } from "./plain-data.ts";
 
 enableMapSet();
 const immer = new Immer({ autoFreeze: false });
@@ -46,7 +46,7 @@ const changes: readonly Change[] = [
   (state) => {
     state.deep = { inner: [{ text: "new" }] };
   },
-  // Parts of the state inside of new objects: immer must leave no draft behind in them.
+  // Nest parts of the state in new objects. Immer must not leave drafts in them.
   (state) => {
     state.deep = { inner: [...state.deep.inner].reverse() };
   },
@@ -64,11 +64,11 @@ const apply = (state: State, steps: readonly { which: number; value: number }[])
   for (const { which, value } of steps) changes[which]!(state, value);
 };
 
-test("two runs that do the same compare as the same", (t) => {
+test("two executions that make the same change compare as equal", (t) => {
   const same = fc.property(script, script, (past, steps) => {
     const before = fresh();
     apply(before, past);
-    const direct = thawed(before);
+    const direct = cloneMutable(before);
     apply(direct, steps);
     const after = immer.produce(before, (draft) => apply(draft, steps));
     return compareChanged("a", before, after, direct);
@@ -76,7 +76,7 @@ test("two runs that do the same compare as the same", (t) => {
   t.notThrows(() => fc.assert(same, { seed: 1, numRuns: 500 }));
 });
 
-test("two runs that change something differently compare as different", (t) => {
+test("two executions that make different changes compare as different", (t) => {
   const asData = fc.property(
     script,
     fc.nat(changes.length - 1),
@@ -85,24 +85,25 @@ test("two runs that change something differently compare as different", (t) => {
       const before = fresh();
       apply(before, past);
       const [direct, after] = [
-        thawed(before),
+        cloneMutable(before),
         immer.produce(before, (draft) => apply(draft, [{ which, value }])),
       ];
-      // The direct run did nothing: a difference exactly when the recipe changed something.
+      // The direct execution did nothing, so the states differ exactly when the recipe changed
+      // something.
       return compareChanged("a", before, after, direct) === sameData(after, direct);
     },
   );
   t.notThrows(() => fc.assert(asData, { seed: 1, numRuns: 500 }));
 });
 
-test("fields that one of them lacks are seen", (t) => {
+test("a field that is missing on one side is detected", (t) => {
   t.false(compareChanged("a", {}, { x: undefined }, {}));
   t.false(compareChanged("a", { x: 1 }, {}, { x: 1 }));
   t.false(compareChanged("a", new Map(), new Map([[1, undefined]]), new Map([[2, undefined]])));
   t.true(compareChanged("a", { x: 1 }, { x: 2 }, { x: 2 }));
 });
 
-test("what is not plain data is refused where it comes in", (t) => {
+test("a value that is not plain data is rejected when it enters the state", (t) => {
   const bytes = { bytes: new Uint8Array(1) };
   t.throws(() => compareChanged("a", {}, bytes, bytes), {
     instanceOf: InvariantViolation,

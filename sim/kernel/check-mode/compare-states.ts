@@ -6,9 +6,9 @@ import { sameData } from "./plain-data.ts";
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Whether everything that differs between `before` and `after`, two states that share what is
- * unchanged, is in `direct` as it is in `after`. Costs as much as what was changed, and refuses
- * what is not plain data in it.
+ * Returns true if every part of `after` that differs from `before` is equal to the same part of
+ * `direct`. The first two states share unchanged structure, so the cost is proportional to the
+ * change. Throws if a changed part is not plain data.
  */
 export function compareChanged(
   role: string,
@@ -21,20 +21,20 @@ export function compareChanged(
   if (typeof before === "object" && before !== null) {
     if (typeof direct !== "object" || direct === null) return false;
     if (Array.isArray(after) && Array.isArray(before)) {
-      return Array.isArray(direct) && comparedLists(role, before, after, direct);
+      return Array.isArray(direct) && compareLists(role, before, after, direct);
     }
     if (after instanceof Map && before instanceof Map) {
-      return direct instanceof Map && comparedMaps(role, before, after, direct);
+      return direct instanceof Map && compareMaps(role, before, after, direct);
     }
     if (Object.getPrototypeOf(after) === Object.prototype) {
-      return comparedFields(role, before as Fields, after as Fields, direct as Fields);
+      return compareFields(role, before as Fields, after as Fields, direct as Fields);
     }
   }
-  refuseOddities(role, after);
+  assertPlainData(role, after);
   return sameData(after, direct);
 }
 
-function comparedLists(
+function compareLists(
   role: string,
   before: readonly unknown[],
   after: readonly unknown[],
@@ -49,7 +49,7 @@ function comparedLists(
   return true;
 }
 
-function comparedMaps(
+function compareMaps(
   role: string,
   before: ReadonlyMap<unknown, unknown>,
   after: ReadonlyMap<unknown, unknown>,
@@ -63,11 +63,12 @@ function comparedMaps(
   return true;
 }
 
-// Roles have up to fifty fields, and most events touch the root: scalars are settled in the loop.
-function comparedFields(role: string, before: Fields, after: Fields, direct: Fields): boolean {
-  let surplus = 0;
+// A state has up to 50 fields and most events modify the root object, so scalars are compared
+// inline.
+function compareFields(role: string, before: Fields, after: Fields, direct: Fields): boolean {
+  let keyCountDifference = 0;
   for (const key in after) {
-    surplus++;
+    keyCountDifference++;
     const member = after[key];
     if (isObject(member)) {
       if (member === before[key]) continue;
@@ -77,22 +78,25 @@ function comparedFields(role: string, before: Fields, after: Fields, direct: Fie
       if (member === undefined && !(key in direct)) return false;
     }
   }
-  for (const _ in direct) surplus--;
-  return surplus === 0;
+  for (const _ in direct) keyCountDifference--;
+  return keyCountDifference === 0;
 }
 
-/** Immer changes class instances and typed arrays in place, unseen: states must not hold any. */
-export function refuseOddities(role: string, state: unknown): void {
+/**
+ * Throws unless the state is plain data. Immer cannot track changes to class instances or typed
+ * arrays.
+ */
+export function assertPlainData(role: string, state: unknown): void {
   if (!isObject(state)) return;
   if (Array.isArray(state) || state instanceof Set) {
-    for (const member of state) refuseOddities(role, member);
+    for (const member of state) assertPlainData(role, member);
   } else if (state instanceof Map) {
-    for (const entry of state) refuseOddities(role, entry);
+    for (const entry of state) assertPlainData(role, entry);
   } else if (isPlainObject(state)) {
-    for (const key in state) refuseOddities(role, (state as Fields)[key]);
+    for (const key in state) assertPlainData(role, (state as Fields)[key]);
   } else if (!isSetup(state)) {
     throw new InvariantViolation(
-      `the state of ${role} holds a ${className(state)}, expected objects, arrays, Map and Set only`,
+      `the state of ${role} contains a ${className(state)}, expected only plain objects, arrays, Map and Set`,
     );
   }
 }

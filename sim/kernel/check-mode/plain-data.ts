@@ -1,32 +1,38 @@
-/** Plain data: objects, arrays, Map and Set of scalars. All that states and messages may be made of. */
+/**
+ * Utilities for plain data: scalars, objects, arrays, Map and Set. States and messages may contain
+ * only these types.
+ */
 
 import { current, freeze, isDraft } from "immer";
 import { isSetup } from "../topology.ts";
 import { isPlainObject } from "../trace/canonical-text.ts";
 
-/** A copy that shares nothing with `value`, except setups, and may be changed. */
-export function thawed<T>(value: T): T {
-  return copyOf(value) as T;
+/** Returns a mutable deep copy of `value`. Setups are shared, not copied. */
+export function cloneMutable<T>(value: T): T {
+  return cloneValue(value) as T;
 }
 
-function copyOf(value: unknown): unknown {
+function cloneValue(value: unknown): unknown {
   if (typeof value !== "object" || value === null || isSetup(value)) return value;
-  if (Array.isArray(value)) return value.map(copyOf);
-  if (value instanceof Map) return new Map([...value].map(([key, of]) => [key, copyOf(of)]));
-  if (value instanceof Set) return new Set([...value].map(copyOf));
-  return Object.fromEntries(Object.entries(value).map(([key, of]) => [key, copyOf(of)]));
+  if (Array.isArray(value)) return value.map(cloneValue);
+  if (value instanceof Map) return new Map([...value].map(([key, of]) => [key, cloneValue(of)]));
+  if (value instanceof Set) return new Set([...value].map(cloneValue));
+  return Object.fromEntries(Object.entries(value).map(([key, of]) => [key, cloneValue(of)]));
 }
 
-/** Counts what comparing costs, in objects: members that both sides share cost next to nothing. */
-export interface Effort {
+/**
+ * Accumulates the cost of a comparison, in objects visited. Members shared by both sides cost
+ * almost nothing.
+ */
+export interface ComparisonCost {
   objects: number;
 }
 
-const uncounted: Effort = { objects: 0 };
+const uncounted: ComparisonCost = { objects: 0 };
 
 /**
- * Whether two values are the same data, in the same order. The second may be, or hold, drafts of
- * the recipe that is running: they count as what they stand for.
+ * Returns true if two values are deeply equal, including their order. `other` may be or contain
+ * drafts of the running recipe, which are compared by their current value.
  */
 export function sameData(one: unknown, other: unknown, effort = uncounted): boolean {
   if (Object.is(one, other)) return true;
@@ -43,10 +49,13 @@ export function sameData(one: unknown, other: unknown, effort = uncounted): bool
   return sameFields(one as Fields, other as Fields, effort);
 }
 
-/** Freezes everything inside `value`, Map and Set too; what is frozen already is taken to be so. */
+/**
+ * Recursively freezes `value`, including Map and Set. An object that is already frozen is assumed
+ * to be deeply frozen.
+ */
 export function deepFreeze(value: unknown): void {
   if (typeof value !== "object" || value === null) return;
-  // A setup is frozen from the start, but only on its surface.
+  // A setup is created frozen, but only shallowly.
   if (Object.isFrozen(value) && !isSetup(value)) return;
   if (Array.isArray(value)) {
     for (const member of Object.freeze(value)) deepFreeze(member);
@@ -62,10 +71,14 @@ export function deepFreeze(value: unknown): void {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** So many members that both sides share cost as much as one object. */
+/** Comparing this many shared members costs as much as comparing one object. */
 const sharedPerObject = 64;
 
-function sameLists(one: readonly unknown[], other: readonly unknown[], effort: Effort): boolean {
+function sameLists(
+  one: readonly unknown[],
+  other: readonly unknown[],
+  effort: ComparisonCost,
+): boolean {
   if (one.length !== other.length) return false;
   effort.objects += Math.floor(one.length / sharedPerObject);
   for (let at = 0; at < one.length; at++) {
@@ -78,7 +91,7 @@ function sameLists(one: readonly unknown[], other: readonly unknown[], effort: E
 function sameMaps(
   one: ReadonlyMap<unknown, unknown>,
   other: ReadonlyMap<unknown, unknown>,
-  effort: Effort,
+  effort: ComparisonCost,
 ): boolean {
   if (one.size !== other.size) return false;
   effort.objects += Math.floor(one.size / sharedPerObject);
@@ -90,14 +103,14 @@ function sameMaps(
   return true;
 }
 
-function sameFields(one: Fields, other: Fields, effort: Effort): boolean {
-  let surplus = 0;
+function sameFields(one: Fields, other: Fields, effort: ComparisonCost): boolean {
+  let keyCountDifference = 0;
   for (const key in one) {
-    surplus++;
+    keyCountDifference++;
     const [member, otherMember] = [one[key], other[key]];
     if (!Object.is(member, otherMember) && !sameData(member, otherMember, effort)) return false;
     if (member === undefined && !Object.hasOwn(other, key)) return false;
   }
-  for (const _ in other) surplus--;
-  return surplus === 0;
+  for (const _ in other) keyCountDifference--;
+  return keyCountDifference === 0;
 }

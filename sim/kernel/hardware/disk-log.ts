@@ -2,27 +2,30 @@ import { Fifo } from "../fifo.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Survived } from "../role.ts";
 
-/** What a crash does to records not yet flushed; `drawn` keeps a prefix drawn by the kernel. */
-export type Keep = "drawn" | "nothing" | "torn";
+/** What a crash does to unflushed records. `drawn` keeps a random prefix of them. */
+export type UnflushedWritePolicy = "drawn" | "nothing" | "torn";
 
-/** A record on its way to the disk. A checkpoint takes the place of all records before it. */
-interface Write {
+/** A record that is being written. A checkpoint replaces all earlier records. */
+interface PendingWrite {
   readonly record: unknown;
   readonly checkpoint: boolean;
 }
 
 /**
- * What the disk holds of one role: an append-only log, truncated by checkpoints. Records pass
- * through three states: being written; flushed by a disk that lies, so lost in a crash; durable.
+ * One role's on-disk data: an append-only log that checkpoints truncate. A record is in one of
+ * three states: being written, falsely acknowledged as flushed (and so lost in a crash), or
+ * durable.
  */
 export class DiskLog {
-  /** What certainly survives a crash, oldest first. */
+  /** The records that are guaranteed to survive a crash, oldest first. */
   durable: unknown[];
-  /** No record of this role completes before the ones asked earlier. */
+  /**
+   * The completion time of the latest write. Later writes of this role cannot complete before it.
+   */
   lastDone = 0;
   private torn: unknown;
-  private readonly writing = new Fifo<Write>();
-  private lied: Write[] = [];
+  private readonly writing = new Fifo<PendingWrite>();
+  private lied: PendingWrite[] = [];
 
   constructor(records: readonly unknown[]) {
     this.durable = records.slice();
@@ -39,27 +42,31 @@ export class DiskLog {
       this.lied.push(write);
       return write.record;
     }
-    // An honest flush is of the whole cache: what was lied about before is safe now.
+    // A real flush writes the whole cache, so falsely acknowledged records become durable too.
     for (const earlier of this.lied) this.settle(earlier);
     if (this.lied.length > 0) this.lied = [];
     this.settle(write);
     return write.record;
   }
 
-  /** Loses what the power cut loses: all that was lied about, and some of what was being written. */
-  crash(keep: Keep, random: RandomStream): void {
-    const cut = this.writing.toArray();
+  /**
+   * Simulates a power failure, which loses all falsely acknowledged records and some in-progress
+   * writes.
+   */
+  crash(keep: UnflushedWritePolicy, random: RandomStream): void {
+    const interrupted = this.writing.toArray();
     this.writing.clear();
     this.lastDone = 0;
     if (this.lied.length > 0) {
-      // What came later in the log than a hole is of no use.
+      // Records after a gap in the log are unusable.
       this.lied = [];
       return;
     }
-    if (keep === "nothing" || cut.length === 0) return;
-    const kept = keep === "torn" ? random.below(cut.length) : random.below(cut.length + 1);
-    for (const write of cut.slice(0, kept)) this.settle(write);
-    if (keep === "torn") this.torn = cut[kept]?.record;
+    if (keep === "nothing" || interrupted.length === 0) return;
+    const kept =
+      keep === "torn" ? random.below(interrupted.length) : random.below(interrupted.length + 1);
+    for (const write of interrupted.slice(0, kept)) this.settle(write);
+    if (keep === "torn") this.torn = interrupted[kept]?.record;
   }
 
   wipe(): void {
@@ -68,12 +75,12 @@ export class DiskLog {
     this.torn = undefined;
   }
 
-  /** What is left of the log; that it is read at a restart, only the role instance knows. */
+  /** Returns the log contents that recovery finds. The role instance adds the `restarted` flag. */
   survived(): Omit<Survived<unknown>, "restarted"> {
     return { records: this.durable.slice(), torn: this.torn };
   }
 
-  private settle({ record, checkpoint }: Write): void {
+  private settle({ record, checkpoint }: PendingWrite): void {
     this.torn = undefined;
     if (checkpoint) this.durable = [record];
     else this.durable.push(record);

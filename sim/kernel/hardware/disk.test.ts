@@ -1,10 +1,10 @@
 import test from "ava";
 import { clockwork, diary, machine } from "../clockwork.test-helper.ts";
 import { constant } from "../random/distribution.ts";
-import { fault, heard, simulate } from "../sketch.test-helper.ts";
+import { fault, readEventLogs, simulate } from "../sketch.test-helper.ts";
 import { at, ms } from "../time.ts";
 
-test("a slow disk is slower by its factor, and loses the factor with the fault", (t) => {
+test("a slow-disk fault multiplies latency until the fault ends", (t) => {
   const role = diary();
   const slow = fault(
     0,
@@ -15,12 +15,12 @@ test("a slow disk is slower by its factor, and loses the factor with the fault",
   const flush = constant(ms(2));
   const simulation = simulate({ a: clockwork(), b: role }, { faults: [slow], machine: { flush } });
   simulation.runUntil(at(ms(25)));
-  t.deepEqual(heard(simulation, role), [
+  t.deepEqual(readEventLogs(simulation, role), [
     ["10 word 1", "16 persisted word 1", "20 word 2", "22 persisted word 2"],
   ]);
 });
 
-test("a torn write is found torn after the restart", (t) => {
+test("a torn write is reported as torn after the restart", (t) => {
   const role = diary();
   const tear = fault(
     11,
@@ -34,10 +34,10 @@ test("a torn write is found torn after the restart", (t) => {
   const flush = constant(ms(5));
   const simulation = simulate({ a: clockwork(), b: role }, { faults: [tear], machine: { flush } });
   simulation.runUntil(at(ms(16)));
-  t.deepEqual(heard(simulation, role), [["torn 1"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["torn 1"]]);
 });
 
-test("a wiped machine finds nothing on its disk", (t) => {
+test("a wiped machine restarts with an empty disk", (t) => {
   const role = diary();
   const wiped = fault(
     15,

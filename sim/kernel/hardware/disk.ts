@@ -3,18 +3,18 @@ import type { DrawSource } from "../random/draw-source.ts";
 import type { RandomStream, Streams } from "../random/random.ts";
 import type { Duration, SimTime } from "../time.ts";
 import type { MachineSpec } from "../topology.ts";
-import type { Keep } from "./disk-log.ts";
+import type { UnflushedWritePolicy } from "./disk-log.ts";
 
-const instantly: Sampler = () => 0 as Duration;
+const zeroLatency: Sampler = () => 0 as Duration;
 
-/** The disk of one machine: how long its writes and reads take, and how it fails. */
+/** Models the latency and failure modes of one machine's disk. */
 export class Disk {
-  /** Multiplies its times; 1 is ordinary. */
+  /** The latency multiplier; 1 is normal speed. */
   slowness = 1;
-  /** It says "flushed" and a crash proves it a lie. */
+  /** If true, the disk acknowledges flushes without making the data durable. */
   lying = false;
-  keep: Keep = "drawn";
-  /** Draws what a crash keeps. */
+  keep: UnflushedWritePolicy = "drawn";
+  /** The random stream that decides which unflushed records survive a crash. */
   readonly draws: RandomStream;
 
   private readonly flushTime: Sampler;
@@ -22,32 +22,35 @@ export class Disk {
   private readonly flushes: RandomStream;
   private readonly reads: RandomStream;
   private readonly bandwidth: number;
-  /** The last byte asked for so far is transferred. */
+  /** The time at which all queued transfers finish. */
   private freeAt = 0;
 
   constructor(spec: MachineSpec, streams: Streams) {
-    this.flushTime = spec.flush === undefined ? instantly : sampler(spec.flush);
-    this.readTime = spec.read === undefined ? instantly : sampler(spec.read);
+    this.flushTime = spec.flush === undefined ? zeroLatency : sampler(spec.flush);
+    this.readTime = spec.read === undefined ? zeroLatency : sampler(spec.read);
     this.flushes = streams(`disk/${spec.name}`);
     this.reads = streams(`disk/${spec.name}/read`);
     this.draws = streams(`disk/${spec.name}/crash`);
     this.bandwidth = spec.diskBandwidth ?? 0;
   }
 
-  /** When an append of so many bytes, asked for now, is flushed. Transfers queue; flushes overlap. */
+  /**
+   * Returns the completion time of an append of `bytes` that is issued now. Transfers are
+   * serialized; flushes overlap.
+   */
   flushed(now: SimTime, bytes: number, source?: DrawSource): number {
-    const given = source?.diskTime("write", this.flushTime, this.flushes);
-    const flush = this.stretched(given ?? this.flushTime(this.flushes));
+    const override = source?.diskTime("write", this.flushTime, this.flushes);
+    const flush = this.stretched(override ?? this.flushTime(this.flushes));
     if (this.bandwidth === 0 || bytes === 0) return now + flush;
     const transfer = this.stretched(Math.ceil((bytes / this.bandwidth) * 1_000_000));
     this.freeAt = Math.max(now, this.freeAt) + transfer;
     return this.freeAt + flush;
   }
 
-  /** When a page asked for now has been read. */
+  /** Returns the completion time of a page read that is issued now. */
   read(now: SimTime, source?: DrawSource): number {
-    const given = source?.diskTime("read", this.readTime, this.reads);
-    return now + this.stretched(given ?? this.readTime(this.reads));
+    const override = source?.diskTime("read", this.readTime, this.reads);
+    return now + this.stretched(override ?? this.readTime(this.reads));
   }
 
   private stretched(time: number): number {

@@ -2,21 +2,31 @@ import type { Sampler } from "../random/distribution.ts";
 import type { RandomStream, Streams } from "../random/random.ts";
 import type { RoleInstance } from "../role-instance.ts";
 
-/** From one role to another. When a role ends and its address is hosted again, links live on. */
+/**
+ * A one-way connection between two roles. It is reused if a role is unhosted and its address is
+ * hosted again.
+ */
 export class Link {
   readonly index: number;
   from: RoleInstance;
   to: RoleInstance;
   delay: Sampler;
-  /** Within one machine: no delay, and no fault is asked. */
+  /**
+   * True if both roles are on the same machine. Such a link has no delay and is not affected by
+   * network faults.
+   */
   loopback: boolean;
-  /** The last byte sent so far is on the wire. */
+  /** The time at which all queued bytes have been transmitted. */
   freeAt = 0;
   lastArrival = 0;
-  /** When the receiver's processor is done with the last message, had there never been a pause. */
+  /**
+   * The time at which the receiver's processor finishes the last message, excluding time spent
+   * paused.
+   */
   lastServed = 0;
   private readonly streams: Streams;
-  // Made when first drawn from: most links of a large table are within a machine, and never draw.
+  // The streams are created on first use, because most links of a large table are loopback links
+  // and never need them.
   private drawnDelays: RandomStream | undefined;
   private drawnCopies: RandomStream | undefined;
 
@@ -35,13 +45,16 @@ export class Link {
     this.streams = streams;
   }
 
-  /** Where the delays of its messages are drawn from. */
+  /** The random stream for message delays. */
   get random(): RandomStream {
     this.drawnDelays ??= this.streams(`net/${this.from.address}>${this.to.address}`);
     return this.drawnDelays;
   }
 
-  /** Copies have delays of their own; drawing them from `random` would shift all later messages. */
+  /**
+   * The random stream for the delays of duplicates. Using `random` would change the delay of every
+   * later message.
+   */
   get copies(): RandomStream {
     this.drawnCopies ??= this.streams(`copy/${this.from.address}>${this.to.address}`);
     return this.drawnCopies;

@@ -4,11 +4,11 @@ import { InvariantViolation } from "../assert.ts";
 import { at, ms, seconds } from "../time.ts";
 import { LocalClock } from "./local-clock.ts";
 
-test("a clock without faults shows the simulation's time", (t) => {
+test("a clock without faults shows simulation time", (t) => {
   t.is(Number(new LocalClock().read(at(ms(5)))), 5_000);
 });
 
-test("a clock that drifts by 200 gains 200 µs in a second, and keeps them when it is cured", (t) => {
+test("a clock with 200 ppm drift gains 200 µs per second and keeps the offset when the drift ends", (t) => {
   const clock = new LocalClock();
   clock.drift(200, at(seconds(1)));
   t.is(Number(clock.read(at(seconds(2)))), 2_000_200);
@@ -16,14 +16,14 @@ test("a clock that drifts by 200 gains 200 µs in a second, and keeps them when 
   t.is(Number(clock.read(at(seconds(3)))), 3_000_200);
 });
 
-test("a jump moves what the clock shows, not what it has counted", (t) => {
+test("a jump changes the wall-clock reading but not the monotonic count", (t) => {
   const clock = new LocalClock();
   clock.jump(ms(-30));
   t.is(Number(clock.read(at(ms(100)))), 70_000);
   t.is(clock.count(at(ms(100))), 100_000);
 });
 
-test("a clock cannot stand still or run backwards", (t) => {
+test("a clock cannot stop or run backward", (t) => {
   t.throws(() => new LocalClock().drift(-1_000_000, at(ms(0))), {
     instanceOf: InvariantViolation,
     message: /cannot drift by -1000000 µs per second/,
@@ -35,7 +35,7 @@ const drifts = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-test("whatever the drift, whenCounted is the first µs at which the count is reached", (t) => {
+test("for any drift, whenCounted returns the first µs at which the count is reached", (t) => {
   const isFirst = fc.property(drifts, fc.nat(3_000_000), (changes, ahead) => {
     const clock = new LocalClock();
     let now = 0;
@@ -52,7 +52,7 @@ test("whatever the drift, whenCounted is the first µs at which the count is rea
   t.notThrows(() => fc.assert(isFirst, { seed: 1, numRuns: 500 }));
 });
 
-test("the count never runs backwards through changes of drift", (t) => {
+test("the count stays monotonic when the drift changes", (t) => {
   const neverBack = fc.property(drifts, (changes) => {
     const clock = new LocalClock();
     let [now, last] = [0, 0];

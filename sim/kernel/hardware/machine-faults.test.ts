@@ -2,31 +2,37 @@ import test from "ava";
 import { clockwork, crashed, diary, machine, paused } from "../clockwork.test-helper.ts";
 import type { FaultActions } from "../fault.ts";
 import { constant } from "../random/distribution.ts";
-import { fault, filtering, heard, listener, simulate } from "../sketch.test-helper.ts";
+import {
+  createFilterFault,
+  fault,
+  listener,
+  readEventLogs,
+  simulate,
+} from "../sketch.test-helper.ts";
 import { at, ms, seconds } from "../time.ts";
 
-test("a crashed machine hears nothing, and comes back with its disk only", (t) => {
+test("a crashed machine receives no messages and restarts with only its disk contents", (t) => {
   const role = diary();
   const flush = constant(ms(1));
   const faults = [crashed(25, 45)];
   const simulation = simulate({ a: clockwork(), b: role }, { faults, machine: { flush } });
   simulation.runUntil(at(ms(30)));
-  t.deepEqual(heard(simulation, role), [], "nobody is there while it is down");
+  t.deepEqual(readEventLogs(simulation, role), [], "nobody is there while it is down");
   simulation.runUntil(at(ms(51)));
-  t.deepEqual(heard(simulation, role), [
+  t.deepEqual(readEventLogs(simulation, role), [
     ["found 1", "found 2", "50 word 5", "51 persisted word 5"],
   ]);
   t.is(simulation.world.playing(role)[0]?.starts, 2);
   t.is(simulation.world.traffic().dropped, 2);
 });
 
-test("what was sent before the restart does not arrive after it", (t) => {
+test("a message sent before a restart is not delivered after it", (t) => {
   const role = listener();
   const network = { withinZone: constant(ms(20)), acrossZones: constant(ms(20)) };
   const faults = [crashed(10, 12)];
   const simulation = simulate({ a: clockwork(), b: role }, { faults, network });
   simulation.runUntil(at(ms(40)));
-  t.deepEqual(heard(simulation, role), [["39 word 2"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["39 word 2"]]);
 });
 
 test("a crash drops timers", (t) => {
@@ -38,19 +44,19 @@ test("a crash drops timers", (t) => {
   });
   const simulation = simulate({ a: clockwork(), b: role }, { faults: [crashed(12, 14)] });
   simulation.runUntil(at(ms(45)));
-  const timers = heard(simulation, role)[0]?.filter((line) => line.includes("timer"));
+  const timers = readEventLogs(simulation, role)[0]?.filter((line) => line.includes("timer"));
   t.deepEqual(timers, ["44 timer alarm"], "the second start's, not the first's");
 });
 
-test("overlapping crashes hold a machine down until the last of them is over", (t) => {
+test("with overlapping crashes, a machine restarts when the last one ends", (t) => {
   const role = listener();
   const faults = [crashed(5, 25), crashed(15, 45)];
   const simulation = simulate({ a: clockwork(), b: role }, { faults });
   simulation.runUntil(at(ms(61)));
-  t.deepEqual(heard(simulation, role), [["50 word 5", "60 word 6"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["50 word 5", "60 word 6"]]);
 });
 
-test("drift stretches timers, pending ones too; a jump does not", (t) => {
+test("drift affects timers, including pending ones, but a clock jump does not", (t) => {
   const role = listener({
     start: (effects) => {
       effects.setTimer("alarm", ms(100), ms(100));
@@ -59,7 +65,7 @@ test("drift stretches timers, pending ones too; a jump does not", (t) => {
   });
   const ends = (begin: (world: FaultActions) => void): number => {
     const simulation = simulate({ b: role }, { faults: [fault(50, 1_000, begin)] });
-    while (heard(simulation, role)[0]?.length !== 1) simulation.step();
+    while (readEventLogs(simulation, role)[0]?.length !== 1) simulation.step();
     return simulation.now / 1_000;
   };
   t.is(
@@ -77,9 +83,9 @@ test("drift stretches timers, pending ones too; a jump does not", (t) => {
   );
 });
 
-test("endFaults heals everything and calls off what was to come", (t) => {
+test("endFaults ends active faults and cancels future ones", (t) => {
   const role = listener();
-  const dropping = filtering(0, 5_000, (_from, _to, verdict) => {
+  const dropping = createFilterFault(0, 5_000, (_from, _to, verdict) => {
     verdict.drop = true;
   });
   const faults = [crashed(5, 5_000), paused(8, 5_000), dropping, crashed(100, 200)];
@@ -87,7 +93,7 @@ test("endFaults heals everything and calls off what was to come", (t) => {
   simulation.runUntil(at(ms(31)));
   simulation.endFaults();
   simulation.runUntil(at(seconds(6)));
-  const lines = heard(simulation, role)[0]!;
+  const lines = readEventLogs(simulation, role)[0]!;
   t.is(lines[0], "40 word 4");
   t.is(lines.length, 597, "and never again interrupted");
 });
@@ -96,6 +102,6 @@ test("a crash before the first start delays it", (t) => {
   const role = listener({ start: (effects) => (effects.setTimer("t", ms(1), ms(1)), []) });
   const simulation = simulate({ b: role }, { faults: [crashed(0, 30)] });
   simulation.runUntil(at(ms(40)));
-  t.deepEqual(heard(simulation, role), [["31 timer t"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["31 timer t"]]);
   t.is(simulation.world.playing(role)[0]?.starts, 1);
 });

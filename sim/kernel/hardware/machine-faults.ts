@@ -1,18 +1,18 @@
 import { assert } from "../assert.ts";
 import type { FaultActions } from "../fault.ts";
 import type { MachineChange } from "../observer.ts";
-import { due } from "../pending-events.ts";
+import { eventKinds } from "../pending-events.ts";
 import type { AnyMessage } from "../role.ts";
 import type { Run } from "../run.ts";
 import type { Duration, SimTime } from "../time.ts";
-import { noIndex, traced } from "../trace/trace.ts";
-import type { Keep } from "./disk-log.ts";
-import type { Held, Machine } from "./machine.ts";
+import { noIndex, traceCodes } from "../trace/trace.ts";
+import type { UnflushedWritePolicy } from "./disk-log.ts";
+import type { DeferredEvent, Machine } from "./machine.ts";
 import type { Network } from "./network.ts";
 
 /**
- * What faults do to machines. Faults overlap: a machine runs when no reason is left to keep it down
- * and none to hold it paused, and the last one to go starts or releases it.
+ * Applies faults to machines. Faults can overlap, so a machine restarts or resumes only when the
+ * last crash or pause that affects it ends.
  */
 export class MachineFaults implements FaultActions {
   private readonly run: Run;
@@ -97,7 +97,7 @@ export class MachineFaults implements FaultActions {
     this.tell(machine, "wipe");
   }
 
-  unsynced(machine: string, keep: Keep): void {
+  unsynced(machine: string, keep: UnflushedWritePolicy): void {
     this.named(machine).disk.keep = keep;
   }
 
@@ -106,7 +106,7 @@ export class MachineFaults implements FaultActions {
   }
 
   slowDisk(machine: string, factor: number): void {
-    assert(factor > 0, `a disk cannot be slowed by a factor of ${factor}`);
+    assert(factor > 0, `the disk slowdown factor must be greater than 0, got ${factor}`);
     this.named(machine).disk.slowness = factor;
   }
 
@@ -120,64 +120,67 @@ export class MachineFaults implements FaultActions {
     this.retimeTimers(machine);
   }
 
-  /** Takes every reason away that keeps machines down or paused. */
+  /** Resumes and restarts every machine that is paused or down. */
   heal(): void {
     for (const { name, downs, pauses } of this.machines.values()) {
-      for (let left = pauses; left > 0; left--) this.resume(name);
-      for (let left = downs; left > 0; left--) this.restart(name);
+      for (let remaining = pauses; remaining > 0; remaining--) this.resume(name);
+      for (let remaining = downs; remaining > 0; remaining--) this.restart(name);
     }
   }
 
   private named(name: string): Machine {
     const machine = this.machines.get(name);
-    assert(machine !== undefined, `a fault names machine "${name}", which does not exist`);
+    assert(machine !== undefined, `a fault refers to unknown machine "${name}"`);
     return machine;
   }
 
   private tell(machine: Machine, change: MachineChange): void {
     const { recorder, observers, now, current } = this.run;
     const label = recorder.labels.of(machine.name);
-    recorder.record(now, traced[change], noIndex, noIndex, label, current);
+    recorder.record(now, traceCodes[change], noIndex, noIndex, label, current);
     observers.machine(machine.name, change, now);
   }
 
-  /** What waited for a paused machine goes with it. */
+  /** Discards the events that were deferred while the machine was paused. */
   private dropHeld(machine: Machine): void {
     const { pending } = this.run;
     for (const { slot } of machine.held) {
       const kind = pending.kind[slot];
-      if (kind === due.message || kind === due.served) {
+      if (kind === eventKinds.message || kind === eventKinds.served) {
         const { from, to } = this.network.links[pending.who[slot]!]!;
         const message = pending.what[slot] as AnyMessage;
         const [sent, cause] = [pending.value[slot]!, pending.cause[slot]!];
         this.network.drop(from, to.address, message, sent, cause);
-      } else if (kind === due.timer) {
-        for (const { timers } of machine.instances) forget(timers, slot);
+      } else if (kind === eventKinds.timer) {
+        for (const { timers } of machine.instances) removeTimerBySlot(timers, slot);
       }
       pending.release(slot);
     }
     machine.held = [];
   }
 
-  /** Work that was under way takes as long as was left of it; everything else is due at once. */
-  private letGo(machine: Machine, { slot, since }: Held): void {
+  /**
+   * Requeues a deferred event. Interrupted processor work still needs its remaining time; other
+   * events are due immediately.
+   */
+  private letGo(machine: Machine, { slot, since }: DeferredEvent): void {
     const { pending, now } = this.run;
-    const left = pending.kind[slot] === due.served ? since - machine.pausedSince : 0;
+    const remaining = pending.kind[slot] === eventKinds.served ? since - machine.pausedSince : 0;
     pending.stalled[slot] = machine.stalled;
-    pending.queue.requeue(now + left, slot);
+    pending.queue.requeue(now + remaining, slot);
   }
 
-  /** Moves pending timers to when the clock, at its new rate, will have counted far enough. */
+  /** Reschedules pending timers after the clock's drift rate has changed. */
   private retimeTimers(machine: Machine): void {
     const { pending, now } = this.run;
     const counted = machine.clock.count(now);
     for (const instance of machine.instances) {
       for (const [timer, slot] of instance.timers) {
         const target = pending.value[slot]!;
-        // Already due: it comes up at this instant, or waits for the end of a pause.
+        // The timer is already due. It fires at this instant or when the current pause ends.
         if (target <= counted) continue;
         const when = machine.clock.whenCounted(target, now);
-        const moved = pending.add(when, due.timer, instance.index, pending.cause[slot]!);
+        const moved = pending.add(when, eventKinds.timer, instance.index, pending.cause[slot]!);
         pending.value[moved] = target;
         pending.what[moved] = timer;
         pending.queue.cancel(slot);
@@ -187,6 +190,6 @@ export class MachineFaults implements FaultActions {
   }
 }
 
-function forget(timers: Map<string, number>, slot: number): void {
+function removeTimerBySlot(timers: Map<string, number>, slot: number): void {
   for (const [timer, pending] of timers) if (pending === slot) timers.delete(timer);
 }

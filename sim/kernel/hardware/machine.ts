@@ -7,36 +7,45 @@ import { Disk } from "./disk.ts";
 import { LocalClock } from "./local-clock.ts";
 import { Processor } from "./processor.ts";
 
-/** A due event that waits for a paused machine. */
-export interface Held {
+/**
+ * An event that became due while its machine was paused and is deferred until the machine resumes.
+ */
+export interface DeferredEvent {
   readonly slot: number;
   readonly since: SimTime;
 }
 
 /**
- * A machine: its roles share one disk, one processor, one clock. Faults may overlap, so
- * it counts the reasons why it is down or paused; `faults.ts` says what follows from them.
+ * A machine. Its roles share one disk, one processor and one clock. Faults can overlap, so the
+ * machine counts the active crashes (`downs`) and pauses; `machine-faults.ts` acts on those counts.
  */
 export class Machine {
   readonly name: string;
   readonly zone: string;
   readonly endpoint: Endpoint;
-  /** Its roles, in the order in which they start; without those that nothing was ever sent to. */
+  /**
+   * The machine's roles in start order, excluding lazy roles that have never been sent a message.
+   */
   readonly instances: RoleInstance[] = [];
   readonly clock = new LocalClock();
   readonly processor: Processor;
   readonly disk: Disk;
-  /** Its roles have been started, and have not crashed since. A paused machine is running. */
+  /**
+   * True if the roles have started and the machine has not crashed since. A paused machine counts
+   * as running.
+   */
   running = false;
   downs = 0;
   pauses = 0;
   crashes = 0;
-  /** Its disks were emptied, those of roles too that have not come to be. */
+  /**
+   * True if the disk has been wiped. This also applies to lazy roles that are instantiated later.
+   */
   wiped = false;
   pausedSince = 0 as SimTime;
-  /** How long it has been paused in all, µs. */
+  /** The total time spent paused, in µs. */
   stalled = 0;
-  held: Held[] = [];
+  held: DeferredEvent[] = [];
 
   constructor(spec: MachineSpec, streams: Streams) {
     this.name = spec.name;

@@ -3,21 +3,21 @@ import { constant, uniform } from "../random/distribution.ts";
 import { createSimulation } from "../simulation.ts";
 import {
   address,
-  filtering,
-  heard,
+  createFilterFault,
+  createTestRole,
   listener,
+  readEventLogs,
   simulate,
-  sketch,
-  type Word,
+  type TestMessage,
 } from "../sketch.test-helper.ts";
 import { at, ms, seconds, us } from "../time.ts";
 
 const b = address("b");
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, n) => n);
 
-/** Sends `count` numbered words to b at once. */
+/** Sends `count` numbered messages to b at once. */
 const burst = (count: number, bytes = 0) =>
-  sketch({
+  createTestRole({
     start: (effects) => {
       for (const n of numbers(count)) effects.send(b, { kind: "word", n }, bytes);
     },
@@ -32,7 +32,7 @@ test("a message arrives after the delay of its link", (t) => {
   const role = listener();
   const simulation = simulate({ a: burst(1), b: role });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role), [["1 word 0"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["1 word 0"]]);
 });
 
 test("each pair of zones has its own delay, in each direction", (t) => {
@@ -47,26 +47,26 @@ test("each pair of zones has its own delay, in each direction", (t) => {
   };
   const simulation = simulate({ a: home, b: role }, { network });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, home), [["9 back"]]);
+  t.deepEqual(readEventLogs(simulation, home), [["9 back"]]);
 });
 
-test("messages of one link never overtake one another", (t) => {
+test("messages on one link are delivered in order", (t) => {
   const role = listener();
   const simulation = simulate({ a: burst(200), b: role }, { network: jittery });
   simulation.runUntil(at(seconds(1)));
-  const order = heard(simulation, role)[0]!.map((line) => line.split(" word ")[1]);
+  const order = readEventLogs(simulation, role)[0]!.map((line) => line.split(" word ")[1]);
   t.deepEqual(order, numbers(200).map(String));
 });
 
-test("unless a fault says so", (t) => {
+test("a fault can reorder messages on one link", (t) => {
   const role = listener();
-  const reordering = filtering(0, 1_000, (_from, _to, verdict) => {
+  const reordering = createFilterFault(0, 1_000, (_from, _to, verdict) => {
     verdict.unordered = true;
   });
   const options = { network: jittery, faults: [reordering] };
   const simulation = simulate({ a: burst(200), b: role }, options);
   simulation.runUntil(at(seconds(1)));
-  const order = heard(simulation, role)[0]!.map((line) => Number(line.split(" word ")[1]));
+  const order = readEventLogs(simulation, role)[0]!.map((line) => Number(line.split(" word ")[1]));
   t.notDeepEqual(order, numbers(200));
   t.deepEqual(
     order.toSorted((x, y) => x - y),
@@ -75,17 +75,17 @@ test("unless a fault says so", (t) => {
   );
 });
 
-test("bytes take the time that the bandwidth says, one message after the other", (t) => {
+test("messages are transmitted one at a time at the link's bandwidth", (t) => {
   const role = listener();
   const network = { ...jittery, acrossZones: constant(ms(1)), bandwidth: 1_000_000 };
   const simulation = simulate({ a: burst(3, 10_000), b: role }, { network });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role), [["11 word 0", "21 word 1", "31 word 2"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["11 word 0", "21 word 1", "31 word 2"]]);
 });
 
-test("within a machine a message takes no time, and no fault is asked", (t) => {
+test("a message within one machine has no delay and bypasses faults", (t) => {
   const role = listener();
-  const dropping = filtering(0, 1_000, (_from, _to, verdict) => {
+  const dropping = createFilterFault(0, 1_000, (_from, _to, verdict) => {
     verdict.drop = true;
   });
   const machine = { name: "m", zone: "z" };
@@ -102,11 +102,11 @@ test("within a machine a message takes no time, and no fault is asked", (t) => {
     faults: [dropping],
   });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role), [["0 word 0"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["0 word 0"]]);
 });
 
-test("a dropped message shifts the delay of no other", (t) => {
-  const sparse = sketch({
+test("dropping a message does not change the delay of other messages", (t) => {
+  const sparse = createTestRole({
     start: (effects) => effects.setTimer("next", ms(100), ms(100)),
     handle: (_, _event, effects) => {
       effects.send(b, { kind: "word" });
@@ -117,9 +117,9 @@ test("a dropped message shifts the delay of no other", (t) => {
     const role = listener();
     const simulation = simulate({ a: sparse, b: role }, { network: jittery, ...faults });
     simulation.runUntil(at(seconds(3)));
-    return heard(simulation, role)[0]!;
+    return readEventLogs(simulation, role)[0]!;
   };
-  const dropping = filtering(450, 750, (_from, _to, verdict) => {
+  const dropping = createFilterFault(450, 750, (_from, _to, verdict) => {
     verdict.drop = true;
   });
   const [clean, hurt] = [arrivals({}), arrivals({ faults: [dropping] })];
@@ -127,28 +127,28 @@ test("a dropped message shifts the delay of no other", (t) => {
   t.deepEqual(hurt, [...clean.slice(0, 4), ...clean.slice(7)]);
 });
 
-test("delays of overlapping faults add up, and so do copies", (t) => {
+test("overlapping faults add their delays and duplicates", (t) => {
   const role = listener();
-  const slow = filtering(0, 1_000, (_from, _to, verdict) => {
+  const slow = createFilterFault(0, 1_000, (_from, _to, verdict) => {
     verdict.delay = us(verdict.delay + 10_000);
     verdict.copies++;
   });
   const simulation = simulate({ a: burst(1), b: role }, { faults: [slow, slow] });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role), [["21 word 0", "21 word 0", "21 word 0"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["21 word 0", "21 word 0", "21 word 0"]]);
 });
 
-test("every message sent or copied is delivered, dropped or in flight", (t) => {
-  const chatter = sketch({
+test("every sent or duplicated message is delivered, dropped or in flight", (t) => {
+  const chatter = createTestRole({
     start: (effects, _disk, self) => {
       const peer = self === "a" ? b : address("a");
       for (const n of numbers(20)) effects.send(peer, { kind: "word", n });
     },
     handle: (_, event, effects) => {
-      if (event.kind === "message") effects.send(event.from, event.message as Word);
+      if (event.kind === "message") effects.send(event.from, event.message as TestMessage);
     },
   });
-  const rough = filtering(0, 900, (_from, _to, verdict, random) => {
+  const rough = createFilterFault(0, 900, (_from, _to, verdict, random) => {
     verdict.drop = random.below(100) < 5;
     verdict.copies = random.below(100) < 5 ? 1 : 0;
   });
@@ -163,19 +163,19 @@ test("every message sent or copied is delivered, dropped or in flight", (t) => {
   t.true(copied > 5 && dropped > 5);
 });
 
-test("a message to nowhere is a bug of the role that sends it", (t) => {
-  const lost = sketch({ start: (effects) => effects.send(address("x"), { kind: "word" }) });
+test("sending to an unknown address is reported as a bug in the sender", (t) => {
+  const lost = createTestRole({ start: (effects) => effects.send(address("x"), { kind: "word" }) });
   const error = t.throws(() => simulate({ a: lost }).runUntil(at(ms(1))));
   t.is(error?.message, 'a sends to "x", where no role is');
 });
 
-test("a fault written for an earlier release filters under the name it had there", (t) => {
+test("a fault can still filter messages through the deprecated judge method", (t) => {
   const role = listener();
-  const { filter, ...rest } = filtering(0, 1_000, (_from, _to, verdict) => {
+  const { filter, ...rest } = createFilterFault(0, 1_000, (_from, _to, verdict) => {
     verdict.copies++;
   });
   const faults = [{ ...rest, judge: filter! }];
   const simulation = simulate({ a: burst(1), b: role }, { faults });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(heard(simulation, role)[0]?.length, 2);
+  t.deepEqual(readEventLogs(simulation, role)[0]?.length, 2);
 });

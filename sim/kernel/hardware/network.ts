@@ -1,15 +1,16 @@
 /**
- * The network: every pair of roles that talk has a link of its own, as with TCP: ordered, with a
- * delay drawn for each message and a bandwidth that large ones fill. Faults have their say on every
+ * The network model. Each pair of communicating roles has its own ordered link, like a TCP
+ * connection, with a random delay per message and limited bandwidth. Active faults can filter any
  * message between machines.
  *
- * Messages between two roles arrive in the order sent; the fault `reordering` lifts that. A message sent
- * before its receiver's last restart is dropped, because its connection is gone.
+ * Messages between two roles arrive in the order sent, unless the `reordering` fault is active. A
+ * message sent before the receiver's last restart is dropped, because its connection no longer
+ * exists.
  */
 
 import { InvariantViolation } from "../assert.ts";
 import type { DeliveryVerdict, Fault } from "../fault.ts";
-import { due, isCopy, isUnordered } from "../pending-events.ts";
+import { duplicateFlag, eventKinds, unorderedFlag } from "../pending-events.ts";
 import { type Sampler, sampler } from "../random/distribution.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Address, AnyMessage } from "../role.ts";
@@ -18,14 +19,14 @@ import type { RoleRegistry } from "../role-registry.ts";
 import type { Run } from "../run.ts";
 import type { Duration, SimTime } from "../time.ts";
 import type { NetworkSpec } from "../topology.ts";
-import { traced } from "../trace/trace.ts";
+import { traceCodes } from "../trace/trace.ts";
 import { Link } from "./link.ts";
 import type { Machine } from "./machine.ts";
 
-/** The delays of a network between zones, each compiled when a link first needs it. */
+/** The delay samplers between zones. Each is compiled when a link first needs it. */
 export class LinkDelays {
   private readonly spec: NetworkSpec;
-  /** By zone, and by the other's zone. */
+  /** Keyed by source zone, then by destination zone. */
   private readonly samplers = new Map<string, Map<string, Sampler>>();
 
   constructor(spec: NetworkSpec) {
@@ -35,16 +36,16 @@ export class LinkDelays {
   between(from: string, to: string): Sampler {
     let compiled = this.samplers.get(from)?.get(to);
     if (compiled === undefined) {
-      const otherwise = from === to ? this.spec.withinZone : this.spec.acrossZones;
-      compiled = sampler(this.spec.pairs?.[`${from}>${to}`] ?? otherwise);
-      const others = this.samplers.get(from) ?? new Map<string, Sampler>();
-      this.samplers.set(from, others.set(to, compiled));
+      const fallback = from === to ? this.spec.withinZone : this.spec.acrossZones;
+      compiled = sampler(this.spec.pairs?.[`${from}>${to}`] ?? fallback);
+      const byDestination = this.samplers.get(from) ?? new Map<string, Sampler>();
+      this.samplers.set(from, byDestination.set(to, compiled));
     }
     return compiled;
   }
 }
 
-/** A fault that filters messages, with the stream it draws from. */
+/** A fault that filters messages, and its random stream. */
 export interface FilteringFault {
   readonly fault: Fault;
   readonly random: RandomStream;
@@ -55,15 +56,21 @@ export class Network {
   copied = 0;
   delivered = 0;
   dropped = 0;
-  /** 1 while a lazy role starts for the message that has just reached it; else 0. */
+  /**
+   * 1 while a lazy role is starting to handle a message that has just arrived, otherwise 0. That
+   * message counts as in flight.
+   */
   atTheDoor = 0;
   readonly links: Link[] = [];
-  /** Faults in force that filter messages, in the order in which they began. */
+  /** The active faults that filter messages, in the order in which they started. */
   filters: FilteringFault[] = [];
 
   private readonly run: Run;
   private readonly registry: RoleRegistry;
-  /** Roles come and go, so that a message to nobody is no mistake. */
+  /**
+   * True if roles can be created and removed, in which case a message to an unused address is not
+   * an error.
+   */
   private readonly mayMiss: boolean;
   private readonly delays: LinkDelays;
   private readonly bandwidth: number;
@@ -94,7 +101,8 @@ export class Network {
       this.queue(link, now, message, 0);
       return;
     }
-    // Drawn even if a fault drops the message, so that it shifts no later draw.
+    // The delay is drawn even if a fault drops the message, so that later random values are
+    // unaffected.
     let arrival = now + (draws?.messageDelay(link, message) ?? link.delay(link.random));
     if (this.bandwidth > 0 && bytes > 0) arrival += this.transfer(link, bytes);
     if (this.filters.length > 0) {
@@ -106,12 +114,12 @@ export class Network {
     this.queue(link, arrival, message, 0);
   }
 
-  /** Takes down that a message sent at `sent` will never be handled. */
+  /** Records that a message sent at time `sent` was dropped. */
   drop(from: RoleInstance, to: Address, message: AnyMessage, sent: number, cause: number): void {
     this.dropped++;
     const { recorder, observers, now } = this.run;
     const label = recorder.labels.of(message.kind);
-    recorder.record(now, traced.dropped, this.registry.indexOf(to), from.index, label, cause);
+    recorder.record(now, traceCodes.dropped, this.registry.indexOf(to), from.index, label, cause);
     if (observers.messages.length === 0) return;
     const sentAt = sent as SimTime;
     const { address } = from;
@@ -126,12 +134,12 @@ export class Network {
     });
   }
 
-  /** The machine crashed: nobody waits for what it was working on. */
+  /** Resets processor ordering on the links to a crashed machine, whose queued work is lost. */
   forgetWork(machine: Machine): void {
     for (const link of this.links) if (link.to.machine === machine) link.lastServed = 0;
   }
 
-  /** The links of the role that had this address before are those of this one. */
+  /** Transfers the links of the previous role at this address to the new instance. */
   reconnect(instance: RoleInstance): void {
     for (const link of this.links) {
       if (link.to.index !== instance.index) continue;
@@ -145,39 +153,43 @@ export class Network {
     }
   }
 
-  /** Messages that are still on their way, or wait for a processor: counted in the queue itself. */
+  /**
+   * Counts the messages that are in transit or waiting for a processor, by scanning the event
+   * queue.
+   */
   inFlight(): number {
     const { kind, queue } = this.run.pending;
     let count = this.atTheDoor;
-    const look = (slot: number): void => {
-      if (kind[slot] === due.message || kind[slot] === due.served) count++;
+    const countIfMessage = (slot: number): void => {
+      if (kind[slot] === eventKinds.message || kind[slot] === eventKinds.served) count++;
     };
-    queue.forEach(look);
-    for (const { held } of this.registry.machines.values()) for (const { slot } of held) look(slot);
+    queue.forEach(countIfMessage);
+    for (const { held } of this.registry.machines.values())
+      for (const { slot } of held) countIfMessage(slot);
     return count;
   }
 
-  /** How long the link keeps the message waiting for its turn, and for its own bytes. */
+  /** Returns the time that the message spends queued on the link plus its own transmission time. */
   private transfer(link: Link, bytes: number): number {
     const { now } = this.run;
     link.freeAt = Math.max(now, link.freeAt) + Math.ceil((bytes / this.bandwidth) * 1_000_000);
     return link.freeAt - now;
   }
 
-  /** Sends a message on as the faults in force will have it. */
-  private filtered(link: Link, unhurt: number, message: AnyMessage): void {
+  /** Sends a message after applying the active faults to it. */
+  private filtered(link: Link, baseArrival: number, message: AnyMessage): void {
     const { verdict } = this;
     this.ask(link);
     if (verdict.drop) {
       this.drop(link.from, link.to.address, message, this.run.now, this.run.current);
       return;
     }
-    let arrival = unhurt + verdict.delay;
+    let arrival = baseArrival + verdict.delay;
     if (!verdict.unordered) {
       arrival = Math.max(arrival, link.lastArrival);
       link.lastArrival = arrival;
     }
-    this.queue(link, arrival, message, verdict.unordered ? isUnordered : 0);
+    this.queue(link, arrival, message, verdict.unordered ? unorderedFlag : 0);
     for (let copy = 0; copy < verdict.copies; copy++) this.copy(link, arrival, message);
   }
 
@@ -194,33 +206,38 @@ export class Network {
     }
   }
 
-  /** A copy comes after its original, unless order is off; but later messages may overtake it. */
+  /**
+   * Queues a duplicate. It arrives after the original unless reordering is active, and later
+   * messages may overtake it.
+   */
   private copy(link: Link, original: number, message: AnyMessage): void {
     const delay = this.run.draws?.duplicateDelay(link) ?? link.delay(link.copies);
     const drawn = this.run.now + delay + this.verdict.delay;
     const arrival = this.verdict.unordered ? drawn : Math.max(drawn, original);
     this.copied++;
-    this.queue(link, arrival, message, isCopy | isUnordered);
+    this.queue(link, arrival, message, duplicateFlag | unorderedFlag);
   }
 
   private queue(link: Link, arrival: number, message: AnyMessage, flags: number): void {
     const { pending, now, current } = this.run;
-    const slot = pending.add(arrival, due.message, link.index, current);
+    const slot = pending.add(arrival, eventKinds.message, link.index, current);
     pending.flags[slot] = flags;
     pending.epoch[slot] = link.to.epoch;
     pending.value[slot] = now;
     pending.what[slot] = message;
   }
 
-  /** A message to where nobody is. */
+  /** Handles a message to an address that has no role. */
   private miss(from: RoleInstance, to: Address, message: AnyMessage): void {
     if (!this.mayMiss) {
-      throw new InvariantViolation(`${from.address} sends to "${to}", where no role is`);
+      throw new InvariantViolation(
+        `${from.address} sent a message to "${to}", but no role has that address`,
+      );
     }
     this.drop(from, to, message, this.run.now, this.run.current);
   }
 
-  /** Undefined if no role is there. */
+  /** Creates a link, or returns undefined if no role has the destination address. */
   private connect(from: RoleInstance, to: Address): Link | undefined {
     const receiver = this.registry.find(to);
     if (receiver === undefined) return undefined;
@@ -231,7 +248,7 @@ export class Network {
     return link;
   }
 
-  /** Fits a link to where its ends are now. */
+  /** Updates a link's delay and loopback flag for the current machines of its endpoints. */
   private route(link: Link): void {
     link.delay = this.delays.between(link.from.machine.zone, link.to.machine.zone);
     link.loopback = link.from.machine === link.to.machine;

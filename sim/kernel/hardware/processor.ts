@@ -1,9 +1,8 @@
 import type { Duration, SimTime } from "../time.ts";
 
 /**
- * The processor of one machine: some cores and one queue, first come, first served. Since work that
- * has been admitted is never withdrawn, the queue need not be kept: it is enough to know when each
- * core will be free.
+ * One machine's processor: several cores that share a FIFO queue. Admitted work is never withdrawn,
+ * so the model stores only the time at which each core becomes free.
  */
 export class Processor {
   private readonly freeAt: Float64Array;
@@ -12,7 +11,7 @@ export class Processor {
     this.freeAt = new Float64Array(cores);
   }
 
-  /** Queues work that arrives now; returns when it will be done. */
+  /** Queues work that arrives now and returns its completion time. */
   admit(now: SimTime, service: Duration): SimTime {
     const { freeAt } = this;
     let core = 0;
@@ -24,14 +23,14 @@ export class Processor {
     return done as SimTime;
   }
 
-  /** Nothing was done between `from` and `until`: what was left then is left now. */
+  /** Delays unfinished work by the length of a pause from `from` to `until`. */
   stall(from: SimTime, until: SimTime): void {
     for (let core = 0; core < this.freeAt.length; core++) {
       if (this.freeAt[core]! > from) this.freeAt[core]! += until - from;
     }
   }
 
-  /** Forgets all work. */
+  /** Discards all queued work. */
   reset(): void {
     this.freeAt.fill(0);
   }

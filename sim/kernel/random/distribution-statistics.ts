@@ -8,8 +8,11 @@ import {
   paretoQuantile,
 } from "./smooth-quantiles.ts";
 
-/** Mean in µs, not rounded; Infinity for a Pareto with shape 1 or less. */
-export function meanOf(distribution: Distribution): number {
+/**
+ * Returns the unrounded mean in µs. It is Infinity for a Pareto distribution with a shape of 1 or
+ * less.
+ */
+export function computeDistributionMean(distribution: Distribution): number {
   switch (distribution.kind) {
     case "constant":
       return distribution.value;
@@ -26,18 +29,18 @@ export function meanOf(distribution: Distribution): number {
       return shape > 1 ? (scale * shape) / (shape - 1) : Number.POSITIVE_INFINITY;
     }
     case "shifted":
-      return distribution.by + meanOf(distribution.of);
+      return distribution.by + computeDistributionMean(distribution.of);
     case "mixture":
-      return weighted(distribution.parts, meanOf);
+      return computeWeightedMean(distribution.parts, computeDistributionMean);
     case "empirical":
-      return meanOfLines(distribution.quantiles);
+      return computeEmpiricalMean(distribution.quantiles);
     default:
       return assertNever(distribution);
   }
 }
 
-/** The value, in µs and not rounded, that a draw stays below with probability `p`, 0 <= p <= 1. */
-export function quantileOf(distribution: Distribution, p: number): number {
+/** Returns the unrounded `p`-quantile in µs, for 0 <= p <= 1. */
+export function computeDistributionQuantile(distribution: Distribution, p: number): number {
   if (!(p >= 0 && p <= 1)) throw new RangeError(`expected a probability from 0 to 1, got ${p}`);
   switch (distribution.kind) {
     case "constant":
@@ -51,66 +54,68 @@ export function quantileOf(distribution: Distribution, p: number): number {
     case "pareto":
       return paretoQuantile(distribution.scale, distribution.shape)(p, 1 - p);
     case "shifted":
-      return distribution.by + quantileOf(distribution.of, p);
+      return distribution.by + computeDistributionQuantile(distribution.of, p);
     case "mixture":
-      return quantileOfMixture(distribution.parts, p);
+      return computeMixtureQuantile(distribution.parts, p);
     case "empirical":
-      return pointOnLines(distribution.quantiles, p);
+      return interpolateQuantile(distribution.quantiles, p);
     default:
       return assertNever(distribution);
   }
 }
 
-type Parts = Extract<Distribution, { kind: "mixture" }>["parts"];
+type MixtureParts = Extract<Distribution, { kind: "mixture" }>["parts"];
 
-function weighted(parts: Parts, figure: (of: Distribution) => number): number {
+function computeWeightedMean(parts: MixtureParts, statistic: (of: Distribution) => number): number {
   let sum = 0;
   let weights = 0;
   for (const { weight, of } of parts) {
     if (weight === 0) continue;
-    sum += weight * figure(of);
+    sum += weight * statistic(of);
     weights += weight;
   }
   return sum / weights;
 }
 
-/** Halves each interval this often: the last bit of a double is reached. */
-const halvings = 64;
+/** The number of bisection steps, which is enough to reach the last bit of a double. */
+const bisectionSteps = 64;
 
-/** Lies between the parts' own quantiles, and is found there by halving. */
-function quantileOfMixture(parts: Parts, p: number): number {
-  const ofParts = parts.filter(({ weight }) => weight > 0).map(({ of }) => quantileOf(of, p));
-  let low = Math.min(...ofParts);
-  let high = Math.max(...ofParts);
+/** Finds a mixture's quantile by bisection between the quantiles of its components. */
+function computeMixtureQuantile(parts: MixtureParts, p: number): number {
+  const partQuantiles = parts
+    .filter(({ weight }) => weight > 0)
+    .map(({ of }) => computeDistributionQuantile(of, p));
+  let low = Math.min(...partQuantiles);
+  let high = Math.max(...partQuantiles);
   if (high === Number.POSITIVE_INFINITY) return high;
-  for (let round = 0; round < halvings && low < high; round += 1) {
+  for (let round = 0; round < bisectionSteps && low < high; round += 1) {
     const middle = low + (high - low) / 2;
-    if (weighted(parts, (of) => shareBelow(of, middle)) < p) low = middle;
+    if (computeWeightedMean(parts, (of) => computeCdf(of, middle)) < p) low = middle;
     else high = middle;
   }
   return high;
 }
 
-/** The probability of a draw of at most `value`. */
-function shareBelow(distribution: Distribution, value: number): number {
+/** Returns the probability that a sample is at most `value`. */
+function computeCdf(distribution: Distribution, value: number): number {
   let low = 0;
   let high = 1;
-  for (let round = 0; round < halvings; round += 1) {
+  for (let round = 0; round < bisectionSteps; round += 1) {
     const middle = low + (high - low) / 2;
-    if (quantileOf(distribution, middle) <= value) low = middle;
+    if (computeDistributionQuantile(distribution, middle) <= value) low = middle;
     else high = middle;
   }
   return low;
 }
 
-function pointOnLines(quantiles: readonly number[], p: number): number {
-  const place = p * (quantiles.length - 1);
-  const step = Math.min(Math.floor(place), quantiles.length - 2);
+function interpolateQuantile(quantiles: readonly number[], p: number): number {
+  const position = p * (quantiles.length - 1);
+  const step = Math.min(Math.floor(position), quantiles.length - 2);
   const low = quantiles[step]!;
-  return low + (quantiles[step + 1]! - low) * (place - step);
+  return low + (quantiles[step + 1]! - low) * (position - step);
 }
 
-function meanOfLines(quantiles: readonly number[]): number {
+function computeEmpiricalMean(quantiles: readonly number[]): number {
   let sum = 0;
   for (let step = 1; step < quantiles.length; step += 1) {
     sum += (quantiles[step - 1]! + quantiles[step]!) / 2;

@@ -12,8 +12,8 @@ import {
   shifted,
   uniform,
 } from "./distribution.ts";
-import { meanOf, quantileOf } from "./distribution-statistics.ts";
-import { streamsOf } from "./random.ts";
+import { computeDistributionMean, computeDistributionQuantile } from "./distribution-statistics.ts";
+import { createStreams } from "./random.ts";
 
 const smooth = {
   exponential: exponential({ mean: ms(50) }),
@@ -35,7 +35,7 @@ const all: Readonly<Record<string, Distribution>> = {
 };
 
 function drawn(distribution: Distribution, count: number, seed = 1): Float64Array {
-  const random = streamsOf(seed)("distribution.test");
+  const random = createStreams(seed)("distribution.test");
   const draw = sampler(distribution);
   const values = new Float64Array(count);
   for (let index = 0; index < count; index += 1) values[index] = draw(random);
@@ -50,21 +50,21 @@ function above(values: Float64Array, limit: number): number {
 
 const at = (sorted: Float64Array, p: number): number => sorted[Math.floor(p * sorted.length)]!;
 
-test("a draw at probability p is the quantile of p, from one in a million up", (t) => {
+test("the sample at probability p equals the p-quantile, for p down to one in a million", (t) => {
   for (const [name, distribution] of Object.entries(smooth)) {
     const draw = sampler(distribution);
     for (const p of [
       1e-6, 1e-4, 0.001, 0.01, 0.1, 0.3, 0.5, 0.7, 0.9, 0.98, 0.99, 0.999, 0.999999,
     ]) {
       const u32 = () => Math.floor(p * 2 ** 32);
-      const expected = quantileOf(distribution, p);
+      const expected = computeDistributionQuantile(distribution, p);
       const error = Math.abs(draw({ u32 }) - expected);
       t.true(error <= 0.6 + expected * 5e-4, `${name} at ${p}: ${draw({ u32 })}, not ${expected}`);
     }
   }
 });
 
-test("ten thousand neighbouring draws never step back: a sampler is a quantile function", (t) => {
+test("a sampler is monotonic over 10,000 adjacent inputs", (t) => {
   for (const [name, distribution] of Object.entries(smooth)) {
     const draw = sampler(distribution);
     let last = -1;
@@ -76,11 +76,11 @@ test("ten thousand neighbouring draws never step back: a sampler is a quantile f
   }
 });
 
-test("tails are right in large samples: p99.9 and p99.99 within 1 % [long]", (t) => {
+test("p99.9 and p99.99 of large samples are accurate to within 1% [long]", (t) => {
   for (const distribution of [smooth.exponential, smooth.lognormal]) {
     const values = drawn(distribution, 4_000_000);
     for (const p of [0.5, 0.99, 0.999, 0.9999]) {
-      const quantile = quantileOf(distribution, p);
+      const quantile = computeDistributionQuantile(distribution, p);
       const expected = (1 - p) * values.length;
       t.true(above(values, quantile * 1.01) < expected, `${distribution.kind} at ${p}: too long`);
       t.true(above(values, quantile * 0.99) > expected, `${distribution.kind} at ${p}: too short`);
@@ -88,17 +88,17 @@ test("tails are right in large samples: p99.9 and p99.99 within 1 % [long]", (t)
   }
 });
 
-test("sample means agree with meanOf", (t) => {
+test("sample means agree with computeDistributionMean", (t) => {
   for (const [name, distribution] of Object.entries(all)) {
-    if (name === "pareto") continue; // With a shape of 1.51 its mean settles too slowly to test.
+    if (name === "pareto") continue; // With a shape of 1.51, the sample mean converges too slowly to test.
     const values = drawn(distribution, 200_000);
     const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
     const spread = name === "wideLognormal" ? 0.05 : 0.01;
-    t.true(Math.abs(mean / meanOf(distribution) - 1) < spread, `${name}: ${mean}`);
+    t.true(Math.abs(mean / computeDistributionMean(distribution) - 1) < spread, `${name}: ${mean}`);
   }
 });
 
-test("every draw is a whole number of microseconds, at least 0", (t) => {
+test("every sample is a non-negative whole number of microseconds", (t) => {
   for (const [name, distribution] of Object.entries(all)) {
     for (const value of drawn(distribution, 20_000)) {
       if (!Number.isSafeInteger(value) || value < 0) t.fail(`${name} drew ${value}`);
@@ -107,12 +107,12 @@ test("every draw is a whole number of microseconds, at least 0", (t) => {
   t.pass();
 });
 
-test("a tail heavier than the age of the machine is cut at 2^50 us", (t) => {
+test("samples from an extremely heavy tail are capped at 2^50 us", (t) => {
   const draw = sampler(pareto({ scale: ms(1), shape: 0.1 }));
   t.is(draw({ u32: () => 0xffff_ffff }), us(2 ** 50));
 });
 
-test("a uniform reaches both of its ends, each as often as the middle", (t) => {
+test("a uniform distribution returns both endpoints as often as interior values", (t) => {
   const counts = new Map<number, number>();
   for (const value of drawn(uniform({ min: us(3), max: us(6) }), 40_000)) {
     counts.set(value, (counts.get(value) ?? 0) + 1);
@@ -121,7 +121,7 @@ test("a uniform reaches both of its ends, each as often as the middle", (t) => {
   for (const count of counts.values()) t.true(Math.abs(count - 10_000) < 300, `${count}`);
 });
 
-test("a mixture draws its parts by weight, and never one of weight 0", (t) => {
+test("a mixture selects components by weight and never selects one with weight 0", (t) => {
   const parts = [
     { weight: 3, of: constant(us(1)) },
     { weight: 0, of: constant(us(2)) },
@@ -133,7 +133,7 @@ test("a mixture draws its parts by weight, and never one of weight 0", (t) => {
   t.false(values.includes(2));
 });
 
-test("an empirical distribution keeps the quantiles it was given", (t) => {
+test("an empirical distribution reproduces its input quantiles", (t) => {
   const sorted = drawn(all.empirical!, 100_000).sort();
   t.true(Math.abs(at(sorted, 1 / 3) - 200) < 3);
   t.true(Math.abs(at(sorted, 2 / 3) - 400) < 20);
@@ -144,7 +144,7 @@ test("a distribution is compiled once", (t) => {
   t.is(sampler(smooth.lognormal), sampler(smooth.lognormal));
 });
 
-test("first draws of a seed do not change", (t) => {
+test("the first samples for a seed are stable", (t) => {
   const first = Object.entries(all).map(([name, of]) => [name, [...drawn(of, 6, 42)]]);
   t.deepEqual(Object.fromEntries(first), {
     exponential: [47687, 355, 36143, 50470, 22172, 43742],
@@ -159,7 +159,7 @@ test("first draws of a seed do not change", (t) => {
   });
 });
 
-test("figures that make no distribution are refused with what was expected", (t) => {
+test("invalid distribution parameters are rejected with the expected range", (t) => {
   const refused = (make: () => Distribution, message: string) =>
     t.throws(make, { instanceOf: RangeError, message });
   refused(

@@ -1,6 +1,7 @@
 /**
- * Distributions of lengths of time, as plain data, and the samplers compiled from them. A sampler
- * gives the same draws on every engine, because all of its arithmetic is exact (`random/exact-math.ts`).
+ * Probability distributions of durations, as plain data, and the samplers compiled from them. A
+ * sampler returns the same values on every JavaScript engine, because it uses only reproducible
+ * arithmetic (`random/exact-math.ts`).
  */
 
 import { assertNever } from "../assert.ts";
@@ -14,62 +15,79 @@ export type Distribution =
   | { readonly kind: "uniform"; readonly min: Duration; readonly max: Duration }
   | { readonly kind: "exponential"; readonly mean: Duration }
   | { readonly kind: "lognormal"; readonly median: Duration; readonly p99: Duration }
-  /** P(more than x) = (scale / x)^shape; nothing is below `scale`. */
+  /** P(X > x) = (scale / x)^shape. The minimum value is `scale`. */
   | { readonly kind: "pareto"; readonly scale: Duration; readonly shape: number }
   | { readonly kind: "shifted"; readonly by: Duration; readonly of: Distribution }
   | {
       readonly kind: "mixture";
       readonly parts: readonly { readonly weight: number; readonly of: Distribution }[];
     }
-  /** Quantiles at evenly spaced probabilities 0 .. 1; linear between them. */
+  /**
+   * Quantiles at evenly spaced probabilities from 0 to 1, with linear interpolation between them.
+   */
   | { readonly kind: "empirical"; readonly quantiles: readonly Duration[] };
 
 type Kind<Name extends Distribution["kind"]> = Extract<Distribution, { kind: Name }>;
 type Options<Name extends Distribution["kind"]> = Omit<Kind<Name>, "kind">;
 
-/** Draws one length of time: whole µs, at least 0. Takes one or two u32 from the stream, or none. */
+/**
+ * Samples a non-negative duration in whole µs. It consumes up to two u32 values from the stream.
+ */
 export type Sampler = (random: Pick<RandomStream, "u32">) => Duration;
 
 export function constant(value: Duration): Kind<"constant"> {
-  demand(value >= 0, "a constant of at least 0us", value);
+  requireValid(value >= 0, "a constant duration of at least 0us", value);
   return { kind: "constant", value };
 }
 
-/** Every whole µs from `min` to `max`, both included, is as likely as the other. */
+/** A uniform distribution over the whole microseconds from `min` to `max`, inclusive. */
 export function uniform({ min, max }: Options<"uniform">): Kind<"uniform"> {
-  demand(min >= 0, "a uniform's min of at least 0us", min);
-  demand(max >= min, `a uniform's max of at least its min, ${min}us`, max);
+  requireValid(min >= 0, "the min of a uniform distribution to be at least 0us", min);
+  requireValid(
+    max >= min,
+    `the max of a uniform distribution to be at least its min (${min}us)`,
+    max,
+  );
   return { kind: "uniform", min, max };
 }
 
 export function exponential({ mean }: Options<"exponential">): Kind<"exponential"> {
-  demand(mean > 0, "an exponential's mean above 0us", mean);
+  requireValid(mean > 0, "the mean of an exponential distribution to be greater than 0us", mean);
   return { kind: "exponential", mean };
 }
 
-/** Given by two figures that people quote: half of the draws are below one, 99 % below the other. */
+/** A lognormal distribution, specified by its median and 99th percentile. */
 export function lognormal({ median, p99 }: Options<"lognormal">): Kind<"lognormal"> {
-  demand(median > 0, "a lognormal's median above 0us", median);
-  demand(p99 >= median, `a lognormal's p99 of at least its median, ${median}us`, p99);
+  requireValid(median > 0, "the median of a lognormal distribution to be greater than 0us", median);
+  requireValid(
+    p99 >= median,
+    `the p99 of a lognormal distribution to be at least its median (${median}us)`,
+    p99,
+  );
   return { kind: "lognormal", median, p99 };
 }
 
 export function pareto({ scale, shape }: Options<"pareto">): Kind<"pareto"> {
-  demand(scale > 0, "a Pareto's scale above 0us", scale);
-  if (!(shape > 0)) throw new RangeError(`expected a Pareto's shape above 0, got ${shape}`);
+  requireValid(scale > 0, "the scale of a Pareto distribution to be greater than 0us", scale);
+  if (!(shape > 0))
+    throw new RangeError(
+      `expected the shape of a Pareto distribution to be greater than 0, got ${shape}`,
+    );
   return { kind: "pareto", scale, shape };
 }
 
 export function shifted({ by, of }: Options<"shifted">): Kind<"shifted"> {
-  demand(by >= 0, "a shift of at least 0us", by);
+  requireValid(by >= 0, "the offset of a shifted distribution to be at least 0us", by);
   return { kind: "shifted", by, of };
 }
 
-/** One of the parts at each draw, as likely as its share of the weights. */
+/** Each sample comes from one component, chosen with probability proportional to its weight. */
 export function mixture(parts: Kind<"mixture">["parts"]): Kind<"mixture"> {
   if (!parts.some(({ weight }) => weight > 0) || !parts.every(({ weight }) => weight >= 0)) {
     const weights = parts.map(({ weight }) => weight).join(", ");
-    throw new RangeError(`expected a mixture's weights of 0 or more, one above 0, got ${weights}`);
+    throw new RangeError(
+      `expected non-negative mixture weights with at least one greater than 0, got ${weights}`,
+    );
   }
   return { kind: "mixture", parts };
 }
@@ -80,12 +98,16 @@ export function empirical(quantiles: readonly Duration[]): Kind<"empirical"> {
   }
   quantiles.forEach((value, index) => {
     const last = quantiles[index - 1] ?? 0;
-    demand(value >= last, `quantile ${index} of at least the one before it, ${last}us`, value);
+    requireValid(
+      value >= last,
+      `quantile ${index} to be at least the previous quantile (${last}us)`,
+      value,
+    );
   });
   return { kind: "empirical", quantiles };
 }
 
-function demand(condition: boolean, expected: string, actual: Duration): void {
+function requireValid(condition: boolean, expected: string, actual: Duration): void {
   if (!condition || !Number.isFinite(actual)) {
     throw new RangeError(`expected ${expected}, got ${actual}us`);
   }
@@ -93,10 +115,10 @@ function demand(condition: boolean, expected: string, actual: Duration): void {
 
 const samplers = new WeakMap<Distribution, Sampler>();
 
-/** The sampler of a distribution, compiled once for each value. */
+/** Returns the sampler for a distribution. It is compiled once per distribution object. */
 export function sampler(distribution: Distribution): Sampler {
-  const known = samplers.get(distribution);
-  if (known !== undefined) return known;
+  const cached = samplers.get(distribution);
+  if (cached !== undefined) return cached;
   const compiled = compile(distribution);
   samplers.set(distribution, compiled);
   return compiled;
@@ -132,7 +154,7 @@ function uniformSampler({ min, max }: Options<"uniform">): Sampler {
   return (random) => (min + Math.floor(random.u32() * perDraw)) as Duration;
 }
 
-/** One draw chooses the part, the part draws the value. */
+/** One random value selects the component, which is then sampled. */
 function mixtureSampler({ parts }: Options<"mixture">): Sampler {
   const total = parts.reduce((sum, { weight }) => sum + weight, 0);
   let sum = 0;
@@ -152,9 +174,9 @@ function mixtureSampler({ parts }: Options<"mixture">): Sampler {
 function empiricalSampler({ quantiles }: Options<"empirical">): Sampler {
   const steps = quantiles.length - 1;
   return (random) => {
-    const place = (random.u32() / 0x1_0000_0000) * steps;
-    const step = Math.floor(place);
+    const position = (random.u32() / 0x1_0000_0000) * steps;
+    const step = Math.floor(position);
     const low = quantiles[step]!;
-    return Math.floor(low + (quantiles[step + 1]! - low) * (place - step) + 0.5) as Duration;
+    return Math.floor(low + (quantiles[step + 1]! - low) * (position - step) + 0.5) as Duration;
   };
 }

@@ -1,8 +1,8 @@
 import test from "ava";
 import { exp, expMinusOne, ln, lnOnePlus } from "./exact-math.ts";
-import { streamsOf } from "./random.ts";
+import { createStreams } from "./random.ts";
 
-const random = streamsOf(1)("exact-math.test");
+const random = createStreams(1)("exact-math.test");
 const between = (low: number, high: number): number =>
   low + (high - low) * (random.u32() / 0x1_0000_0000);
 
@@ -29,13 +29,13 @@ test("exp agrees with Math.exp over the whole range", (t) => {
   t.true(worstError(exp, Math.exp, () => between(-708, 709.7)) < 1e-15);
 });
 
-test("lnOnePlus and expMinusOne keep the digits of small arguments", (t) => {
+test("lnOnePlus and expMinusOne are accurate for small arguments", (t) => {
   const small = () => between(-1, 1) * exp(between(-30, 0));
   t.true(worstError(lnOnePlus, Math.log1p, small) < 1e-15);
   t.true(worstError(expMinusOne, Math.expm1, small) < 1e-15);
 });
 
-test("the ends of the range are what IEEE 754 says", (t) => {
+test("results at the limits of the range follow IEEE 754", (t) => {
   t.is(ln(0), Number.NEGATIVE_INFINITY);
   t.is(ln(-1), Number.NaN);
   t.is(ln(1), 0);
@@ -47,7 +47,7 @@ test("the ends of the range are what IEEE 754 says", (t) => {
   t.is(exp(Number.NaN), Number.NaN);
 });
 
-test("results do not change in the last bit", (t) => {
+test("results are stable to the last bit", (t) => {
   const seen = [ln(3), ln(1e-5), exp(0.1), exp(-20.5), lnOnePlus(1e-7)];
   t.deepEqual(
     seen,

@@ -30,7 +30,7 @@ test("quantiles agree with 50-digit arithmetic, far into the tails", (t) => {
   }
 });
 
-test("the quantile is odd about one half and grows with p", (t) => {
+test("the quantile function is increasing and antisymmetric about p = 0.5", (t) => {
   t.is(normalQuantile(0.5), 0);
   let last = Number.NEGATIVE_INFINITY;
   for (let p = 1 / 1024; p < 1; p += 1 / 1024) {

@@ -1,12 +1,15 @@
 import { ln } from "./exact-math.ts";
 
-/** A ratio of two polynomials, coefficients from the constant term upwards. */
-interface Ratio {
+/**
+ * A rational function: `above` is the numerator and `below` is the denominator. Coefficients start
+ * with the constant term.
+ */
+interface RationalFunction {
   readonly above: readonly number[];
   readonly below: readonly number[];
 }
 
-const centre: Ratio = {
+const center: RationalFunction = {
   above: [
     3.3871328727963665, 133.14166789178438, 1971.5909503065513, 13731.69376550946,
     45921.95393154987, 67265.7709270087, 33430.57558358813, 2509.0809287301227,
@@ -17,7 +20,7 @@ const centre: Ratio = {
   ],
 };
 
-const shoulder: Ratio = {
+const shoulder: RationalFunction = {
   above: [
     1.4234371107496835, 4.630337846156546, 5.769497221460691, 3.6478483247632045,
     1.2704582524523684, 0.2417807251774506, 0.022723844989269184, 0.0007745450142783414,
@@ -28,7 +31,7 @@ const shoulder: Ratio = {
   ],
 };
 
-const tail: Ratio = {
+const tail: RationalFunction = {
   above: [
     6.657904643501103, 5.463784911164114, 1.7848265399172913, 0.29656057182850487,
     0.026532189526576124, 0.0012426609473880784, 2.7115555687434876e-5, 2.0103343992922881e-7,
@@ -40,21 +43,22 @@ const tail: Ratio = {
 };
 
 /**
- * The standard normal value that a draw stays below with probability `p`, 0 < p < 1. Near 1, where
- * p itself has lost its digits, use -normalQuantile(1 - p) with the rest computed apart.
- * Source: M. J. Wichura, algorithm AS 241 (PPND16), Applied Statistics 37 (1988), for the figures.
+ * Returns the `p`-quantile of the standard normal distribution, for 0 < p < 1. Near 1, where p
+ * loses precision, compute 1 - p separately and use -normalQuantile(1 - p). The coefficients are
+ * from M. J. Wichura, algorithm AS 241 (PPND16), Applied Statistics 37 (1988).
  */
 export function normalQuantile(p: number): number {
-  const fromCentre = p - 0.5;
-  if (Math.abs(fromCentre) <= 0.425) {
-    return fromCentre * valueAt(centre, 0.180625 - fromCentre * fromCentre);
+  const fromCenter = p - 0.5;
+  if (Math.abs(fromCenter) <= 0.425) {
+    return fromCenter * evaluateRational(center, 0.180625 - fromCenter * fromCenter);
   }
-  const depth = Math.sqrt(-ln(fromCentre < 0 ? p : 1 - p));
-  const size = depth <= 5 ? valueAt(shoulder, depth - 1.6) : valueAt(tail, depth - 5);
-  return fromCentre < 0 ? -size : size;
+  const depth = Math.sqrt(-ln(fromCenter < 0 ? p : 1 - p));
+  const size =
+    depth <= 5 ? evaluateRational(shoulder, depth - 1.6) : evaluateRational(tail, depth - 5);
+  return fromCenter < 0 ? -size : size;
 }
 
-function valueAt({ above, below }: Ratio, x: number): number {
+function evaluateRational({ above, below }: RationalFunction, x: number): number {
   let numerator = 0;
   let denominator = 0;
   for (let power = 7; power >= 0; power -= 1) {

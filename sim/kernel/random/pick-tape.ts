@@ -1,7 +1,10 @@
 import { InvariantViolation } from "../assert.ts";
 import type { RandomStream } from "./random.ts";
 
-/** Draws picks once and plays them back: the second run of an event must see the same luck. */
+/**
+ * Records random picks and replays them, so that check mode's second execution of an event sees the
+ * same values.
+ */
 export class PickTape {
   private readonly drawn: { readonly count: number; readonly pick: number }[] = [];
   private stream: RandomStream | undefined;
@@ -27,9 +30,9 @@ export class PickTape {
     }
     const next = this.drawn[this.played++];
     if (next?.count === count) return next.pick;
-    const first = next === undefined ? "nothing more" : `one of ${next.count}`;
+    const first = next === undefined ? "no further pick" : `a pick from ${next.count} values`;
     throw new InvariantViolation(
-      `run twice, the same event picks ${first} the first time and one of ${count} the second`,
+      `nondeterministic handler: the same event requested ${first} on the first execution and a pick from ${count} values on the second`,
     );
   }
 }

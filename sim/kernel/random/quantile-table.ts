@@ -3,21 +3,24 @@ import type { RandomStream } from "./random.ts";
 import type { QuantileFunction } from "./smooth-quantiles.ts";
 
 const cells = 4096;
-/** Cells at either end whose draws are computed one by one: there quantiles are far from straight. */
+/**
+ * The number of cells at each end that are computed exactly, because the quantile function is far
+ * from linear there.
+ */
 const endCells = 16;
 
-const allDraws = 0x1_0000_0000;
-const drawsOfCell = allDraws / cells;
-const firstInTable = endCells * drawsOfCell;
-const firstInTail = (cells - endCells) * drawsOfCell;
+const u32Range = 0x1_0000_0000;
+const drawsPerCell = u32Range / cells;
+const firstInTable = endCells * drawsPerCell;
+const firstInTail = (cells - endCells) * drawsPerCell;
 
-/** A draw beyond this is cut to it, so that sums of times stay exact: 2^50 µs, some 35 years. */
-const longest = 0x4_0000_0000_0000;
+/** Samples are capped at 2^50 µs (about 35 years) so that sums of times stay exact. */
+const maxSample = 0x4_0000_0000_0000;
 
 /**
- * A sampler of the distribution with these quantiles. Most draws come from a table of 4096
- * quantiles with straight lines between them, and cost one u32. One in 128, at the two ends, takes a
- * second u32 and is exact down to a probability of 2^-64.
+ * Creates a sampler from a quantile function. Most samples interpolate linearly in a table of 4096
+ * quantiles and consume one u32. One sample in 128 falls in a tail, consumes a second u32, and is
+ * exact down to a probability of 2^-64.
  */
 export function tableSampler(
   quantile: QuantileFunction,
@@ -28,17 +31,21 @@ export function tableSampler(
   }
   return (random) => {
     const draw = random.u32();
-    if (draw < firstInTable || draw >= firstInTail) return drawEnd(quantile, draw, random.u32());
+    if (draw < firstInTable || draw >= firstInTail) return sampleTail(quantile, draw, random.u32());
     const cell = draw >>> 20;
     const low = table[cell]!;
-    const along = (draw & (drawsOfCell - 1)) / drawsOfCell;
-    return Math.floor(low + (table[cell + 1]! - low) * along + 0.5) as Duration;
+    const fraction = (draw & (drawsPerCell - 1)) / drawsPerCell;
+    return Math.floor(low + (table[cell + 1]! - low) * fraction + 0.5) as Duration;
   };
 }
 
-function drawEnd(quantile: QuantileFunction, draw: number, finer: number): Duration {
-  const within = (finer + 0.5) / allDraws;
-  const toEnd = (draw < firstInTable ? draw + within : allDraws - 1 - draw + within) / allDraws;
-  const value = draw < firstInTable ? quantile(toEnd, 1 - toEnd) : quantile(1 - toEnd, toEnd);
-  return Math.floor(Math.min(value, longest) + 0.5) as Duration;
+function sampleTail(quantile: QuantileFunction, draw: number, extraBits: number): Duration {
+  const within = (extraBits + 0.5) / u32Range;
+  const tailProbability =
+    (draw < firstInTable ? draw + within : u32Range - 1 - draw + within) / u32Range;
+  const value =
+    draw < firstInTable
+      ? quantile(tailProbability, 1 - tailProbability)
+      : quantile(1 - tailProbability, tailProbability);
+  return Math.floor(Math.min(value, maxSample) + 0.5) as Duration;
 }

@@ -1,10 +1,10 @@
 import test from "ava";
 import seedrandom from "seedrandom";
-import { streamsOf } from "./random.ts";
+import { createStreams } from "./random.ts";
 
-test("a stream draws what the package's generator draws", (t) => {
+test("a stream produces the same values as seedrandom's generator", (t) => {
   for (const purpose of ["", "net/a>b", "timer/replica-1", "pick/router-a-1"]) {
-    const stream = streamsOf(7)(purpose);
+    const stream = createStreams(7)(purpose);
     const generator = seedrandom.tychei(`7/${purpose}`);
     for (let draw = 0; draw < 20_000; draw += 1) {
       const expected = generator.int32() >>> 0;
@@ -14,8 +14,8 @@ test("a stream draws what the package's generator draws", (t) => {
   t.pass();
 });
 
-test("a draw below a count is a whole number from 0, and below it", (t) => {
-  const stream = streamsOf(1)("below");
+test("below(count) returns an integer in [0, count)", (t) => {
+  const stream = createStreams(1)("below");
   const seen = new Set<number>();
   for (let draw = 0; draw < 1_000; draw += 1) seen.add(stream.below(5));
   t.deepEqual(
@@ -25,8 +25,8 @@ test("a draw below a count is a whole number from 0, and below it", (t) => {
   t.is(stream.below(1), 0);
 });
 
-test("a count above 2^32 is drawn over its whole width", (t) => {
-  const stream = streamsOf(1)("wide");
+test("below(count) covers the full range for a count above 2^32", (t) => {
+  const stream = createStreams(1)("wide");
   const count = 2 ** 45;
   const draws = Array.from({ length: 1_000 }, () => stream.below(count));
   t.true(draws.every((draw) => Number.isInteger(draw) && draw >= 0 && draw < count));

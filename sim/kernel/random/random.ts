@@ -1,35 +1,42 @@
 /**
- * Named random streams from one seed: one stream per purpose, so that a draw more in one place
- * shifts nothing anywhere else, and two systems can be given the very same requests.
+ * Named random streams derived from one seed. Each purpose has its own stream, so an extra draw in
+ * one place affects nothing else, and two systems can receive identical requests.
  *
- * The generator is seedrandom's `tychei`. A sweep uses neighbouring seeds, and the package's other quick
- * generators (xor128, xorwow, xorshift7) give them correlated first draws; its default, ARC4, takes eight
- * times as long to set up and to draw.
+ * The generator is seedrandom's `tychei`. Sweeps use consecutive seeds, for which the package's
+ * other fast generators (xor128, xorwow, xorshift7) produce correlated first values. Its default,
+ * ARC4, is eight times slower to initialize and to sample.
  */
 
 import seedrandom from "seedrandom";
 
 export interface RandomStream {
-  /** Uniform whole number in [0, 2^32). */
+  /** Returns a uniform integer in [0, 2^32). */
   u32(): number;
-  /** Uniform whole number in [0, count), without bias; above 2^32 with one far below what can be seen. */
+  /**
+   * Returns a uniform integer in [0, count). It is unbiased up to 2^32, and the bias is negligible
+   * above that.
+   */
   below(count: number): number;
 }
 
 export type Streams = (purpose: string) => RandomStream;
 
-/** Streams of one run. The same seed and purpose always give the same stream, in its first state. */
-export const streamsOf =
+/**
+ * Creates the stream factory for a run. The same seed and purpose always return the same stream in
+ * its initial state.
+ */
+export const createStreams =
   (seed: number): Streams =>
   (purpose) =>
     new TycheI(seedrandom.tychei(`${seed}/${purpose}`, { state: true }).state());
 
-const allDraws = 0x1_0000_0000;
+const u32Range = 0x1_0000_0000;
 
 /**
- * Goes on from a state of the package's generator with the same draws (S. Neves, F. Araujo, "Fast
- * and small nonlinear pseudorandom number generators for computer simulation", PPAM 2011). A run has
- * thousands of streams: as one class they share their code, as closures each would have its own.
+ * Continues from a state of seedrandom's generator and produces the same values (S. Neves, F.
+ * Araujo, "Fast and small nonlinear pseudorandom number generators for computer simulation", PPAM
+ * 2011). A run has thousands of streams. Class instances share their code, whereas each closure
+ * would have its own.
  */
 class TycheI implements RandomStream {
   private a: number;
@@ -45,31 +52,31 @@ class TycheI implements RandomStream {
   }
 
   u32(): number {
-    const turned = (this.b << 25) ^ (this.b >>> 7) ^ this.c;
-    const less = (this.c - this.d) | 0;
+    const rotated = (this.b << 25) ^ (this.b >>> 7) ^ this.c;
+    const difference = (this.c - this.d) | 0;
     const mixed = (this.d << 24) ^ (this.d >>> 8) ^ this.a;
-    const rest = (this.a - turned) | 0;
-    this.b = (turned << 20) ^ (turned >>> 12) ^ less;
-    this.c = (less - mixed) | 0;
-    // The package shifts its new c here, where the paper turns d.
+    const rest = (this.a - rotated) | 0;
+    this.b = (rotated << 20) ^ (rotated >>> 12) ^ difference;
+    this.c = (difference - mixed) | 0;
+    // seedrandom shifts the new c here, whereas the paper rotates d.
     this.d = (mixed << 16) ^ (this.c >>> 16) ^ rest;
     this.a = (rest - this.b) | 0;
     return this.a >>> 0;
   }
 
   below(count: number): number {
-    if (count >= allDraws) return count === allDraws ? this.u32() : this.belowMany(count);
-    // Said to be a whole number of 32 bits, so that the engine need not divide fractions.
-    const whole = count >>> 0;
+    if (count >= u32Range) return count === u32Range ? this.u32() : this.belowMany(count);
+    // Coerce to uint32 so that the engine can use integer division.
+    const bound = count >>> 0;
     for (;;) {
       const draw = this.u32();
-      const rest = draw % whole;
-      // Draws above the largest multiple of `count` would make some results likelier.
-      if (draw - rest <= allDraws - whole) return rest;
+      const rest = draw % bound;
+      // Reject values above the largest multiple of `count`, which would bias the result.
+      if (draw - rest <= u32Range - bound) return rest;
     }
   }
 
-  /** By a fraction of 53 bits, as many as a number holds. */
+  /** Scales a 53-bit fraction, which is the full precision of a double. */
   private belowMany(count: number): number {
     const fraction = (this.u32() * 0x20_0000 + (this.u32() >>> 11)) / 0x20_0000_0000_0000;
     return Math.floor(fraction * count);

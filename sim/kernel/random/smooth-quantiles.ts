@@ -1,11 +1,11 @@
-/** Quantiles of the distributions that have a formula. All lengths in µs. */
+/** Quantile functions of the distributions that have a closed form. All durations are in µs. */
 
 import { exp, ln, lnOnePlus } from "./exact-math.ts";
 import { normalQuantile } from "./normal-quantile.ts";
 
 /**
- * The value that a draw stays below with probability `below`. `above` is 1 - `below`, computed
- * apart, because the smaller of the two carries the digits.
+ * Returns the quantile at probability `below`. `above` is 1 - `below`. It is passed separately
+ * because the smaller of the two is more precise.
  */
 export type QuantileFunction = (below: number, above: number) => number;
 
@@ -23,7 +23,7 @@ export function lognormalQuantile(median: number, p99: number): QuantileFunction
   };
 }
 
-/** Standard deviation of the logarithm. */
+/** Returns the standard deviation of the logarithm of a lognormal variable. */
 export const lognormalSigma = (median: number, p99: number): number =>
   ln(p99 / median) / -normalQuantile(0.01);
 

@@ -1,24 +1,27 @@
-/** What may happen next, as one number and in words. */
+/** The transitions of the state-space search, and their encoding as one integer. */
 
 export const choiceKinds = ["deliver", "lose", "flush", "fire", "crash", "restart", "ask"] as const;
 
 export interface Choice {
   readonly kind: (typeof choiceKinds)[number];
-  /** Index of the player to whom it happens. */
+  /** The index of the player (searched role) that takes the step. */
   readonly who: number;
-  /** deliver and lose: index of the sender. */
+  /** For "deliver" and "lose", the index of the sender. */
   readonly from: number;
-  /** Which of several: message of a link, timer, records kept by a crash, asking. */
+  /**
+   * Depending on `kind`: the index of the message on its link, the index of the timer or external
+   * request, or the number of writes that survive a crash.
+   */
   readonly which: number;
-  /** Which way of picking, in a handler that picks. */
+  /** The index of the combination of random picks, if the handler makes any. */
   readonly way: number;
 }
 
-/** Least to greatest digit: 3 bits, 4, 4, 10 and 10. */
-export const numberOf = ({ kind, who, from, which, way }: Choice): number =>
+/** Packs the fields into 3, 4, 4, 10 and 10 bits, starting at the least significant bit. */
+export const encodeChoice = ({ kind, who, from, which, way }: Choice): number =>
   choiceKinds.indexOf(kind) | (who << 3) | (from << 7) | (which << 11) | (way << 21);
 
-export const choiceOf = (number: number): Choice => ({
+export const decodeChoice = (number: number): Choice => ({
   kind: choiceKinds[number & 7]!,
   who: (number >>> 3) & 15,
   from: (number >>> 7) & 15,

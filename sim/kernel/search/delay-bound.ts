@@ -9,7 +9,10 @@ import type { Rows } from "./rows.ts";
 
 export class DelayBound {
   private readonly rows: Rows;
-  /** Two extra columns of a row: the delays left, and the list of stalled queues. */
+  /**
+   * The indexes of two extra columns in each row: the remaining delays, and the list of stalled
+   * queues.
+   */
   private readonly left: number;
   private readonly stalled: number;
   /** A queue is identified by its column. */
@@ -21,8 +24,9 @@ export class DelayBound {
     this.rows = rows;
     this.left = layout.width;
     this.stalled = layout.width + 1;
-    // As in a real network, a message to oneself is the fastest.
-    for (let who = 0; who < layout.players; who++) this.queues.push(layout.link(who, who));
+    // As in a real network, a message that a node sends to itself is delivered first.
+    for (let player = 0; player < layout.players; player++)
+      this.queues.push(layout.link(player, player));
     for (let to = 0; to < layout.players; to++) {
       for (let from = 0; from < layout.players; from++) {
         if (from !== to) this.queues.push(layout.link(from, to));
@@ -42,10 +46,14 @@ export class DelayBound {
   }
 
   /** Records the delays of this choice in `next`. Returns false if too few are left. */
-  charge({ kind, who, from }: Choice, next: Int32Array): boolean {
+  charge({ kind, who: player, from }: Choice, next: Int32Array): boolean {
     const { layout, lists } = this.rows;
     const isLink = kind === "deliver" || kind === "lose";
-    const queue = isLink ? layout.link(from, who) : kind === "flush" ? layout.writes(who) : -1;
+    const queue = isLink
+      ? layout.link(from, player)
+      : kind === "flush"
+        ? layout.writes(player)
+        : -1;
     const position = this.busy.indexOf(queue);
     if (position === 0) return true;
     const cost = position < 0 ? this.busy.length : position;

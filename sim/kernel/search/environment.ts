@@ -1,51 +1,63 @@
-/** Who asks the roles of a search for something, and judges what they do. */
+/** The environment of a search sends requests to the roles and checks their behavior. */
 
 import type { Address, AnyMessage, Effect, Event } from "../role.ts";
 import type { LocalTime } from "../time.ts";
 
-/** A message from outside, which arrives as soon as it is sent. */
-export interface Asking {
+/** A request from outside the searched roles. It is delivered as soon as it is sent. */
+export interface ExternalRequest {
   readonly from: Address;
-  /** Index of the player that is asked. */
+  /** The index of the player that receives the request. */
   readonly to: number;
   readonly message: AnyMessage;
 }
 
-/** One player's step, and how everybody stands after it. Used again: valid during the call only. */
+/**
+ * One player's step and the state of all players after it. The object is reused, so it is valid
+ * only during the call.
+ */
 export interface SearchStep {
-  /** Index of who moved. */
+  /** The index of the player that took the step. */
   readonly who: number;
-  /** What was handled, or got lost; undefined for a crash or a restart. */
+  /** The event that was handled or lost. Undefined for a crash or a restart. */
   readonly event: Event<AnyMessage, unknown> | undefined;
   readonly effects: readonly Effect<AnyMessage, unknown>[];
   readonly now: LocalTime;
-  /** Which of the environment's askings it was; -1: none. */
+  /** The index of the environment request that caused this step, or -1. */
   readonly asking: number;
-  /** The state of who moved, before; undefined when it was down. */
+  /** The player's state before the step, or undefined if it was down. */
   readonly before: unknown;
-  /** The state of a player; undefined while it is down. */
+  /** Returns a player's state, or undefined if it is down. */
   stateOf(player: number): unknown;
-  /** What a player's disk holds for certain. */
+  /** Returns a player's durable records. */
   diskOf(player: number): readonly unknown[];
 }
 
-/** What an environment makes of a step. */
-export interface Judged<Memory> {
-  /** The very same object where nothing is to be remembered. Undefined: the step is no step. */
+/** The result of checking one step. */
+export interface StepCheckResult<Memory> {
+  /**
+   * The environment's new state, or the same object if nothing changed. Undefined prunes the step
+   * from the search.
+   */
   readonly memory: Memory | undefined;
-  /** What is wrong, in a sentence; undefined when all is well. */
+  /** A description of the violation, or undefined if there is none. */
   readonly wrong: string | undefined;
 }
 
 /**
- * What it must remember is part of the searched state: plain data, and as little as will do, as two
- * states that differ in it are two.
+ * `Memory` is the environment's own state and is part of the searched state. It must be plain data
+ * and should be minimal, because states that differ only in memory are searched separately.
  */
 export interface Environment<Memory extends object> {
   readonly initial: Memory;
-  /** What it may ask for now. The same for the same memory. */
-  askings(memory: Memory): readonly Asking[];
-  judge(memory: Memory, step: SearchStep): Judged<Memory>;
-  /** After the search: why its checks had nothing to look at. The verdict is then unknown. */
+  /**
+   * Returns the requests that the environment can send next. The result must depend only on
+   * `memory`.
+   */
+  askings(memory: Memory): readonly ExternalRequest[];
+  judge(memory: Memory, step: SearchStep): StepCheckResult<Memory>;
+  /**
+   * Called after the search. Returns a reason if the checks had nothing to check, which makes the
+   * verdict unknown.
+   */
   whyUnchecked?(): string | undefined;
 }

@@ -1,15 +1,18 @@
 import { canonicalText } from "../trace/canonical-text.ts";
 
-/** Plain data by number: the same data, whatever the order of its keys, has the same number. */
+/** Assigns integer IDs to plain data. Equal values get the same ID, regardless of key order. */
 export class Interner<Value> {
   private readonly values: Value[] = [];
   private readonly numbers = new Map<string, number>();
 
-  /** Values of different `place` are never the same. Keeps `value`: it may not change any more. */
-  numberOf(value: Value, place = 0): number {
-    const text = `${place}${canonicalText(value)}`;
-    const known = this.numbers.get(text);
-    if (known !== undefined) return known;
+  /**
+   * Returns the ID of `value`. Values in different namespaces never share an ID. The value is
+   * retained and must not be modified afterward.
+   */
+  numberOf(value: Value, namespace = 0): number {
+    const text = `${namespace}${canonicalText(value)}`;
+    const existing = this.numbers.get(text);
+    if (existing !== undefined) return existing;
     this.numbers.set(text, this.values.length);
     return this.values.push(value) - 1;
   }

@@ -1,6 +1,6 @@
-/** Where things are in a row of a search over roles. */
+/** The column layout of a row, which is one encoded state of the search. */
 
-/** Numbers of the whole, then of each player, then of each link. */
+/** A row holds the global columns, then four columns per player, then one column per link. */
 export class Layout {
   static readonly now = 0;
   static readonly crashes = 1;
@@ -27,12 +27,12 @@ export class Layout {
     return 7 + 4 * player;
   }
 
-  /** Records on their way to the disk. */
+  /** The column of the player's unflushed writes. */
   writes(player: number): number {
     return 8 + 4 * player;
   }
 
-  /** Messages on their way. */
+  /** The column of the link's in-flight messages. */
   link(from: number, to: number): number {
     return 5 + 4 * this.players + from * this.players + to;
   }

@@ -1,19 +1,21 @@
 /**
- * Steps of one machine. A handler's answer depends on its state, the event and the clock alone, so
- * each such step is worked out once, however many states of the whole contain it; states, messages
- * and records become numbers (Holzmann 1997, collapse compression).
+ * Computes and caches the steps of individual roles. A handler's result depends only on its state,
+ * the event and the clock, so each step is computed once, however many global states contain it.
+ * States, messages and records are interned as integers (collapse compression, Holzmann 1997).
  */
 
 import { InvariantViolation } from "../assert.ts";
-import { thawed } from "../check-mode/plain-data.ts";
+import { cloneMutable } from "../check-mode/plain-data.ts";
 import { EffectBuffer } from "../effect-buffer.ts";
 import type { Address, AnyMessage, AnyRole, Effect, Event } from "../role.ts";
 import type { LocalTime } from "../time.ts";
 import { Labels } from "../trace/labels.ts";
-import type { Asking } from "./environment.ts";
+import type { ExternalRequest } from "./environment.ts";
 import { Interner } from "./interner.ts";
 
-/** Answers picks in every possible way, one after the other: the first way is all zeros. */
+/**
+ * Enumerates every combination of results for a handler's random picks, starting with all zeros.
+ */
 export class PickPaths {
   private readonly picks: number[] = [];
   private readonly counts: number[] = [];
@@ -27,7 +29,7 @@ export class PickPaths {
     return this.picks[this.at++]!;
   }
 
-  /** Goes on to the next way; false when there is none. */
+  /** Moves to the next combination. Returns false if there are no more. */
   advance(): boolean {
     this.at = 0;
     while (this.picks.length > 0) {
@@ -42,7 +44,7 @@ export class PickPaths {
   }
 }
 
-/** One role, alone on its machine. */
+/** A role in the search. Each player has its own machine. */
 export interface Player {
   readonly address: Address;
   readonly role: AnyRole;
@@ -52,49 +54,52 @@ export interface Player {
 type AnyEffect = Effect<AnyMessage, unknown>;
 export type TimerEffect = Extract<AnyEffect, { kind: "set-timer" | "cancel-timer" }>;
 
-/** What a handler makes of an event, for one way in which its picks may come out. */
+/** The result of handling an event, for one combination of random picks. */
 export interface Outcome {
   readonly state: number;
   readonly effects: readonly AnyEffect[];
-  /** To players, in the order sent. */
+  /** The messages to other players, in the order sent. */
   readonly sends: readonly { readonly to: number; readonly message: number }[];
-  /** Records by number, times two; one more for a checkpoint. */
+  /** Each write is encoded as 2 * record ID, plus 1 for a checkpoint. */
   readonly writes: readonly number[];
   readonly timers: readonly TimerEffect[];
   readonly marks: readonly string[];
-  /** By the number of the timers before: of those after. */
+  /** A cache that maps the ID of the timer set before the step to the ID of the set after it. */
   readonly timersAfter: Map<number, number>;
-  /** An assertion of the role failed. */
+  /** The message of a failed assertion in the role, if any. */
   readonly wrong: string | undefined;
 }
 
-/** What happens to a player, in numbers of the tables below. Used again: do not keep. */
-export interface Happening {
+/**
+ * An event, encoded with the IDs of the tables in `LocalSteps`. The object is reused, so do not
+ * retain it.
+ */
+export interface EncodedEvent {
   kind: "message" | "asked" | "timer" | "persisted";
   what: number;
-  /** Index of the player that sent the message; 0 where there is none. */
+  /** The index of the sender, or 0 if the event has none. */
   from: number;
   at: LocalTime;
 }
 
-const kinds: readonly Happening["kind"][] = ["message", "asked", "timer", "persisted"];
-/** Bounds of the numbers that make up a key: with 2^13 instants they fit 53 bits. */
-const mostPlayers = 16;
-const mostThings = 1 << 26;
+const kinds: readonly EncodedEvent["kind"][] = ["message", "asked", "timer", "persisted"];
+/** Bounds on the components of a cache key. With up to 2^13 instants, a key fits in 53 bits. */
+const maxPlayers = 16;
+const maxInternedValues = 1 << 26;
 
-/** Number of a role that is not running. */
-export const down = 0;
+/** The state ID of a role that is not running. */
+export const downStateId = 0;
 
 export class LocalSteps {
   readonly states = new Interner<unknown>();
   readonly messages = new Interner<AnyMessage>();
   readonly records = new Interner<unknown>();
   readonly timers = new Labels();
-  readonly askings = new Interner<Asking>();
+  readonly askings = new Interner<ExternalRequest>();
   private readonly players: readonly Player[];
   private readonly placeOf: ReadonlyMap<Address, number>;
   private readonly buffer = new EffectBuffer();
-  /** By state: outcomes by event and time. */
+  /** Cached outcomes, indexed by state ID and then keyed by event and time. */
   private readonly handled: Map<number, readonly Outcome[]>[] = [];
   private readonly started = new Map<string, readonly Outcome[]>();
   private readonly instants = new Map<LocalTime, number>();
@@ -105,14 +110,14 @@ export class LocalSteps {
     this.states.numberOf(undefined);
   }
 
-  handle(player: number, state: number, happening: Happening): readonly Outcome[] {
+  handle(player: number, state: number, happening: EncodedEvent): readonly Outcome[] {
     const key = this.keyOf(happening);
     this.handled[state] ??= new Map();
-    const known = this.handled[state].get(key);
-    if (known !== undefined) return known;
+    const cached = this.handled[state].get(key);
+    if (cached !== undefined) return cached;
     const event = this.eventOf(happening);
     const outcomes = this.inEveryWay(player, happening.at, () => {
-      const copy = thawed(this.states.valueOf(state));
+      const copy = cloneMutable(this.states.valueOf(state));
       this.players[player]!.role.handle(copy, event, this.buffer);
       return copy;
     });
@@ -120,7 +125,7 @@ export class LocalSteps {
     return outcomes;
   }
 
-  /** First start, or a restart with what `disk`, a list of records, kept. */
+  /** Returns the outcomes of a first start, or of a restart with the records in `disk`. */
   start(
     player: number,
     disk: readonly unknown[],
@@ -128,8 +133,8 @@ export class LocalSteps {
     at: LocalTime,
   ): readonly Outcome[] {
     const key = `${player} ${restarted} ${at} ${this.records.numberOf(disk)}`;
-    const known = this.started.get(key);
-    if (known !== undefined) return known;
+    const cached = this.started.get(key);
+    if (cached !== undefined) return cached;
     const { role, address, setup } = this.players[player]!;
     const outcomes = this.inEveryWay(player, at, () => {
       const survived = { records: disk, torn: undefined, restarted };
@@ -139,8 +144,8 @@ export class LocalSteps {
     return outcomes;
   }
 
-  /** The event as a role sees it. */
-  eventOf({ kind, what, from, at }: Happening): Event<AnyMessage, unknown> {
+  /** Decodes an event into the form that a role receives. */
+  eventOf({ kind, what, from, at }: EncodedEvent): Event<AnyMessage, unknown> {
     switch (kind) {
       case "message":
         return {
@@ -150,8 +155,8 @@ export class LocalSteps {
           at,
         };
       case "asked": {
-        const { from: asker, message } = this.askings.valueOf(what);
-        return { kind: "message", from: asker, message, at };
+        const { from: requester, message } = this.askings.valueOf(what);
+        return { kind: "message", from: requester, message, at };
       }
       case "timer":
         return { kind, timer: this.timers.names[what]!, at };
@@ -160,22 +165,22 @@ export class LocalSteps {
     }
   }
 
-  /** All of a happening in one number. */
-  private keyOf({ kind, what, from, at }: Happening): number {
+  /** Packs an encoded event into one cache key. */
+  private keyOf({ kind, what, from, at }: EncodedEvent): number {
     let instant = this.instants.get(at);
     if (instant === undefined) {
       instant = this.instants.size;
       this.instants.set(at, instant);
     }
-    return ((instant * mostPlayers + from) * 4 + kinds.indexOf(kind)) * mostThings + what;
+    return ((instant * maxPlayers + from) * 4 + kinds.indexOf(kind)) * maxInternedValues + what;
   }
 
   private inEveryWay(player: number, at: LocalTime, act: () => unknown): readonly Outcome[] {
     const outcomes: Outcome[] = [];
-    const ways = new PickPaths();
-    this.buffer.chooser = ways;
+    const pickPaths = new PickPaths();
+    this.buffer.chooser = pickPaths;
     do outcomes.push(this.once(player, at, act));
-    while (ways.advance());
+    while (pickPaths.advance());
     return outcomes;
   }
 
@@ -193,7 +198,10 @@ export class LocalSteps {
     }
   }
 
-  /** Pages come at once: what a role does meanwhile, it does before or after. */
+  /**
+   * Completes page reads immediately. The search still covers other events before and after the
+   * read.
+   */
   private fetchAtOnce(player: number, state: unknown, at: LocalTime, effects: AnyEffect[]): void {
     const { role } = this.players[player]!;
     for (const effect of effects) {
@@ -204,7 +212,7 @@ export class LocalSteps {
     }
   }
 
-  /** The buffer's effects are used again: these are kept. */
+  /** Copies the effects out of the buffer, which reuses its objects. */
   private gather(effects: AnyEffect[]): void {
     for (let at = 0; at < this.buffer.count; at++) effects.push({ ...this.buffer.written[at]! });
   }
@@ -231,7 +239,9 @@ export class LocalSteps {
       } else if (effect.kind === "mark") {
         marks.push(effect.name);
       } else if (effect.kind === "host" || effect.kind === "unhost") {
-        throw new RangeError("a search knows no roles that host others: expected one a machine");
+        throw new RangeError(
+          "the search does not support roles that host other roles: expected one role per machine",
+        );
       }
     }
     const number = this.states.numberOf(state, player + 1);

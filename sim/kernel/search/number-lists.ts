@@ -1,7 +1,7 @@
-/** The most numbers that lists may be made of: below 2^26, so that two fit one key. */
+/** An exclusive upper bound on list items, so that a list ID and an item fit in one numeric key. */
 const span = 1 << 26;
 
-/** Lists of whole numbers, themselves by number; 0 is the empty one. */
+/** Interns lists of integers. The empty list has ID 0. */
 export class NumberLists {
   private readonly lists: (readonly number[])[] = [[]];
   private readonly numbers = new Map<string, number>([["", 0]]);
@@ -14,31 +14,31 @@ export class NumberLists {
 
   numberOf(items: readonly number[]): number {
     const text = items.join(",");
-    const known = this.numbers.get(text);
-    if (known !== undefined) return known;
+    const cached = this.numbers.get(text);
+    if (cached !== undefined) return cached;
     this.numbers.set(text, this.lists.length);
     return this.lists.push(items) - 1;
   }
 
-  /** The list with `item` behind it. */
+  /** Returns the ID of the list with `item` appended. */
   with(list: number, item: number): number {
     const key = list * span + item;
-    let known = this.longer.get(key);
-    if (known === undefined) {
-      known = this.numberOf([...this.items(list), item]);
-      this.longer.set(key, known);
+    let cached = this.longer.get(key);
+    if (cached === undefined) {
+      cached = this.numberOf([...this.items(list), item]);
+      this.longer.set(key, cached);
     }
-    return known;
+    return cached;
   }
 
-  /** The list without the item at `index`. */
+  /** Returns the ID of the list without the item at `index`. */
   without(list: number, index: number): number {
     const key = list * span + index;
-    let known = this.shorter.get(key);
-    if (known === undefined) {
-      known = this.numberOf(this.items(list).filter((_, at) => at !== index));
-      this.shorter.set(key, known);
+    let cached = this.shorter.get(key);
+    if (cached === undefined) {
+      cached = this.numberOf(this.items(list).filter((_, at) => at !== index));
+      this.shorter.set(key, cached);
     }
-    return known;
+    return cached;
   }
 }

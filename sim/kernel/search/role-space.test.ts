@@ -12,7 +12,7 @@ const none = { crashes: 0, losses: 0, firings: 0 };
 type AnyState = Record<string, unknown>;
 type ToyRole = Role<AnyState, AnyMessage, AnyMessage, object>;
 
-/** Toys for two: the first is asked once, and nothing is judged. */
+/** An environment for two toy roles. It sends one request to the first role and checks nothing. */
 const asksOnce: Environment<{ asked: boolean }> = {
   initial: { asked: false },
   askings: ({ asked }) => (asked ? [] : [{ from: outside, to: 0, message: { kind: "go" } }]),
@@ -32,7 +32,7 @@ function spaceOf<Memory extends object>(
   return new RoleSpace({ players, environment, bounds: none, order: "sent", ...more });
 }
 
-/** Asked to go, sends two messages to "two", which keeps them in the order of their arrival. */
+/** On request, sends two messages to "two", which stores them in arrival order. */
 const talker: ToyRole = {
   name: "talker",
   start: () => ({ got: [] }),
@@ -43,19 +43,19 @@ const talker: ToyRole = {
   },
 };
 
-test("messages of one link arrive in the order sent, or in any", (t) => {
-  // At rest; both under way; a; a, b. In any order also: b; b, a.
+test("messages on one link arrive in the order sent or in any order, as configured", (t) => {
+  // The states are: idle; both in flight; a; a, b. Any order adds two more: b; b, a.
   t.is(search(spaceOf(talker, asksOnce), noLimit).states, 4);
   t.is(search(spaceOf(talker, asksOnce, { order: "any" }), noLimit).states, 6);
 });
 
-test("what may get lost is tried both ways", (t) => {
-  // On top of the four: a lost, then b arrived; a arrived, then b lost.
+test("the search covers both delivery and loss of a message", (t) => {
+  // Loss adds two states to the four: a lost and then b delivered; a delivered and then b lost.
   const space = spaceOf(talker, asksOnce, { bounds: { ...none, losses: 1 } });
   t.is(search(space, noLimit).states, 7);
 });
 
-/** Counts how often its timer fired. */
+/** Counts how many times its timer has fired. */
 const counter: ToyRole = {
   name: "counter",
   start: (_self, _setup, _disk, _at, effects) => {
@@ -74,13 +74,13 @@ const asksNever: Environment<object> = {
   judge: (memory) => ({ memory, wrong: undefined }),
 };
 
-test("timers fire in every order, so often in all", (t) => {
+test("timers fire in every order, up to the total bound", (t) => {
   // Pairs of counts that add up to at most 3.
   const space = spaceOf(counter, asksNever, { bounds: { ...none, firings: 3 } });
   t.is(search(space, noLimit).states, 10);
 });
 
-/** Two timers of 10 and 30 µs, and the instants at which they fired. */
+/** Sets timers of 10 and 30 µs and records when they fire. */
 const waiter: ToyRole = {
   name: "waiter",
   start: (_self, _setup, _disk, _at, effects) => {
@@ -93,7 +93,7 @@ const waiter: ToyRole = {
   },
 };
 
-test("a timer is never early and may be late, and the clock never goes back", (t) => {
+test("a timer can be late but never early, and the clock is monotonic", (t) => {
   const seen = new Set<string>();
   const watching: Environment<object> = {
     ...asksNever,
@@ -110,23 +110,23 @@ test("a timer is never early and may be late, and the clock never goes back", (t
   );
 });
 
-/** Keeps what it is told on its disk, and says so: when it is there, or at once. */
-const keeper = (hasty: boolean): ToyRole => ({
+/** Persists a request and acknowledges it after the write, or immediately if `acksEarly` is set. */
+const createPersistingRole = (acksEarly: boolean): ToyRole => ({
   name: "keeper",
   start: (_self, _setup, { records }) => ({ kept: records.length }),
   handle(state, event, effects) {
     if (event.kind === "message") {
       effects.persist({ kind: "word" });
-      if (hasty) effects.send(outside, { kind: "kept" });
+      if (acksEarly) effects.send(outside, { kind: "kept" });
     } else if (event.kind === "persisted") {
       state.kept = (state.kept as number) + 1;
-      if (!hasty) effects.send(outside, { kind: "kept" });
+      if (!acksEarly) effects.send(outside, { kind: "kept" });
     }
   },
 });
 
-/** Asks once, and minds when what was said to be kept is gone. */
-const minds: Environment<{ asked: boolean; told: boolean }> = {
+/** Sends one request and reports a violation if an acknowledged write is lost. */
+const durabilityChecker: Environment<{ asked: boolean; told: boolean }> = {
   initial: { asked: false, told: false },
   askings: ({ asked }) => (asked ? [] : [{ from: outside, to: 0, message: { kind: "go" } }]),
   judge(memory, step) {
@@ -140,25 +140,36 @@ const minds: Environment<{ asked: boolean; told: boolean }> = {
   },
 };
 
-test("a crash loses what is not on disk, or keeps it, and both are tried", (t) => {
+test("the search covers both loss and survival of an unflushed write in a crash", (t) => {
   const bounds = { ...none, crashes: 1 };
-  const hasty = search(spaceOf(keeper(true), minds, { bounds }, ["one"]), noLimit);
-  t.is(hasty.counterExample?.wrong, "what was kept is gone");
-  t.is(hasty.counterExample?.choices.length, 3);
-  const careful = search(spaceOf(keeper(false), minds, { bounds }, ["one"]), noLimit);
+  const acksEarly = search(
+    spaceOf(createPersistingRole(true), durabilityChecker, { bounds }, ["one"]),
+    noLimit,
+  );
+  t.is(acksEarly.counterExample?.wrong, "what was kept is gone");
+  t.is(acksEarly.counterExample?.choices.length, 3);
+  const careful = search(
+    spaceOf(createPersistingRole(false), durabilityChecker, { bounds }, ["one"]),
+    noLimit,
+  );
   t.is(careful.counterExample, undefined);
   t.is(careful.stoppedBy, undefined);
 });
 
-test("a path is walked again, step by step", (t) => {
-  const space = spaceOf(keeper(true), minds, { bounds: { ...none, crashes: 1 } }, ["one"]);
+test("a path can be replayed step by step", (t) => {
+  const space = spaceOf(
+    createPersistingRole(true),
+    durabilityChecker,
+    { bounds: { ...none, crashes: 1 } },
+    ["one"],
+  );
   const { counterExample } = search(space, noLimit);
   const kinds: string[] = [];
   space.retrace(counterExample?.choices ?? [], ({ kind }) => kinds.push(kind));
   t.deepEqual(kinds, ["ask", "crash", "restart"]);
 });
 
-/** Asked to go, picks one of three and one of two. */
+/** On request, makes one pick from three values and one from two. */
 const picker: ToyRole = {
   name: "picker",
   start: () => ({}),
@@ -168,6 +179,6 @@ const picker: ToyRole = {
   },
 };
 
-test("a handler that picks is tried with every pick", (t) => {
+test("a handler that makes random picks is run with every combination", (t) => {
   t.is(search(spaceOf(picker, asksOnce), noLimit).states, 1 + 3 * 2);
 });

@@ -1,59 +1,62 @@
 /**
- * All that may happen to a few roles, one a machine: messages arrive or get lost, disks finish
- * writes, timers fire, machines crash and come back, somebody asks for something.
+ * The state space of a few roles, each on its own machine. Its transitions are message delivery and
+ * loss, write completion, timer expiry, crash, restart and external request.
  *
- * What is left out, so that small configurations have an end:
- * - One clock. It stands still but for timers: one that fires moves it to the earliest instant at
- *   which it may, if that is still to come. So a timer is never early, and may be late; messages,
- *   writes and crashes happen at these instants, in any order and number.
- * - Crashes, losses and firings of timers are limited. Once no timer may fire any more, time is over.
- * - Pages are read at once. A crash keeps any number of the records on their way to the disk.
+ * These simplifications keep small configurations finite:
+ * - There is one clock, and only timers advance it. A timer that fires moves the clock forward to
+ * its earliest deadline, so timers can be late but never early. Messages, writes and crashes occur
+ * at these instants, in any order and number.
+ * - Crashes, message losses and timer firings are bounded. Time stops once no more timers can fire.
+ * - Page reads complete immediately. A crash keeps any prefix of the unflushed records.
  *
- * A handler is called once for each state, event and instant, and its outcome kept under a number: a
- * million steps take some thousand calls. There is no partial-order reduction, since nearly every step sends
- * something, and no symmetry, since ballots tell replicas apart. Bugs that need drifting clocks are out of reach.
+ * A handler is called once per combination of state, event and instant, and its outcome is cached,
+ * so a million steps need only a few thousand calls. There is no partial-order reduction, because
+ * nearly every step sends a message, and no symmetry reduction, because ballots distinguish the
+ * replicas. The search cannot find bugs that require clock drift.
  */
 
 import { InvariantViolation } from "../assert.ts";
 import type { LocalTime } from "../time.ts";
-import { type Choice, choiceOf, numberOf } from "./choice.ts";
+import { type Choice, decodeChoice, encodeChoice } from "./choice.ts";
 import { DelayBound } from "./delay-bound.ts";
 import type { Environment, SearchStep } from "./environment.ts";
+import { EnvironmentStates } from "./environment-states.ts";
 import { Layout } from "./layout.ts";
-import { down, type Happening, type Outcome } from "./local-steps.ts";
-import { Memories } from "./memories.ts";
-import { type Bounds, Rows, type SeatedPlayer } from "./rows.ts";
+import { downStateId, type EncodedEvent, type Outcome } from "./local-steps.ts";
+import { type Bounds, type PlayerWithDisk, Rows } from "./rows.ts";
 import type { StateSpace, Visit } from "./state-space.ts";
 import { TriedStep } from "./tried-step.ts";
 
-/** Far more than any group takes to come to rest. */
-const mostSteps = 10_000;
+/** Far more steps than any group of roles needs to quiesce. */
+const maxSteps = 10_000;
 
-/** The state in which everything under way in `row` has arrived and is written. */
-export function settled(row: Int32Array, expand: StateSpace["expand"]): Int32Array {
-  const calm = Int32Array.from(row);
+/**
+ * Returns the state reached from `row` after all messages are delivered and all writes are flushed.
+ */
+export function runToQuiescence(row: Int32Array, expand: StateSpace["expand"]): Int32Array {
+  const current = Int32Array.from(row);
   const next = new Int32Array(row.length);
-  for (let steps = 0; steps < mostSteps; steps++) {
+  for (let steps = 0; steps < maxSteps; steps++) {
     let found: Int32Array | undefined;
-    let isWrong = false;
-    expand(calm, next, (choice, wrong) => {
-      const { kind } = choiceOf(choice);
+    let isViolation = false;
+    expand(current, next, (choice, violation) => {
+      const { kind } = decodeChoice(choice);
       if (found !== undefined || (kind !== "deliver" && kind !== "flush")) return;
       found = Int32Array.from(next);
-      isWrong = wrong !== undefined;
+      isViolation = violation !== undefined;
     });
-    // What goes wrong already here is for the search to find.
-    if (found === undefined || isWrong) return calm;
-    calm.set(found);
+    // Stop before a step that violates a check, and leave it for the search to report.
+    if (found === undefined || isViolation) return current;
+    current.set(found);
   }
-  throw new InvariantViolation(`the roles have not come to rest after ${mostSteps} steps`);
+  throw new InvariantViolation(`the roles did not quiesce within ${maxSteps} steps`);
 }
 
 export interface RoleSpaceOptions<Memory extends object> {
-  readonly players: readonly SeatedPlayer[];
+  readonly players: readonly PlayerWithDisk[];
   readonly environment: Environment<Memory>;
   readonly bounds: Bounds;
-  /** Between two players messages arrive in the order sent, or in any. */
+  /** Whether messages between two players arrive in the order sent or in any order. */
   readonly order: "sent" | "any";
 }
 
@@ -67,7 +70,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
   private readonly environment: Environment<Memory>;
   private readonly inOrder: boolean;
   private readonly rows: Rows;
-  private readonly memories: Memories<Memory>;
+  private readonly memories: EnvironmentStates<Memory>;
   private readonly step: TriedStep;
   private readonly reached = new Set<string>();
   private visit: Visit = () => {};
@@ -77,12 +80,14 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     this.environment = environment;
     this.inOrder = order === "sent";
     this.rows = new Rows(players, this.inOrder);
-    this.memories = new Memories(environment, this.rows.local.askings);
+    this.memories = new EnvironmentStates(environment, this.rows.local.askings);
     this.step = new TriedStep(this.rows);
     this.width = this.rows.layout.width;
     const started = this.started(players, bounds);
     this.initial =
-      this.failureAtStart === undefined ? settled(started, (...of) => this.expand(...of)) : started;
+      this.failureAtStart === undefined
+        ? runToQuiescence(started, (...of) => this.expand(...of))
+        : started;
     if (bounds.delays !== undefined) {
       this.delays = new DelayBound(this.rows);
       this.initial = this.delays.extend(this.initial, bounds.delays);
@@ -91,12 +96,12 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     this.reached.clear();
   }
 
-  /** How many different states single players have been in. */
+  /** The number of distinct states of individual players seen so far. */
   get localStates(): number {
     return this.rows.local.states.count;
   }
 
-  /** The marks that were left on the way, in the order of their letters. */
+  /** The coverage marks reached during the search, in alphabetical order. */
   get marks(): readonly string[] {
     return [...this.reached].sort((one, other) => (one < other ? -1 : 1));
   }
@@ -107,20 +112,20 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     this.step.next = next;
     this.visit = visit;
     this.delays?.enter(row);
-    for (let who = 0; who < this.players; who++) {
-      if (row[layout.state(who)] === down) {
-        this.start(who, true);
+    for (let player = 0; player < this.players; player++) {
+      if (row[layout.state(player)] === downStateId) {
+        this.start(player, true);
         continue;
       }
-      this.deliver(who);
-      this.flush(who);
-      if (row[Layout.firings]! > 0) this.fire(who);
-      if (row[Layout.crashes]! > 0) this.crash(who);
+      this.deliver(player);
+      this.flush(player);
+      if (row[Layout.firings]! > 0) this.fire(player);
+      if (row[Layout.crashes]! > 0) this.crash(player);
     }
     this.ask();
   }
 
-  /** Walks the path again, and shows each step of it. */
+  /** Replays a path of choices and calls `show` for each step. */
   retrace(choices: readonly number[], show: (choice: Choice, step: SearchStep) => void): void {
     let row: Int32Array = this.initial;
     for (const wanted of choices) {
@@ -129,47 +134,50 @@ export class RoleSpace<Memory extends object> implements StateSpace {
       this.expand(row, next, (choice) => {
         if (choice !== wanted || found !== undefined) return;
         found = Int32Array.from(next);
-        show(choiceOf(choice), this.step);
+        show(decodeChoice(choice), this.step);
       });
-      if (found === undefined) throw new InvariantViolation(`no step ${wanted} on this path`);
+      if (found === undefined)
+        throw new InvariantViolation(
+          `cannot replay the path: step ${wanted} is not available in this state`,
+        );
       row = found;
     }
   }
 
-  private started(players: readonly SeatedPlayer[], bounds: Bounds): Int32Array {
+  private started(players: readonly PlayerWithDisk[], bounds: Bounds): Int32Array {
     const row = this.rows.blank(players, bounds);
     row[Layout.memory] = this.memories.numberOf(this.environment.initial);
     const next = new Int32Array(this.width);
     this.step.row = row;
     this.step.next = next;
-    this.visit = (_, wrong) => {
-      this.failureAtStart ??= wrong;
+    this.visit = (_, violation) => {
+      this.failureAtStart ??= violation;
       row.set(next);
     };
-    for (let who = 0; who < this.players; who++) this.start(who, false);
+    for (let player = 0; player < this.players; player++) this.start(player, false);
     return row;
   }
 
-  private deliver(who: number): void {
+  private deliver(player: number): void {
     const { step, rows } = this;
     for (let from = 0; from < this.players; from++) {
-      const link = rows.layout.link(from, who);
+      const link = rows.layout.link(from, player);
       const waiting = step.row[link]!;
       if (waiting === 0) continue;
       const queue = rows.lists.items(waiting);
-      const most = this.inOrder ? 1 : queue.length;
-      for (let which = 0; which < most; which++) {
+      const deliverableCount = this.inOrder ? 1 : queue.length;
+      for (let which = 0; which < deliverableCount; which++) {
         const message = queue[which]!;
         if (queue.indexOf(message) < which) continue;
         const rest = rows.lists.without(waiting, which);
-        const outcomes = this.handled("message", who, message, from);
+        const outcomes = this.handled("message", player, message, from);
         for (let way = 0; way < outcomes.length; way++) {
-          step.begin("deliver", who, from, which);
+          step.begin("deliver", player, from, which);
           step.next[link] = rest;
           this.finish(outcomes[way]!, way);
         }
         if (step.row[Layout.losses]! === 0) continue;
-        step.begin("lose", who, from, which);
+        step.begin("lose", player, from, which);
         step.next[Layout.losses]! -= 1;
         step.next[link] = rest;
         if (this.chargeDelays()) this.show(undefined);
@@ -177,53 +185,53 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     }
   }
 
-  private flush(who: number): void {
+  private flush(player: number): void {
     const { step, rows } = this;
-    const [first] = rows.lists.items(step.row[rows.layout.writes(who)]!);
+    const [first] = rows.lists.items(step.row[rows.layout.writes(player)]!);
     if (first === undefined) return;
-    const outcomes = this.handled("persisted", who, first >> 1);
+    const outcomes = this.handled("persisted", player, first >> 1);
     for (let way = 0; way < outcomes.length; way++) {
-      step.begin("flush", who);
-      rows.flush(step.next, who);
+      step.begin("flush", player);
+      rows.flush(step.next, player);
       this.finish(outcomes[way]!, way);
     }
   }
 
-  private fire(who: number): void {
+  private fire(player: number): void {
     const { step, rows } = this;
-    const timers = step.row[rows.layout.timers(who)]!;
+    const timers = step.row[rows.layout.timers(player)]!;
     const armed = rows.timers.of(timers);
     for (let which = 0; which < armed.length; which++) {
       const { timer, due } = armed[which]!;
       const now = Math.max(step.row[Layout.now]!, due) as LocalTime;
-      const outcomes = this.handled("timer", who, rows.local.timers.of(timer), 0, now);
+      const outcomes = this.handled("timer", player, rows.local.timers.of(timer), 0, now);
       for (let way = 0; way < outcomes.length; way++) {
-        step.begin("fire", who, 0, which);
+        step.begin("fire", player, 0, which);
         step.next[Layout.now] = now;
         step.next[Layout.firings]! -= 1;
-        step.next[rows.layout.timers(who)] = rows.timers.without(timers, which);
+        step.next[rows.layout.timers(player)] = rows.timers.without(timers, which);
         this.finish(outcomes[way]!, way);
       }
     }
   }
 
-  private crash(who: number): void {
+  private crash(player: number): void {
     const { step, rows } = this;
-    const writing = rows.lists.items(step.row[rows.layout.writes(who)]!).length;
+    const writing = rows.lists.items(step.row[rows.layout.writes(player)]!).length;
     for (let kept = 0; kept <= writing; kept++) {
-      step.begin("crash", who, 0, kept);
+      step.begin("crash", player, 0, kept);
       step.next[Layout.crashes]! -= 1;
-      rows.crash(step.next, who, kept);
+      rows.crash(step.next, player, kept);
       if (this.chargeDelays()) this.show(undefined);
     }
   }
 
-  private start(who: number, restarted: boolean): void {
+  private start(player: number, restarted: boolean): void {
     const { step, rows } = this;
     const at = step.row[Layout.now]! as LocalTime;
-    const outcomes = rows.local.start(who, rows.recordsOf(step.row, who), restarted, at);
+    const outcomes = rows.local.start(player, rows.recordsOf(step.row, player), restarted, at);
     for (let way = 0; way < outcomes.length; way++) {
-      step.begin("restart", who);
+      step.begin("restart", player);
       this.finish(outcomes[way]!, way);
     }
   }
@@ -233,7 +241,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     const askable = this.memories.askableWith(step.row[Layout.memory]!);
     for (let which = 0; which < askable.length; which++) {
       const { to, what } = askable[which]!;
-      if (step.row[rows.layout.state(to)] === down) continue;
+      if (step.row[rows.layout.state(to)] === downStateId) continue;
       const outcomes = this.handled("asked", to, what);
       for (let way = 0; way < outcomes.length; way++) {
         step.begin("ask", to, 0, which);
@@ -243,8 +251,8 @@ export class RoleSpace<Memory extends object> implements StateSpace {
   }
 
   private handled(
-    kind: Happening["kind"],
-    who: number,
+    kind: EncodedEvent["kind"],
+    player: number,
     what: number,
     from = 0,
     at = this.step.row[Layout.now]! as LocalTime,
@@ -254,10 +262,12 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     happening.what = what;
     happening.from = from;
     happening.at = at;
-    return this.rows.local.handle(who, row[this.rows.layout.state(who)]!, happening);
+    return this.rows.local.handle(player, row[this.rows.layout.state(player)]!, happening);
   }
 
-  /** Does what the role asked for, lets the environment judge, and shows the state that results. */
+  /**
+   * Applies the role's effects, has the environment check the step, and visits the resulting state.
+   */
   private finish(outcome: Outcome, way: number): void {
     const { step, rows } = this;
     if (!this.chargeDelays()) return;
@@ -267,17 +277,17 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     rows.apply(step.next, step.choice.who, outcome);
     if (outcome.wrong !== undefined) return this.show(outcome.wrong);
     const before = this.memories.valueOf(step.row[Layout.memory]!);
-    const { memory, wrong } = this.environment.judge(before, step);
+    const { memory, wrong: violation } = this.environment.judge(before, step);
     if (memory === undefined) return;
     if (memory !== before) step.next[Layout.memory] = this.memories.numberOf(memory);
-    this.show(wrong);
+    this.show(violation);
   }
 
   private chargeDelays(): boolean {
     return this.delays?.charge(this.step.choice, this.step.next) ?? true;
   }
 
-  private show(wrong: string | undefined): void {
-    this.visit(numberOf(this.step.choice), wrong);
+  private show(violation: string | undefined): void {
+    this.visit(encodeChoice(this.step.choice), violation);
   }
 }

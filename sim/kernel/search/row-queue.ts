@@ -1,6 +1,9 @@
-const firstRows = 1 << 10;
+const initialRowCapacity = 1 << 10;
 
-/** Rows of numbers, one after the other in one array: a level of a breadth-first search. */
+/**
+ * Stores fixed-width rows contiguously in one array. It holds one level of the breadth-first
+ * search.
+ */
 export class RowQueue {
   count = 0;
   private readonly width: number;
@@ -8,7 +11,7 @@ export class RowQueue {
 
   constructor(width: number) {
     this.width = width;
-    this.numbers = new Int32Array(width * firstRows);
+    this.numbers = new Int32Array(width * initialRowCapacity);
   }
 
   push(row: Int32Array): void {
@@ -22,7 +25,7 @@ export class RowQueue {
     this.count += 1;
   }
 
-  /** The row itself, not a copy: good until the next `push` or `clear`. */
+  /** Returns a view of the row, which is valid until the next `push` or `clear`. */
   at(index: number): Int32Array {
     return this.numbers.subarray(index * this.width, (index + 1) * this.width);
   }

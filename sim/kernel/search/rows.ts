@@ -1,22 +1,28 @@
-/** Rows of a search over roles, written and read: everything in them is a number of a table here. */
+/**
+ * Reads and updates rows, the encoded states of the search. States, messages, records and timers
+ * are stored in a row as IDs into the tables of this class.
+ */
 
 import type { LocalTime } from "../time.ts";
 import { Layout } from "./layout.ts";
-import { down, LocalSteps, type Outcome, type Player } from "./local-steps.ts";
+import { downStateId, LocalSteps, type Outcome, type Player } from "./local-steps.ts";
 import { NumberLists } from "./number-lists.ts";
 import { noTimers, Timers } from "./timers.ts";
 
-/** How often what may happen. */
+/** The maximum number of each kind of event on one path. */
 export interface Bounds {
   readonly crashes: number;
   readonly losses: number;
   readonly firings: number;
-  /** How often a link or a disk may stall; see `DelayBound`. Absent: every order is tried. */
+  /**
+   * The number of times a link or disk may stall; see `DelayBound`. By default, every order is
+   * searched.
+   */
   readonly delays?: number;
 }
 
-export interface SeatedPlayer extends Player {
-  /** What its disk holds before its first start. */
+export interface PlayerWithDisk extends Player {
+  /** The records on the player's disk before its first start. */
   readonly disk: readonly unknown[];
 }
 
@@ -36,53 +42,58 @@ export class Rows {
     this.local = new LocalSteps(players);
   }
 
-  /** Nobody has started, though all are up: what the first sends reaches the others. */
-  blank(players: readonly SeatedPlayer[], bounds: Bounds): Int32Array {
+  /**
+   * Creates the row before any role has started. All roles are marked as up, so that messages from
+   * the first role to start reach the others.
+   */
+  blank(players: readonly PlayerWithDisk[], bounds: Bounds): Int32Array {
     const row = new Int32Array(this.layout.width);
     row[Layout.crashes] = bounds.crashes;
     row[Layout.losses] = bounds.losses;
     row[Layout.firings] = bounds.firings;
-    for (const [who, { disk }] of players.entries()) {
+    for (const [player, { disk }] of players.entries()) {
       const kept = disk.map((record) => this.local.records.numberOf(record));
-      row[this.layout.disk(who)] = this.lists.numberOf(kept);
-      row[this.layout.state(who)] = down + 1;
+      row[this.layout.disk(player)] = this.lists.numberOf(kept);
+      row[this.layout.state(player)] = downStateId + 1;
     }
     return row;
   }
 
-  /** Does in `row` what a handler of `who` asked for. */
-  apply(row: Int32Array, who: number, outcome: Outcome): void {
+  /** Applies the outcome of one of `player`'s handlers to `row`. */
+  apply(row: Int32Array, player: number, outcome: Outcome): void {
     const { layout } = this;
-    row[layout.state(who)] = outcome.state;
-    for (const { to, message } of outcome.sends) this.send(row, who, to, message);
-    const writes = layout.writes(who);
+    row[layout.state(player)] = outcome.state;
+    for (const { to, message } of outcome.sends) this.send(row, player, to, message);
+    const writes = layout.writes(player);
     for (const write of outcome.writes) row[writes] = this.lists.with(row[writes]!, write);
-    const timers = layout.timers(who);
+    const timers = layout.timers(player);
     row[timers] = this.timers.after(row[timers]!, outcome, row[Layout.now]! as LocalTime);
     if (row[Layout.firings] === 0) this.forgetTimers(row);
   }
 
-  /** The machine loses what is not on disk, and what was on its way there; `kept` writes are safe. */
-  crash(row: Int32Array, who: number, kept: number): void {
+  /**
+   * Crashes a player, which loses its volatile state. The first `kept` unflushed writes survive.
+   */
+  crash(row: Int32Array, player: number, kept: number): void {
     const { layout, lists } = this;
-    const writing = lists.items(row[layout.writes(who)]!);
-    for (const write of writing.slice(0, kept)) this.settle(row, who, write);
-    row[layout.state(who)] = down;
-    row[layout.timers(who)] = noTimers;
-    row[layout.writes(who)] = 0;
-    // Connections are gone, and what was on its way here with them.
-    for (let from = 0; from < this.players; from++) row[layout.link(from, who)] = 0;
+    const writing = lists.items(row[layout.writes(player)]!);
+    for (const write of writing.slice(0, kept)) this.settle(row, player, write);
+    row[layout.state(player)] = downStateId;
+    row[layout.timers(player)] = noTimers;
+    row[layout.writes(player)] = 0;
+    // The crash closes the player's connections, so in-flight messages to it are lost.
+    for (let from = 0; from < this.players; from++) row[layout.link(from, player)] = 0;
   }
 
-  /** The oldest write is safe. */
-  flush(row: Int32Array, who: number): void {
-    const writes = this.layout.writes(who);
-    this.settle(row, who, this.lists.items(row[writes]!)[0]!);
+  /** Makes the oldest unflushed write durable. */
+  flush(row: Int32Array, player: number): void {
+    const writes = this.layout.writes(player);
+    this.settle(row, player, this.lists.items(row[writes]!)[0]!);
     row[writes] = this.lists.without(row[writes]!, 0);
   }
 
-  recordsOf(row: Int32Array, who: number): readonly unknown[] {
-    const disk = row[this.layout.disk(who)]!;
+  recordsOf(row: Int32Array, player: number): readonly unknown[] {
+    const disk = row[this.layout.disk(player)]!;
     let records = this.disks.get(disk);
     if (records === undefined) {
       records = this.lists.items(disk).map((record) => this.local.records.valueOf(record));
@@ -91,12 +102,12 @@ export class Rows {
     return records;
   }
 
-  stateOf(row: Int32Array, who: number): unknown {
-    return this.local.states.valueOf(row[this.layout.state(who)]!);
+  stateOf(row: Int32Array, player: number): unknown {
+    return this.local.states.valueOf(row[this.layout.state(player)]!);
   }
 
-  private settle(row: Int32Array, who: number, write: number): void {
-    const disk = this.layout.disk(who);
+  private settle(row: Int32Array, player: number, write: number): void {
+    const disk = this.layout.disk(player);
     const record = write >> 1;
     const isCheckpoint = (write & 1) === 1;
     row[disk] = isCheckpoint ? this.lists.numberOf([record]) : this.lists.with(row[disk]!, record);
@@ -104,7 +115,7 @@ export class Rows {
 
   private send(row: Int32Array, from: number, to: number, message: number): void {
     const { layout, lists } = this;
-    if (row[layout.state(to)] === down) return;
+    if (row[layout.state(to)] === downStateId) return;
     const link = layout.link(from, to);
     if (this.inOrder) {
       row[link] = lists.with(row[link]!, message);
@@ -114,8 +125,9 @@ export class Rows {
     row[link] = lists.numberOf(all.sort((one, other) => one - other));
   }
 
-  /** None will fire: states that differ in nothing else are the same. */
+  /** Clears all timers once none can fire, so that states that differ only in timers are merged. */
   private forgetTimers(row: Int32Array): void {
-    for (let who = 0; who < this.players; who++) row[this.layout.timers(who)] = noTimers;
+    for (let player = 0; player < this.players; player++)
+      row[this.layout.timers(player)] = noTimers;
   }
 }

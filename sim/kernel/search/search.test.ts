@@ -4,7 +4,10 @@ import type { StateSpace } from "./state-space.ts";
 
 const sizes = [3, 5] as const;
 
-/** Two jugs of 3 and 5 litres, to be filled, emptied and poured until one holds `wanted`. */
+/**
+ * The water jug puzzle: jugs of 3 and 5 liters are filled, emptied and poured until one holds
+ * `wanted`.
+ */
 const jugs = (wanted: number): StateSpace => ({
   width: 2,
   initial: Int32Array.of(0, 0),
@@ -29,8 +32,8 @@ const jugs = (wanted: number): StateSpace => ({
 
 const noLimit = { depth: 1_000, states: 1_000 };
 
-test("a space is searched to its end, and each state counted once", (t) => {
-  // Of 4 x 6 pairs those with a full or an empty jug: 16.
+test("the search exhausts the space and counts each state once", (t) => {
+  // Of the 4 x 6 pairs, the 16 with a full or empty jug are reachable.
   const { states, transitions, depth, stoppedBy, counterExample } = search(jugs(6), noLimit);
   t.is(states, 16);
   t.is(transitions, 16 * 6);
@@ -39,15 +42,15 @@ test("a space is searched to its end, and each state counted once", (t) => {
   t.is(counterExample, undefined);
 });
 
-test("what is found is found by a shortest path", (t) => {
-  // Fill 5, pour into 3, empty 3, pour, fill 5, pour: the well-known six.
+test("the counterexample is a shortest path", (t) => {
+  // The well-known six steps: fill 5, pour into 3, empty 3, pour, fill 5, pour.
   t.deepEqual(search(jugs(4), noLimit).counterExample, {
     wrong: "a jug holds 4",
     choices: [1, 5, 2, 5, 1, 5],
   });
 });
 
-test("a search that met its limit says which", (t) => {
+test("a search reports which limit stopped it", (t) => {
   t.like(search(jugs(4), { depth: 5, states: 1_000 }), {
     stoppedBy: "depth",
     depth: 5,
@@ -57,7 +60,7 @@ test("a search that met its limit says which", (t) => {
   t.is(search(jugs(6), { depth: 7, states: 1_000 }).stoppedBy, "depth");
 });
 
-test("progress is told for every level", (t) => {
+test("progress is reported for every level", (t) => {
   const depths: number[] = [];
   search(jugs(6), noLimit, ({ depth }) => depths.push(depth));
   t.deepEqual(depths, [0, 1, 2, 3, 4, 5, 6, 7]);

@@ -1,30 +1,30 @@
 /**
- * Breadth-first search: every state up to a bound, level by level, each once. So the first path to a
- * broken promise that it meets is one of the shortest there are.
+ * Breadth-first search that visits each state once, up to a limit. The first counterexample that it
+ * finds is therefore a shortest one.
  */
 
 import { RowQueue } from "./row-queue.ts";
 import { SeenStates } from "./seen-states.ts";
 import type { StateSpace } from "./state-space.ts";
 
-/** How far to go; what lies beyond makes the search incomplete. */
+/** The limits of a search. Reaching one makes the search incomplete. */
 export interface SearchLimit {
-  /** Most steps from the first state. */
+  /** The maximum number of steps from the initial state. */
   readonly depth: number;
-  /** Most distinct states. */
+  /** The maximum number of distinct states. */
   readonly states: number;
 }
 
 export interface SearchResult {
-  /** Distinct states reached, the first among them. */
+  /** The number of distinct states reached, including the initial state. */
   readonly states: number;
-  /** Steps tried. */
+  /** The number of transitions tried. */
   readonly transitions: number;
-  /** Steps to the states that are furthest away. */
+  /** The number of steps to the deepest state. */
   readonly depth: number;
-  /** Which limit cut it short; undefined: there is no further state. */
+  /** The limit that stopped the search, or undefined if none did. */
   readonly stoppedBy: keyof SearchLimit | undefined;
-  /** Choices from the first state to the step that breaks a promise, that step included. */
+  /** The choices from the initial state up to and including the step that violates a check. */
   readonly counterExample: CounterExample | undefined;
 }
 
@@ -34,14 +34,14 @@ export interface CounterExample {
 }
 
 export interface SearchProgress extends Pick<SearchResult, "states" | "transitions" | "depth"> {
-  /** States of this level that have not been expanded. */
+  /** The number of states in the current level that have not been expanded. */
   readonly left: number;
 }
 
-/** How many states are expanded between two calls of `onProgress`. */
+/** The number of states expanded between calls to `onProgress`. */
 const reportEvery = 4_096;
 
-/** Expands the whole space, up to the limit or the first broken promise. */
+/** Explores the state space until it is exhausted, a limit is reached or a check is violated. */
 export function search(
   space: StateSpace,
   limit: SearchLimit,
@@ -52,7 +52,7 @@ export function search(
   return state.result();
 }
 
-/** How far a search has come. */
+/** The state of a search in progress. */
 class SearchState {
   private readonly space: StateSpace;
   private readonly limit: SearchLimit;
@@ -62,7 +62,7 @@ class SearchState {
   private following: RowQueue;
   private transitions = 0;
   private depth = 0;
-  /** Number of the first state of the level. */
+  /** The index of the first state in the current level. */
   private first = 0;
   private stoppedBy: SearchResult["stoppedBy"];
   private counterExample: CounterExample | undefined;
@@ -88,11 +88,11 @@ class SearchState {
   expandLevel(onProgress: (progress: SearchProgress) => void): void {
     const { space, seen, level, following, next } = this;
     let parent = 0;
-    const visit = (choice: number, wrong: string | undefined): void => {
+    const visit = (choice: number, violation: string | undefined): void => {
       this.transitions += 1;
       if (this.counterExample !== undefined) return;
-      if (wrong !== undefined) {
-        this.counterExample = { wrong, choices: [...seen.pathTo(parent), choice] };
+      if (violation !== undefined) {
+        this.counterExample = { wrong: violation, choices: [...seen.pathTo(parent), choice] };
       } else if (seen.add(next, parent, choice)) following.push(next);
     };
     for (let at = 0; at < level.count && this.counterExample === undefined; at++) {

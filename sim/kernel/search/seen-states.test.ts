@@ -1,7 +1,7 @@
 import test from "ava";
 import { SeenStates } from "./seen-states.ts";
 
-test("a state is new once, however many there are", (t) => {
+test("each state is reported as new exactly once, even in a large set", (t) => {
   const seen = new SeenStates();
   const row = new Int32Array(3);
   const addAll = (): number => {
@@ -18,7 +18,7 @@ test("a state is new once, however many there are", (t) => {
   t.deepEqual(seen.pathTo(3), [1, 2, 3]);
 });
 
-test("rows that differ in the order of their numbers are different", (t) => {
+test("rows with the same numbers in a different order are distinct", (t) => {
   const seen = new SeenStates();
   const rows = [
     [0, 0, 1],

@@ -1,35 +1,38 @@
-/** What a fresh table has room for; it doubles when it is three fifths full. */
-const firstCapacity = 1 << 12;
+/** The initial capacity of the table. It doubles when the table is 60% full. */
+const initialCapacity = 1 << 12;
 
 /**
- * The states that a search has come to, each as 64 bits of hash, and how it came there.
+ * The set of visited states, stored as 64-bit hashes, with the parent and choice that led to each.
  *
- * Two different states share a hash, and the second is then left out, with a probability of about
- * n² / 2^65: for ten million states one in 370,000 (Stern and Dill 1995, hash compaction).
+ * If two states have the same hash, the second is skipped. This happens with a probability of about
+ * n² / 2^65, or 1 in 370,000 for ten million states (hash compaction, Stern and Dill 1995).
  */
 export class SeenStates {
   count = 0;
-  private high = new Uint32Array(firstCapacity);
-  private low = new Uint32Array(firstCapacity);
-  private parents = new Int32Array(firstCapacity);
-  private choices = new Int32Array(firstCapacity);
+  private high = new Uint32Array(initialCapacity);
+  private low = new Uint32Array(initialCapacity);
+  private parents = new Int32Array(initialCapacity);
+  private choices = new Int32Array(initialCapacity);
 
-  /** Notes the state in `row`, reached from state number `parent`; false if it was known. */
+  /**
+   * Adds the state in `row`, reached from state number `parent`. Returns false if it was already
+   * visited.
+   */
   add(row: Int32Array, parent: number, choice: number): boolean {
     let high = 0x9e3779b9;
     let low = 0x7f4a7c15;
     for (let at = 0; at < row.length; at++) {
       const number = row[at]!;
-      high = mixed(high, number, 0xcc9e2d51, 0x1b873593);
-      low = mixed(low, number, 0x239b961b, 0x38b34ae5);
+      high = mixHash(high, number, 0xcc9e2d51, 0x1b873593);
+      low = mixHash(low, number, 0x239b961b, 0x38b34ae5);
     }
-    high = settled(high ^ low) >>> 0;
-    // A low half of 0 marks an empty place.
-    low = settled(low) >>> 0 || 1;
+    high = finalizeHash(high ^ low) >>> 0;
+    // A low half of 0 marks an empty slot.
+    low = finalizeHash(low) >>> 0 || 1;
     if (!this.enter(high, low)) return false;
     if (this.count === this.parents.length) {
-      this.parents = grown(this.parents);
-      this.choices = grown(this.choices);
+      this.parents = doubleCapacity(this.parents);
+      this.choices = doubleCapacity(this.choices);
     }
     this.parents[this.count] = parent;
     this.choices[this.count] = choice;
@@ -37,7 +40,9 @@ export class SeenStates {
     return true;
   }
 
-  /** The choices that lead from the first state to this one. States are numbered from 0. */
+  /**
+   * Returns the choices that lead from the initial state to `state`. States are numbered from 0.
+   */
   pathTo(state: number): number[] {
     const path: number[] = [];
     for (let at = state; at > 0; at = this.parents[at]!) path.push(this.choices[at]!);
@@ -46,21 +51,21 @@ export class SeenStates {
 
   private enter(high: number, low: number): boolean {
     if ((this.count + 1) * 5 > this.high.length * 3) this.rehash();
-    const place = this.placeOf(high, low);
-    if (this.low[place] !== 0) return false;
-    this.high[place] = high;
-    this.low[place] = low;
+    const slot = this.placeOf(high, low);
+    if (this.low[slot] !== 0) return false;
+    this.high[slot] = high;
+    this.low[slot] = low;
     return true;
   }
 
-  /** Where the hash is, or where it would go. */
+  /** Returns the slot that holds the hash, or the empty slot where it belongs. */
   private placeOf(high: number, low: number): number {
     const mask = this.high.length - 1;
-    let place = low & mask;
-    while (this.low[place] !== 0 && (this.low[place] !== low || this.high[place] !== high)) {
-      place = (place + 1) & mask;
+    let slot = low & mask;
+    while (this.low[slot] !== 0 && (this.low[slot] !== low || this.high[slot] !== high)) {
+      slot = (slot + 1) & mask;
     }
-    return place;
+    return slot;
   }
 
   private rehash(): void {
@@ -69,29 +74,29 @@ export class SeenStates {
     this.low = new Uint32Array(low.length * 2);
     for (let at = 0; at < low.length; at++) {
       if (low[at] === 0) continue;
-      const place = this.placeOf(high[at]!, low[at]!);
-      this.high[place] = high[at]!;
-      this.low[place] = low[at]!;
+      const slot = this.placeOf(high[at]!, low[at]!);
+      this.high[slot] = high[at]!;
+      this.low[slot] = low[at]!;
     }
   }
 }
 
 /** One round of MurmurHash3. */
-function mixed(hash: number, number: number, first: number, second: number): number {
+function mixHash(hash: number, number: number, first: number, second: number): number {
   const spread = Math.imul(number, first);
   const bits = hash ^ Math.imul((spread << 15) | (spread >>> 17), second);
   return Math.imul((bits << 13) | (bits >>> 19), 5) + 0xe6546b64;
 }
 
-/** Every bit of the input reaches every bit of the output (the finaliser of MurmurHash3). */
-function settled(value: number): number {
+/** The MurmurHash3 finalizer, which makes every output bit depend on every input bit. */
+function finalizeHash(value: number): number {
   let bits = value;
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
   return bits ^ (bits >>> 16);
 }
 
-function grown(numbers: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
+function doubleCapacity(numbers: Int32Array<ArrayBuffer>): Int32Array<ArrayBuffer> {
   const larger = new Int32Array(numbers.length * 2);
   larger.set(numbers);
   return larger;

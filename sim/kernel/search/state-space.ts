@@ -1,18 +1,18 @@
-/** What a search walks through: states as rows of whole numbers, and the steps between them. */
+/** The graph that a search explores. Each state is encoded as a row of integers. */
 
 /**
- * A step that was tried. `choice` says which one, as a number that is the same whenever the same row
- * is expanded; `wrong` is a sentence if the step breaks a promise.
+ * Called for each transition. `choice` identifies the transition and is the same every time the
+ * same row is expanded. `violation` is a description if the transition violates a check.
  */
-export type Visit = (choice: number, wrong: string | undefined) => void;
+export type Visit = (choice: number, violation: string | undefined) => void;
 
 export interface StateSpace {
-  /** Numbers in a row: two states are the same exactly when their rows are. */
+  /** The length of a row. Two states are equal exactly when their rows are equal. */
   readonly width: number;
   readonly initial: Int32Array;
   /**
-   * Tries every step that `row` allows, always in the same order. Before each call of `visit` the
-   * state that the step leads to is in `next`, which is the caller's and is used again.
+   * Tries every transition from `row`, always in the same order. Before each call to `visit`, it
+   * writes the successor state to `next`, a reusable buffer that the caller owns.
    */
   expand(row: Int32Array, next: Int32Array, visit: Visit): void;
 }

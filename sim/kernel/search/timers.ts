@@ -4,17 +4,17 @@ import type { Outcome, TimerEffect } from "./local-steps.ts";
 
 export interface ArmedTimer {
   readonly timer: string;
-  /** The earliest instant at which it may fire. */
+  /** The earliest time at which the timer can fire. */
   readonly due: number;
 }
 
-/** More than one player has at once. */
-const mostTimers = 1024;
+/** An upper bound on the number of timers that one player has at once. */
+const maxTimers = 1024;
 
-/** Number of "no timer is running". */
+/** The ID of the empty timer set. */
 export const noTimers = 0;
 
-/** The timers of one player, in the order of their names, by number. */
+/** Interns the sets of timers that a player has running. Each set is sorted by timer name. */
 export class Timers {
   private readonly sets = new Interner<readonly ArmedTimer[]>();
   private readonly fewer = new Map<number, number>();
@@ -27,38 +27,38 @@ export class Timers {
     return this.sets.valueOf(number);
   }
 
-  /** The timers without the one at `index`. */
+  /** Returns the ID of the set without the timer at `index`. */
   without(number: number, index: number): number {
-    const key = number * mostTimers + index;
-    let known = this.fewer.get(key);
-    if (known === undefined) {
-      known = this.sets.numberOf(this.of(number).filter((_, at) => at !== index));
-      this.fewer.set(key, known);
+    const key = number * maxTimers + index;
+    let cached = this.fewer.get(key);
+    if (cached === undefined) {
+      cached = this.sets.numberOf(this.of(number).filter((_, at) => at !== index));
+      this.fewer.set(key, cached);
     }
-    return known;
+    return cached;
   }
 
-  /** What is running after a step, which says so itself for whatever was running before. */
+  /** Returns the ID of the timer set after a step. The result is cached in the step's outcome. */
   after(number: number, { timers, timersAfter }: Outcome, now: LocalTime): number {
     if (timers.length === 0) return number;
-    const known = timersAfter.get(number);
-    if (known !== undefined) return known;
-    const changed = this.sets.numberOf(changedBy(timers, this.of(number), now));
+    const cached = timersAfter.get(number);
+    if (cached !== undefined) return cached;
+    const changed = this.sets.numberOf(applyTimerEffects(timers, this.of(number), now));
     timersAfter.set(number, changed);
     return changed;
   }
 }
 
-function changedBy(
+function applyTimerEffects(
   effects: readonly TimerEffect[],
   armed: readonly ArmedTimer[],
   now: number,
 ): readonly ArmedTimer[] {
-  let left = armed;
+  let remaining = armed;
   for (const effect of effects) {
-    left = left.filter(({ timer }) => timer !== effect.timer);
+    remaining = remaining.filter(({ timer }) => timer !== effect.timer);
     if (effect.kind === "cancel-timer") continue;
-    left = [...left, { timer: effect.timer, due: now + effect.min }];
+    remaining = [...remaining, { timer: effect.timer, due: now + effect.min }];
   }
-  return [...left].sort((one, other) => (one.timer < other.timer ? -1 : 1));
+  return [...remaining].sort((one, other) => (one.timer < other.timer ? -1 : 1));
 }

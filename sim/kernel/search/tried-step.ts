@@ -3,14 +3,17 @@ import type { LocalTime } from "../time.ts";
 import type { Choice } from "./choice.ts";
 import type { SearchStep } from "./environment.ts";
 import { Layout } from "./layout.ts";
-import type { Happening, Outcome } from "./local-steps.ts";
+import type { EncodedEvent, Outcome } from "./local-steps.ts";
 import type { Rows } from "./rows.ts";
 
-/** The step that is being tried. One object for the whole search: nobody may keep it. */
+/**
+ * The step that the search is currently trying. One object is reused for the whole search, so do
+ * not retain it.
+ */
 export class TriedStep implements SearchStep {
   readonly choice = { kind: "flush" as Choice["kind"], who: 0, from: 0, which: 0, way: 0 };
-  readonly happening: Happening = { kind: "timer", what: 0, from: 0, at: 0 as LocalTime };
-  /** Undefined for a loss or a crash. */
+  readonly happening: EncodedEvent = { kind: "timer", what: 0, from: 0, at: 0 as LocalTime };
+  /** Undefined for a message loss or a crash. */
   outcome: Outcome | undefined;
   row: Int32Array = new Int32Array(0);
   next: Int32Array = new Int32Array(0);
@@ -20,11 +23,11 @@ export class TriedStep implements SearchStep {
     this.rows = rows;
   }
 
-  /** A choice, from the same row as the others. */
-  begin(kind: Choice["kind"], who: number, from = 0, which = 0): void {
+  /** Starts a new transition from the current row. */
+  begin(kind: Choice["kind"], player: number, from = 0, which = 0): void {
     const { choice } = this;
     choice.kind = kind;
-    choice.who = who;
+    choice.who = player;
     choice.from = from;
     choice.which = which;
     choice.way = 0;

@@ -1,10 +1,13 @@
-/** Whole numbers and texts as bytes: seven bits a byte, the eighth says that more follow. */
+/**
+ * Writes integers and strings as bytes. Integers are varints: seven data bits per byte, plus a
+ * continuation bit.
+ */
 
 export class ByteWriter {
   private bytes = new Uint8Array(1024);
   length = 0;
 
-  /** A whole number from 0 to 2^53 - 1. */
+  /** Writes an integer from 0 to 2^53 - 1. */
   number(value: number): void {
     if (this.length + 8 > this.bytes.length) this.grow(8);
     let rest = value;
@@ -50,12 +53,13 @@ export class ByteReader {
     return this.bytes.length - this.at;
   }
 
-  /** Throws a RangeError where the bytes end too early. */
+  /** Reads an integer. Throws a RangeError if the data is truncated. */
   number(): number {
     let value = 0;
     for (let scale = 1; ; scale *= 0x80) {
       const byte = this.bytes[this.at++];
-      if (byte === undefined) throw new RangeError(`expected more than ${this.bytes.length} bytes`);
+      if (byte === undefined)
+        throw new RangeError(`unexpected end of data after ${this.bytes.length} bytes`);
       value += (byte & 0x7f) * scale;
       if (byte < 0x80) return value;
     }
@@ -67,7 +71,9 @@ export class ByteReader {
 
   raw(length: number): Uint8Array {
     if (length > this.left) {
-      throw new RangeError(`expected ${length} more bytes, got ${this.left}`);
+      throw new RangeError(
+        `unexpected end of data: expected ${length} more bytes, got ${this.left}`,
+      );
     }
     this.at += length;
     return this.bytes.subarray(this.at - length, this.at);

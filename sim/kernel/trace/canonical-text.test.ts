@@ -1,10 +1,10 @@
 import test from "ava";
 import fc from "fast-check";
 import { InvariantViolation } from "../assert.ts";
-import { sameData, thawed } from "../check-mode/plain-data.ts";
+import { cloneMutable, sameData } from "../check-mode/plain-data.ts";
 import { canonicalText } from "./canonical-text.ts";
 
-test("the order in which keys were put in does not matter", (t) => {
+test("key insertion order does not matter", (t) => {
   t.is(canonicalText({ a: 1, b: 2 }), canonicalText({ b: 2, a: 1 }));
   t.is(
     canonicalText(
@@ -23,18 +23,18 @@ test("the order in which keys were put in does not matter", (t) => {
   t.is(canonicalText(new Set([1, 2, 3])), canonicalText(new Set([3, 1, 2])));
 });
 
-test("fields are in the order of their names as written, quotation marks and all", (t) => {
-  // Fingerprints that are kept in files rest on it.
+test("fields are sorted by their quoted names", (t) => {
+  // Fingerprints that are stored in files depend on this order.
   t.is(canonicalText({ b: 1, a: 2, "a b": 3, "a!": 4 }), '{"a b":3,"a!":4,"a":2,"b":1}');
 });
 
-test("objects that begin and end with the same fields keep their own in between", (t) => {
+test("objects with the same first and last fields do not share a cached layout", (t) => {
   const objects = ["b", "c", "d"].map((middle) => ({ a: 1, [middle]: 2, z: 3 }));
   const texts = ['{"a":1,"b":2,"z":3}', '{"a":1,"c":2,"z":3}', '{"a":1,"d":2,"z":3}'];
   t.deepEqual([...objects, ...objects].map(canonicalText), [...texts, ...texts]);
 });
 
-test("values that differ have texts that differ", (t) => {
+test("different values serialize differently", (t) => {
   const values = [
     undefined,
     null,
@@ -68,7 +68,7 @@ test("values that differ have texts that differ", (t) => {
   t.is(new Set(values.map(canonicalText)).size, values.length);
 });
 
-test("what is not plain data has no text", (t) => {
+test("values that are not plain data cannot be serialized", (t) => {
   class Odd {}
   for (const odd of [new Odd(), new Uint8Array(2), () => 1, Symbol("odd"), new Date(0)]) {
     t.throws(() => canonicalText({ deep: [odd] }), {
@@ -80,16 +80,16 @@ test("what is not plain data has no text", (t) => {
 
 const plain = fc.anything({ withMap: true, withSet: true, withNullPrototype: false, maxDepth: 4 });
 
-test("a thawed copy is the same data, and shares nothing with what was frozen", (t) => {
+test("a mutable clone equals the frozen original and shares nothing with it", (t) => {
   const copies = fc.property(plain, (value) => {
-    const copy = thawed(value);
+    const copy = cloneMutable(value);
     const shares = typeof value === "object" && value !== null && copy === value;
     return sameData(value, copy) && canonicalText(value) === canonicalText(copy) && !shares;
   });
   t.notThrows(() => fc.assert(copies, { seed: 1, numRuns: 300 }));
 });
 
-test("sameData sees a difference wherever it is", (t) => {
+test("sameData detects a difference at any depth", (t) => {
   const state = () => ({ map: new Map([["k", { list: [1, 2] }]]), set: new Set(["a"]), n: 1 });
   t.true(sameData(state(), state()));
   const changes: ((it: ReturnType<typeof state>) => void)[] = [

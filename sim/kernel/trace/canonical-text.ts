@@ -2,13 +2,13 @@ import { InvariantViolation } from "../assert.ts";
 import { isSetup } from "../topology.ts";
 
 /**
- * Plain data as a text that is equal exactly when the data are: object keys, Map entries and Set
- * members in a fixed order, whatever the order they were put in.
- * Throws an InvariantViolation for what is not plain data: functions, class instances, typed arrays.
+ * Serializes plain data so that two strings are equal exactly when the data is equal. Object keys,
+ * Map entries and Set members are sorted. Throws InvariantViolation for functions, class instances
+ * and typed arrays.
  */
 export function canonicalText(value: unknown): string {
   if (typeof value === "string") return JSON.stringify(value);
-  if (typeof value !== "object" || value === null) return scalar(value);
+  if (typeof value !== "object" || value === null) return formatScalar(value);
   if (Array.isArray(value)) return `[${value.map(canonicalText).join(",")}]`;
   if (value instanceof Map) return `Map{${mapEntries(value).sort(byCodeUnits).join(",")}}`;
   if (value instanceof Set) {
@@ -20,7 +20,7 @@ export function canonicalText(value: unknown): string {
       `expected plain data (objects, arrays, Map, Set), got a ${className(value)}`,
     );
   }
-  const { keys, labels } = layoutOf(value);
+  const { keys, labels } = getLayout(value);
   let text = "{";
   for (let at = 0; at < keys.length; at++) {
     text += labels[at] + canonicalText((value as Readonly<Record<string, unknown>>)[keys[at]!]);
@@ -28,38 +28,37 @@ export function canonicalText(value: unknown): string {
   return `${text}}`;
 }
 
-/** How the fields of an object are written. */
+/** The precomputed serialization of an object's keys. */
 interface Layout {
-  /** As the object has them. */
+  /** The keys in the object's own order. */
   readonly found: readonly string[];
-  /** In the order of the text. */
+  /** The keys in sorted order. */
   readonly keys: readonly string[];
-  /** What goes before each value. */
+  /** The text that precedes each value. */
   readonly labels: readonly string[];
 }
 
 /**
- * The latest layouts, each in the place that its keys give it. Most objects of a state have one of a
- * few, and sorting and quoting names anew would take most of a fingerprint's time.
+ * A direct-mapped cache of recent layouts. Most objects in a state share a few layouts, and sorting
+ * and quoting the keys each time would dominate the cost of a fingerprint.
  */
 const layouts = new Array<Layout | undefined>(256).fill(undefined);
 
-function layoutOf(value: object): Layout {
+function getLayout(value: object): Layout {
   const found = Object.keys(value);
   const [first = "", last = ""] = [found[0], found[found.length - 1]];
-  const place =
-    (found.length * 37 + first.length * 11 + last.length * 5 + last.charCodeAt(0)) & 255;
-  const known = layouts[place];
-  if (known !== undefined && areSame(known.found, found)) return known;
+  const slot = (found.length * 37 + first.length * 11 + last.length * 5 + last.charCodeAt(0)) & 255;
+  const cached = layouts[slot];
+  if (cached !== undefined && areSameKeys(cached.found, found)) return cached;
   const fields = found.map((key) => ({ key, name: JSON.stringify(key) }));
   fields.sort((one, other) => byCodeUnits(one.name, other.name));
   const labels = fields.map(({ name }, at) => `${at === 0 ? "" : ","}${name}:`);
   const layout = { found, keys: fields.map(({ key }) => key), labels };
-  layouts[place] = layout;
+  layouts[slot] = layout;
   return layout;
 }
 
-const areSame = (some: readonly string[], others: readonly string[]): boolean =>
+const areSameKeys = (some: readonly string[], others: readonly string[]): boolean =>
   some.length === others.length && some.every((key, at) => key === others[at]);
 
 export function isPlainObject(value: object): boolean {
@@ -68,12 +67,12 @@ export function isPlainObject(value: object): boolean {
 }
 
 export const className = (value: { constructor?: { readonly name: string } }): string =>
-  value.constructor?.name ?? "object with a prototype of its own";
+  value.constructor?.name ?? "value with a custom prototype";
 
 const mapEntries = (map: ReadonlyMap<unknown, unknown>): string[] =>
   [...map].map(([key, of]) => `${canonicalText(key)}=>${canonicalText(of)}`);
 
-function scalar(value: unknown): string {
+function formatScalar(value: unknown): string {
   if (typeof value === "function" || typeof value === "symbol") {
     throw new InvariantViolation(`expected plain data, got a ${typeof value}`);
   }

@@ -13,7 +13,7 @@ test("different data have different hashes", (t) => {
   t.is(new Set(values.map(hashData)).size, values.length);
 });
 
-test("insertion order, undefined fields and the contents of a setup do not count", (t) => {
+test("the hash ignores insertion order, undefined fields and the contents of a setup", (t) => {
   t.is(hashData({ a: 1, b: 2 }), hashData({ b: 2, a: 1, c: undefined }));
   t.is(hashData(new Set([1, 2])), hashData(new Set([2, 1])));
   t.is(hashData(new Map().set(1, 2).set(3, 4)), hashData(new Map().set(3, 4).set(1, 2)));

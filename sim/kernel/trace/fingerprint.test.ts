@@ -13,7 +13,7 @@ test("the digest is the same on every engine and in every version", (t) => {
   t.is(printOf(-1, 4_294_967_295, 5e12), "ac19f1aec4443304");
 });
 
-test("any bit of any word, and the order of words, changes both halves", (t) => {
+test("flipping any bit or reordering words changes both halves of the digest", (t) => {
   const base = printOf(1, 2, 3, 4);
   const others = [printOf(2, 1, 3, 4), printOf(1, 2, 3), printOf(1, 2, 3, 4, 0)];
   for (let word = 0; word < 4; word++) {
@@ -35,7 +35,7 @@ test("no two of 200,000 short runs share a digest", (t) => {
   t.is(seen.size, 200_000);
 });
 
-test("a copy goes on by itself", (t) => {
+test("a copy is independent of the original", (t) => {
   const print = new Fingerprint();
   print.add(1);
   const copy = print.copy();

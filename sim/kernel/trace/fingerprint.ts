@@ -1,12 +1,12 @@
 /**
- * A rolling 64-bit digest in two lanes of 32 bits, on integer operations only, so that it is the
- * same on every engine. Good enough to tell runs apart; not meant against an adversary.
+ * A rolling 64-bit digest, kept as two 32-bit halves. It uses only integer operations, so it is the
+ * same on every JavaScript engine. It distinguishes runs but is not cryptographic.
  */
 export class Fingerprint {
   private left = 0x243f6a88;
   private right = 0x85a308d3 | 0;
 
-  /** Takes the low 32 bits of `word`. */
+  /** Adds the low 32 bits of `word` to the digest. */
   add(word: number): void {
     const left = Math.imul(this.left ^ word, 0x9e3779b1);
     const right = Math.imul(this.right ^ word, 0x85ebca77);
@@ -20,27 +20,27 @@ export class Fingerprint {
   }
 
   copy(): Fingerprint {
-    const twin = new Fingerprint();
-    twin.left = this.left;
-    twin.right = this.right;
-    return twin;
+    const clone = new Fingerprint();
+    clone.left = this.left;
+    clone.right = this.right;
+    return clone;
   }
 
-  /** 16 hex digits. */
+  /** Returns the digest as 16 hex digits. */
   hex(): string {
     return hex8(avalanche(this.left ^ avalanche(this.right))) + hex8(avalanche(this.right));
   }
 }
 
-/** One fingerprint for several, in order. A single fingerprint is returned unchanged. */
+/** Combines fingerprints, in order, into one. A single fingerprint is returned unchanged. */
 export function combineFingerprints(fingerprints: readonly string[]): string {
   if (fingerprints.length === 1) return fingerprints[0]!;
-  const print = new Fingerprint();
-  for (const fingerprint of fingerprints) print.addText(fingerprint);
-  return print.hex();
+  const digest = new Fingerprint();
+  for (const fingerprint of fingerprints) digest.addText(fingerprint);
+  return digest.hex();
 }
 
-/** Spreads every bit over the whole word (the finaliser of MurmurHash3). */
+/** The MurmurHash3 finalizer, which makes every output bit depend on every input bit. */
 export function avalanche(word: number): number {
   let mixed = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);

@@ -10,7 +10,7 @@ test("names are numbered in the order of their first use", (t) => {
   t.deepEqual(labels.names, ["a", "b", "c"]);
 });
 
-test("names beyond what 16 bits can number share one number, and take no memory", (t) => {
+test("names beyond the 16-bit limit share one ID and use no memory", (t) => {
   const labels = new Labels();
   for (let n = 0; n < 70_000; n++) t.true(labels.of(`name-${n}`) <= 65_534);
   t.is(labels.of("name-66000"), labels.of("name-69999"));

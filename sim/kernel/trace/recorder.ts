@@ -3,21 +3,21 @@ import { Fingerprint } from "./fingerprint.ts";
 import { Labels } from "./labels.ts";
 import { Trace } from "./trace.ts";
 
-/** Takes down what happens: always into the fingerprint, and into a trace when one is kept. */
+/** Records every event in the fingerprint, and also in the trace if one is kept. */
 export class Recorder {
   readonly labels = new Labels();
-  /** Addresses, by the index that stands for them in records; `RoleRegistry` gives them out. */
+  /** Role addresses, by the index used in trace records. `RoleRegistry` assigns the indexes. */
   readonly roles: string[] = [];
   readonly fingerprint = new Fingerprint();
   readonly trace: Trace | undefined;
-  /** How often each label was marked. */
+  /** The number of times each coverage mark was reached, by label ID. */
   private readonly markCounts: number[] = [];
 
   constructor(keepTrace: boolean, scratch?: Scratch) {
     this.trace = keepTrace ? new Trace(this.roles, this.labels.names, scratch) : undefined;
   }
 
-  /** `kind` is one of `traced`; `role` and `peer` are indices of roles. */
+  /** `kind` is a value of `traceCodes`. `role` and `peer` are role indexes. */
   record(
     time: number,
     kind: number,

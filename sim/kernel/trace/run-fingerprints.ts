@@ -19,29 +19,29 @@ export interface RunFingerprints {
 
 export function createRunFingerprints(run: Run, registry: RoleRegistry): RunFingerprints {
   const hashEvents = (): Fingerprint => {
-    const print = run.recorder.fingerprint.copy();
-    print.add(run.events);
-    return print;
+    const digest = run.recorder.fingerprint.copy();
+    digest.add(run.events);
+    return digest;
   };
   return {
     events: () => hashEvents().hex(),
     storage() {
-      const print = new Fingerprint();
+      const digest = new Fingerprint();
       for (const instance of registry.instances) {
         if (instance === undefined || instance.log.durable.length === 0) continue;
-        print.add(instance.index);
-        for (const record of instance.log.durable) print.add(hashData(record));
+        digest.add(instance.index);
+        for (const record of instance.log.durable) digest.add(hashData(record));
       }
-      return print.hex();
+      return digest.hex();
     },
     states() {
-      const print = hashEvents();
+      const digest = hashEvents();
       for (const instance of registry.instances) {
         if (instance === undefined) continue;
-        print.addText(instance.address);
-        print.addText(canonicalText(instance.state));
+        digest.addText(instance.address);
+        digest.addText(canonicalText(instance.state));
       }
-      return print.hex();
+      return digest.hex();
     },
   };
 }

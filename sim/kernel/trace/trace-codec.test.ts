@@ -2,7 +2,7 @@ import test from "ava";
 import fc from "fast-check";
 import { noCause, noIndex, Trace } from "./trace.ts";
 import { decodeTrace, encodeTrace } from "./trace-codec.ts";
-import { firstDifference } from "./trace-text.ts";
+import { findFirstDifference } from "./trace-text.ts";
 
 const roles = ["a", "storage-b", "client-ü"];
 const labels = ["append", "tick", ""];
@@ -28,22 +28,22 @@ const traces = fc.array(record, { maxLength: 200 }).map((records) => {
   return trace;
 });
 
-test("a trace comes back from its bytes as it was", (t) => {
+test("a trace round-trips through its binary encoding", (t) => {
   const returns = fc.property(traces, (trace) => {
     const back = decodeTrace(encodeTrace(trace));
-    return back.length === trace.length && firstDifference(trace, back) === undefined;
+    return back.length === trace.length && findFirstDifference(trace, back) === undefined;
   });
   t.notThrows(() => fc.assert(returns, { seed: 1, numRuns: 300 }));
 });
 
-test("traces of several chunks come back too, with the numbers of their events", (t) => {
+test("a trace with several chunks round-trips with its event numbers", (t) => {
   const trace = new Trace(roles, labels);
   for (let n = 0; n < 150_000; n++) {
     trace.append(n * 7, n % 5 === 0 ? 9 : 0, n % 3, 1, n % 3, n < 4 ? noCause : Math.floor(n / 4));
   }
   const bytes = encodeTrace(trace);
   const back = decodeTrace(bytes);
-  t.is(firstDifference(trace, back), undefined);
+  t.is(findFirstDifference(trace, back), undefined);
   t.true(bytes.length / trace.length < 6.5, `${bytes.length / trace.length} bytes a record`);
   t.deepEqual(back.records(140_001).next().value, {
     event: 112_000,
@@ -56,7 +56,7 @@ test("traces of several chunks come back too, with the numbers of their events",
   });
 });
 
-test("any byte changed, and any byte cut off, is noticed", (t) => {
+test("any changed or truncated byte is detected", (t) => {
   const trace = new Trace(roles, labels);
   for (let n = 0; n < 20; n++) trace.append(n * 300, n % 6, n % 3, noIndex, n % 3, noCause);
   const bytes = encodeTrace(trace);
@@ -68,7 +68,7 @@ test("any byte changed, and any byte cut off, is noticed", (t) => {
   }
 });
 
-test("damage is described in a sentence", (t) => {
+test("a corrupt trace produces a descriptive error", (t) => {
   const bytes = encodeTrace(new Trace(roles, labels));
   bytes[20]! ^= 1;
   t.throws(() => decodeTrace(bytes), {

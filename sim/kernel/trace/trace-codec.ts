@@ -1,18 +1,22 @@
 /**
- * Traces as bytes, about six an event: times and causes as differences, and the rest of a record
- * (kind, roles, label) as the number of a combination, spelled out where it first occurs.
+ * The binary trace format, which takes about six bytes per event. Times and causes are
+ * delta-encoded. The other fields (kind, roles, label) are dictionary-encoded, and each combination
+ * is written out where it first occurs.
  */
 
 import { ByteReader, ByteWriter } from "./bytes.ts";
 import { Fingerprint } from "./fingerprint.ts";
-import { noCause, noIndex, Trace, traced, traceKinds } from "./trace.ts";
+import { noCause, noIndex, Trace, traceCodes, traceKinds } from "./trace.ts";
 
 const signature = "quorate trace 1\n";
 const checksumLength = 8;
 
 type Shape = readonly [kind: number, role: number, peer: number, label: number];
 
-/** Self-contained: holds the names of roles and labels too, and a checksum. */
+/**
+ * Encodes a trace. The result is self-contained: it includes the role and label names and a
+ * checksum.
+ */
 export function encodeTrace(trace: Trace): Uint8Array {
   const writer = new ByteWriter();
   writer.raw(new TextEncoder().encode(signature));
@@ -26,14 +30,18 @@ export function encodeTrace(trace: Trace): Uint8Array {
   return writer.done();
 }
 
-/** Throws a RangeError whose message is a sentence, when the bytes are not a whole trace. */
+/**
+ * Decodes a trace. Throws a RangeError with a user-facing message if the bytes are not a complete,
+ * valid trace.
+ */
 export function decodeTrace(bytes: Uint8Array): Trace {
-  const reader = new ByteReader(bodyOf(bytes));
+  const reader = new ByteReader(extractBody(bytes));
   const roles = readNames(reader);
   const labels = readNames(reader);
   const trace = new Trace(roles, labels);
   readRecords(trace, reader.number(), reader);
-  if (reader.left > 0) throw new RangeError(`the trace goes on for ${reader.left} bytes too many`);
+  if (reader.left > 0)
+    throw new RangeError(`invalid trace: ${reader.left} extra bytes after the last record`);
   return trace;
 }
 
@@ -45,7 +53,7 @@ function writeRecords(trace: Trace, writer: ByteWriter): void {
     const [time, kind, role, peer, label, cause] = trace.row(index);
     writer.number(time - before);
     before = time;
-    // 16 bits each, and 4 for the kind: exact in the 53 bits of a number.
+    // Three 16-bit fields and a 4-bit kind fit exactly in a double's 53 bits.
     const shape = ((label * 0x1_0000 + peer) * 0x1_0000 + role) * 0x10 + kind;
     const known = shapes.get(shape);
     writer.number(known ?? shapes.size);
@@ -53,9 +61,9 @@ function writeRecords(trace: Trace, writer: ByteWriter): void {
       shapes.set(shape, shapes.size);
       for (const part of [kind, role, peer, label]) writer.number(part);
     }
-    // A cause lies before the events counted so far, by 1 or more.
+    // A cause is an earlier event, so the difference is at least 1, and 0 can mean no cause.
     writer.number(cause === noCause ? 0 : events - cause);
-    if (kind < traced.dropped) events++;
+    if (kind < traceCodes.dropped) events++;
   }
 }
 
@@ -68,10 +76,11 @@ function readRecords(trace: Trace, count: number, reader: ByteReader): void {
     const number = reader.number();
     if (number === shapes.length) shapes.push(readShape(trace, reader));
     const shape = shapes[number];
-    if (shape === undefined) throw new RangeError(`record ${index} of the trace has no such kind`);
-    const back = reader.number();
-    trace.append(time, ...shape, back === 0 ? noCause : events - back);
-    if (shape[0] < traced.dropped) events++;
+    if (shape === undefined)
+      throw new RangeError(`invalid trace: record ${index} has an unknown record type`);
+    const causeDistance = reader.number();
+    trace.append(time, ...shape, causeDistance === 0 ? noCause : events - causeDistance);
+    if (shape[0] < traceCodes.dropped) events++;
   }
 }
 
@@ -81,9 +90,10 @@ function readShape({ roles, labels }: Trace, reader: ByteReader): Shape {
   const isKnown = (index: number, names: readonly string[]): boolean =>
     index < names.length || index === noIndex;
   if (kind >= traceKinds.length || !isKnown(role, roles) || !isKnown(peer, roles)) {
-    throw new RangeError(`the trace tells of a role or kind that it does not name`);
+    throw new RangeError("invalid trace: a record refers to an unknown role or record kind");
   }
-  if (!isKnown(label, labels)) throw new RangeError(`the trace names no label ${label}`);
+  if (!isKnown(label, labels))
+    throw new RangeError(`invalid trace: a record refers to unknown label ${label}`);
   return shape;
 }
 
@@ -93,27 +103,27 @@ function readNames(reader: ByteReader): readonly string[] {
   return names;
 }
 
-/** The bytes between signature and checksum, if both are right. */
-function bodyOf(bytes: Uint8Array): Uint8Array {
+/** Verifies the signature and checksum and returns the bytes between them. */
+function extractBody(bytes: Uint8Array): Uint8Array {
   const head = new TextDecoder("latin1").decode(bytes.subarray(0, signature.length));
   if (head !== signature) {
-    throw new RangeError(`expected a trace, beginning with "${signature.trim()}"`);
+    throw new RangeError(`not a trace file: expected it to begin with "${signature.trim()}"`);
   }
   const end = bytes.length - checksumLength;
   const found = bytes.subarray(Math.max(end, 0));
   const expected = checksum(bytes.subarray(0, Math.max(end, 0)));
   if (!expected.every((byte, at) => byte === found[at])) {
     throw new RangeError(
-      `the trace is damaged: its checksum is ${hex(found)}, expected ${hex(expected)}`,
+      `the trace is corrupt: its checksum is ${hex(found)}, expected ${hex(expected)}`,
     );
   }
   return bytes.subarray(signature.length, end);
 }
 
 function checksum(bytes: Uint8Array): Uint8Array {
-  const print = new Fingerprint();
-  for (const byte of bytes) print.add(byte);
-  return Uint8Array.from(print.hex().match(/../g)!, (pair) => Number.parseInt(pair, 16));
+  const digest = new Fingerprint();
+  for (const byte of bytes) digest.add(byte);
+  return Uint8Array.from(digest.hex().match(/../g)!, (pair) => Number.parseInt(pair, 16));
 }
 
 const hex = (bytes: Uint8Array): string =>

@@ -1,10 +1,17 @@
 import test from "ava";
-import { address, fault, filtering, listener, simulate, sketch } from "../sketch.test-helper.ts";
+import {
+  address,
+  createFilterFault,
+  createTestRole,
+  fault,
+  listener,
+  simulate,
+} from "../sketch.test-helper.ts";
 import { at, ms } from "../time.ts";
-import { firstDifference, recordInWords } from "./trace-text.ts";
+import { findFirstDifference, formatTraceRecord } from "./trace-text.ts";
 
 const sender = (late: number) =>
-  sketch({
+  createTestRole({
     name: "sender",
     start: (effects) => {
       effects.send(address("b"), { kind: "append" });
@@ -18,7 +25,7 @@ const sender = (late: number) =>
     },
   });
 
-const copying = filtering(1, 3, (_from, _to, verdict) => {
+const copying = createFilterFault(1, 3, (_from, _to, verdict) => {
   verdict.copies = 1;
 });
 const crashing = fault(
@@ -35,8 +42,8 @@ function traceOf(late: number) {
   return simulation.trace!;
 }
 
-test("a trace reads as what happened, when, to whom, and why", (t) => {
-  t.deepEqual([...traceOf(0).records()].map(recordInWords), [
+test("a formatted trace shows the time, role, event and cause of each record", (t) => {
+  t.deepEqual([...traceOf(0).records()].map(formatTraceRecord), [
     "0.000 ms  a  start as sender  (event 0)",
     "0.000 ms  b  start as listener  (event 1)",
     "1.000 ms  made-up test begins  (event 2)",
@@ -55,10 +62,10 @@ test("a trace reads as what happened, when, to whom, and why", (t) => {
   ]);
 });
 
-test("the first difference of two traces is where they part", (t) => {
-  const difference = firstDifference(traceOf(0), traceOf(1));
+test("findFirstDifference returns the record at which two traces diverge", (t) => {
+  const difference = findFirstDifference(traceOf(0), traceOf(1));
   t.is(difference?.index, 8);
   t.is(difference?.first?.label, "append");
   t.is(difference?.second?.label, "late");
-  t.is(firstDifference(traceOf(0), traceOf(0)), undefined);
+  t.is(findFirstDifference(traceOf(0), traceOf(0)), undefined);
 });

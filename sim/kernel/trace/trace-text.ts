@@ -1,14 +1,14 @@
 import type { Trace, TraceRecord } from "./trace.ts";
 
-/** Where two traces part: the records there, or undefined for the one that has ended. */
+/** The point at which two traces diverge. A record is undefined if its trace has already ended. */
 export interface Difference {
   readonly index: number;
   readonly first: TraceRecord | undefined;
   readonly second: TraceRecord | undefined;
 }
 
-/** The first record in which two traces differ; undefined if they are the same. */
-export function firstDifference(first: Trace, second: Trace): Difference | undefined {
+/** Returns the first position at which two traces differ, or undefined if they are identical. */
+export function findFirstDifference(first: Trace, second: Trace): Difference | undefined {
   const length = Math.max(first.length, second.length);
   for (let index = 0; index < length; index++) {
     if (!sameRecord(first, second, index)) {
@@ -18,19 +18,22 @@ export function firstDifference(first: Trace, second: Trace): Difference | undef
   return undefined;
 }
 
-/** "12.345 ms  storage-a  append from storage-b  (event 17, after 12)". */
-export function recordInWords(record: TraceRecord): string {
+/**
+ * Formats a record as one line, such as "12.345 ms  storage-a  append from storage-b  (event 17,
+ * after 12)".
+ */
+export function formatTraceRecord(record: TraceRecord): string {
   const { event, time, role, cause } = record;
   const number = event === undefined ? "" : `event ${event}`;
   const after = cause === undefined ? "" : `after ${cause}`;
   const links = [number, after].filter((part) => part !== "").join(", ");
-  const who = role === undefined ? "" : `  ${role}`;
+  const roleText = role === undefined ? "" : `  ${role}`;
   const millis = (time / 1_000).toFixed(3);
-  return `${millis} ms${who}  ${whatHappened(record)}${links === "" ? "" : `  (${links})`}`;
+  return `${millis} ms${roleText}  ${describeTraceEvent(record)}${links === "" ? "" : `  (${links})`}`;
 }
 
-/** "append from storage-b" */
-export function whatHappened({ kind, peer, label }: TraceRecord): string {
+/** Describes a record without its time or role, such as "append from storage-b". */
+export function describeTraceEvent({ kind, peer, label }: TraceRecord): string {
   switch (kind) {
     case "message":
       return `${label} from ${peer}`;

@@ -1,12 +1,15 @@
 /**
- * The trace of a run: one fixed-width record for everything that happened, 19 bytes each, in typed
- * arrays. Texts and pictures are made of it on demand, never while the run goes on.
+ * The trace of a run: a 19-byte record for everything that happened, stored in typed arrays. Text
+ * and diagrams are generated from it on demand, never during the run.
  */
 
 import type { Scratch } from "../scratch.ts";
 
-/** What a record tells, with its code. Those before `dropped` are events and count as such. */
-export const traced = {
+/**
+ * The numeric code of each record kind. Kinds before `dropped` are events and receive an event
+ * number.
+ */
+export const traceCodes = {
   message: 0,
   copy: 1,
   timer: 2,
@@ -25,30 +28,33 @@ export const traced = {
   unhost: 15,
 } as const;
 
-export type TraceKind = keyof typeof traced;
+export type TraceKind = keyof typeof traceCodes;
 
-/** By code. */
-export const traceKinds = Object.keys(traced) as readonly TraceKind[];
+/** The record kinds, indexed by code. */
+export const traceKinds = Object.keys(traceCodes) as readonly TraceKind[];
 
-/** In place of a role or a label: there is none. */
+/** The index that stands for no role or no label. */
 export const noIndex = 65_535;
-/** In place of a cause: the beginning of the run. */
+/** The cause of a record that no earlier event caused. */
 export const noCause = 0xffff_ffff;
 
-/** One record, spelled out. */
+/** A decoded trace record. */
 export interface TraceRecord {
-  /** Number of the event, from 0; undefined for what is not an event of its own. */
+  /** The event number, starting at 0. Undefined for a record that is not itself an event. */
   readonly event: number | undefined;
-  /** µs */
+  /** Simulation time in µs. */
   readonly time: number;
   readonly kind: TraceKind;
-  /** To whom it happened; undefined for faults and machines. */
+  /** The address of the affected role. Undefined for fault and machine records. */
   readonly role: string | undefined;
-  /** Messages: from whom. */
+  /** For messages, the sender's address. */
   readonly peer: string | undefined;
-  /** Kind of message or record, or name of the timer, mark, fault or machine. */
+  /**
+   * The kind of the message or disk record, or the name of the timer, coverage mark, fault or
+   * machine.
+   */
   readonly label: string;
-  /** Number of the event in whose handling it was caused. */
+  /** The number of the event that caused this record. */
   readonly cause: number | undefined;
 }
 
@@ -68,21 +74,23 @@ interface Chunk {
 
 export class Trace {
   length = 0;
-  /** Addresses by index. Grows while the run goes on. */
+  /** Role addresses by index. The list grows during the run. */
   readonly roles: readonly string[];
   readonly labels: readonly string[];
-  /** Undefined: it lies in `scratch`. */
+  /** An entry is undefined if the chunk has been spilled to `scratch`. */
   private readonly chunks: (Chunk | undefined)[] = [];
   private readonly firstEvents: number[] = [];
   private readonly firstTimes: number[] = [];
   private readonly starts: number[] = [];
   private last!: Chunk;
-  /** The latest that was fetched back. */
+  /** The chunk that was most recently read back from `scratch`. */
   private fetched: { readonly number: number; readonly chunk: Chunk } | undefined;
   private events = 0;
   private readonly scratch: Scratch | undefined;
 
-  /** @param scratch room for a long trace; absent: all of it stays in memory */
+  /**
+   * @param scratch External storage for a long trace. By default, the whole trace stays in memory.
+   */
   constructor(roles: readonly string[], labels: readonly string[], scratch?: Scratch) {
     this.roles = roles;
     this.labels = labels;
@@ -106,10 +114,10 @@ export class Trace {
     chunk.peer[at] = peer;
     chunk.label[at] = label;
     chunk.cause[at] = cause;
-    if (kind < traced.dropped) this.events++;
+    if (kind < traceCodes.dropped) this.events++;
   }
 
-  /** Records from `start` on, in order. */
+  /** Yields the records in order, starting at index `start`. */
   *records(start = 0): Generator<TraceRecord> {
     let event = this.eventsBefore(start);
     for (let index = start; index < this.length; index++) {
@@ -124,14 +132,14 @@ export class Trace {
     const number = Math.floor(index / chunkLength);
     const { kind } = this.chunks[number] ?? this.fetch(number);
     let events = this.firstEvents[number]!;
-    for (let at = 0; at < index % chunkLength; at++) if (kind[at]! < traced.dropped) events++;
+    for (let at = 0; at < index % chunkLength; at++) if (kind[at]! < traceCodes.dropped) events++;
     return events;
   }
 
-  /** Where the first record at this instant or after it lies. */
+  /** Returns the index of the first record at or after `time`. */
   indexAt(time: number): number {
     const later = this.firstTimes.findIndex((first) => first >= time);
-    // Within one chunk: long traces have the others outside memory.
+    // Search only one chunk, because the other chunks of a long trace may not be in memory.
     let high = later === -1 ? this.length : later * chunkLength;
     let low = Math.max(0, Math.ceil(high / chunkLength) - 1) * chunkLength;
     while (low < high) {
@@ -142,7 +150,7 @@ export class Trace {
     return low;
   }
 
-  /** The bare numbers of a record: time, kind, role, peer, label, cause. */
+  /** Returns the raw fields of a record: time, kind, role, peer, label, cause. */
   row(index: number): [number, number, number, number, number, number] {
     const number = Math.floor(index / chunkLength);
     const chunk = this.chunks[number] ?? this.fetch(number);
@@ -159,15 +167,15 @@ export class Trace {
 
   private begin(time: number): void {
     const { chunks, scratch } = this;
-    let room: ArrayBuffer | undefined;
+    let reusedBuffer: ArrayBuffer | undefined;
     if (scratch !== undefined && chunks.length * chunkLength >= scratch.held && chunks.length > 0) {
-      // Chunks go in their order, one for each new one: the oldest that is here is next.
+      // Spill the oldest in-memory chunk for each new chunk, and reuse its buffer.
       const oldest = this.starts.length;
-      room = chunks[oldest]!.bytes;
-      this.starts.push(scratch.append(new Uint8Array(room)));
+      reusedBuffer = chunks[oldest]!.bytes;
+      this.starts.push(scratch.append(new Uint8Array(reusedBuffer)));
       chunks[oldest] = undefined;
     }
-    this.last = newChunk(room);
+    this.last = newChunk(reusedBuffer);
     this.firstEvents.push(this.events);
     this.firstTimes.push(time);
     chunks.push(this.last);
@@ -185,7 +193,7 @@ export class Trace {
   private spell(index: number, event: number): TraceRecord {
     const [time, kind, role, peer, label, cause] = this.row(index);
     return {
-      event: kind < traced.dropped ? event : undefined,
+      event: kind < traceCodes.dropped ? event : undefined,
       time,
       kind: traceKinds[kind]!,
       role: this.roles[role],

@@ -1,21 +1,24 @@
-/** What a commit sets off: the store applies it, those who wait are answered, and followers hear of it. */
+/**
+ * Commit handling: applies committed records to the store, responds to waiting clients and notifies
+ * followers.
+ */
 
 import { InvariantViolation } from "../../kernel/assert.ts";
 import { type Lsn, recordAt } from "../replicated-log.ts";
 import type { Context } from "./context.ts";
-import { type Entry, membershipIn } from "./entry.ts";
+import { type Entry, getMembershipChange } from "./entry.ts";
 import { handOverIfReady } from "./hand-over.ts";
 import { sendHeartbeats, tryToServe } from "./lease.ts";
 import { settleMembership } from "./membership.ts";
 import type { GroupEffects } from "./messages.ts";
-import { newlyCommitted } from "./quorum-commit.ts";
-import { buggy } from "./settings.ts";
+import { findNewCommitPosition } from "./quorum-commit.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { isLeading, type MemberState } from "./state.ts";
 
-/** As leader: commits what a quorum of disks holds. */
+/** On the leader, commits the records that are durable on a quorum. */
 export function commit<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects, protocol } = context;
-  const target = isLeading(state) ? newlyCommitted(state) : undefined;
+  const target = isLeading(state) ? findNewCommitPosition(state) : undefined;
   if (target === undefined) return;
   const before = state.committed;
   applyUpTo(context, target);
@@ -27,24 +30,29 @@ export function commit<Record extends Entry>(context: Context<Record>): void {
   protocol.store.snapshots?.checkpointIfDue(state, before, at, effects);
 }
 
-/** Applies every record up to `target`, which is committed and in the log. */
+/** Applies all records up to `target`, which must be committed and present in the log. */
 export function applyUpTo<Record extends Entry>(
   { state, effects, protocol }: Omit<Context<Record>, "at">,
   target: Lsn,
 ): void {
   for (let lsn = state.committed + 1; lsn <= target; lsn += 1) {
     const record = recordAt(state.log, lsn);
-    if (record === undefined && buggy(state, "follower-accepts-a-hole")) continue;
+    if (record === undefined && hasConsensusBug(state, "follower-accepts-a-hole")) continue;
     if (record === undefined) {
-      throw new InvariantViolation(`${state.self} cannot apply ${lsn}: it is not in its log`);
+      throw new InvariantViolation(
+        `${state.self} cannot apply record ${lsn}: it is missing from its log`,
+      );
     }
     state.committed = record.lsn;
     protocol.store.apply(state, record, effects);
-    if (membershipIn(record) !== undefined) settleMembership(state, record.lsn);
+    if (getMembershipChange(record) !== undefined) settleMembership(state, record.lsn);
   }
 }
 
-/** Followers hear of the commit with the next append, or in a notice if none comes soon. */
+/**
+ * Followers learn of the commit from the next append, or from a commit notice if no append follows
+ * soon.
+ */
 function announceCommit<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
@@ -59,15 +67,20 @@ export function sendCommitNotice<Record extends Entry>(context: Context<Record>)
   const { state, effects, protocol } = context;
   state.noticeDue = false;
   if (!isLeading(state) || state.told >= state.committed) return;
-  if (state.isRoused && protocol.delegation?.mayDelegate(state)) return tellBeforeRest(context);
+  if (state.isRoused && protocol.delegation?.mayDelegate(state))
+    return announceCommitByHeartbeat(context);
   const { promised: ballot, committed } = state;
   state.told = committed;
   for (const peer of state.peers) effects.send(peer, { kind: "commit-notice", ballot, committed });
 }
 
-/** Mostly nothing else comes for long: once a heartbeat is answered the group is at rest again. */
-function tellBeforeRest<Record extends Entry>(context: Context<Record>): void {
-  // It comes right behind the records: a disk that does not have them yet is slow, nothing is lost.
+/**
+ * Announces the commit with a heartbeat. The group is usually idle afterward, and the heartbeat's
+ * acknowledgment lets it go quiet again.
+ */
+function announceCommitByHeartbeat<Record extends Entry>(context: Context<Record>): void {
+  // This heartbeat closely follows the records, so a follower that lacks them has a slow disk and
+  // has not lost a message.
   for (const progress of context.state.progress.values()) progress.stalledAt = undefined;
   sendHeartbeats(context);
 }

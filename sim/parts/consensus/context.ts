@@ -1,6 +1,7 @@
 /**
- * What consensus asks of the protocol that replicates a store by it. Functions that only look at the
- * log or the votes take a member's state; those that may reach the store take the whole context.
+ * The interface between consensus and the protocol that uses it to replicate a store. Functions
+ * that need only the log or the votes take a member's state. Functions that can reach the store
+ * take the whole context.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -11,7 +12,7 @@ import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";
 import type { MemberState } from "./state.ts";
 
-/** One event at one member: its state, the time on its clock, and where its effects go. */
+/** The context of one event at one member: its state, its local time and its effects. */
 export interface Context<Record extends Entry> {
   readonly state: MemberState<Record>;
   readonly at: LocalTime;
@@ -21,72 +22,88 @@ export interface Context<Record extends Entry> {
 
 export interface Protocol<Record extends Entry> {
   readonly store: Store<Record>;
-  /** Absent: nobody reads the log but the store. */
+  /** Omitted if only the store consumes the log. */
   readonly readers?: LogReaders<Record>;
-  /** Absent: every group sends its own heartbeats, and asks for its own leases. */
+  /** If omitted, every group sends its own heartbeats and renews its own leases. */
   readonly delegation?: LeaseDelegation<Record>;
 }
 
 /**
- * What is replicated. Methods, so that a protocol can name its own state and effects in them: they are
- * always called with those that its context holds.
+ * The replicated state machine. Its members are declared as methods so that a protocol can narrow
+ * the state and effect types. They are always called with the values from that protocol's context.
  */
 export interface Store<Record extends Entry> {
-  /** What a new leader logs first. Its key is empty, and it changes nothing. */
+  /** Creates the no-op record that a new leader logs first. Its key is empty. */
   firstRecord(lsn: Lsn, ballot: Ballot): Record;
-  /** What must follow the last record that a new leader inherited. Absent: every record is whole. */
+  /**
+   * Returns the records that must follow the last record that a new leader inherited. Omitted if
+   * every record is self-contained.
+   */
   unfinished?(state: MemberState<Record>, last: Record | undefined): readonly Record[];
-  /** The record is committed: `state.committed` is its position. */
+  /** Applies a committed record. `state.committed` is its position. */
   apply(state: MemberState<Record>, record: Record, effects: GroupEffects<Record>): void;
-  /** As leader: answers those whose records are committed and applied. */
+  /** On the leader, responds to the requests whose records have been committed and applied. */
   answer(state: MemberState<Record>, effects: GroupEffects<Record>): void;
-  /** Absent: the log is never cut, so whoever lacks something finds it there. */
+  /** If omitted, the log is never truncated, so followers can always catch up from it. */
   readonly snapshots?: Snapshots<Record>;
-  /** This member begins to serve. */
+  /** Called when this member starts serving as leader. */
   onServing?(state: MemberState<Record>, at: LocalTime, effects: GroupEffects<Record>): void;
-  /** It leads no more: nobody knows what becomes of records that are not yet committed. */
+  /**
+   * Called when this member stops being leader. The outcome of its uncommitted records is unknown.
+   */
   onSteppedDown?(state: MemberState<Record>, effects: GroupEffects<Record>): void;
 }
 
-/** The store as a whole, in place of the log that made it. */
+/** Snapshots of the store, which replace the log records that produced it. */
 export interface Snapshots<Record extends Entry> {
-  /** More than `before` is committed: may write a checkpoint, and cut the log below it. */
+  /**
+   * Called after the commit position advances from `before`. It may write a checkpoint and truncate
+   * the log.
+   */
   checkpointIfDue(
     state: MemberState<Record>,
     before: Lsn,
     at: LocalTime,
     effects: GroupEffects<Record>,
   ): void;
-  /** Sends a follower all of it: the log does not reach back to what that one lacks. */
+  /** Sends a snapshot to a follower that needs records that have been trimmed from the log. */
   sendCopy(state: MemberState<Record>, to: Address, effects: GroupEffects<Record>): void;
 }
 
-/** Whatever follows the log behind the store: indexes, streams, replicas in other Regions. */
+/** Consumers of the log other than the store: indexes, streams and replicas in other Regions. */
 export interface LogReaders<Record extends Entry> {
-  /** As leader: more of the log is committed and applied. */
+  /** Called on the leader after more records have been committed and applied. */
   onCommitted(state: MemberState<Record>, at: LocalTime, effects: GroupEffects<Record>): void;
 }
 
-/** Machines that carry many groups renew leases, and show signs of life, for all of them at once. */
+/**
+ * Lets a machine that hosts many groups renew leases and send heartbeats for all of them at once.
+ */
 export interface LeaseDelegation<Record extends Entry> {
-  /** Whether this leader may leave its lease to the machines. */
+  /** Returns true if this leader may delegate lease renewal to the machines. */
   mayDelegate(state: MemberState<Record>): boolean;
-  /** As leader: the follower delegated to its machine, in response to the heartbeat from time `sent`. */
+  /**
+   * On the leader, records that a follower delegated to its machine in response to the heartbeat
+   * sent at time `sent`.
+   */
   noteCovered(
     state: MemberState<Record>,
     by: Address,
     effects: GroupEffects<Record>,
     sent?: LocalTime,
   ): void;
-  /** As leader: whether the follower needs no heartbeat. */
+  /** On the leader, returns true if the follower needs no heartbeat. */
   isQuiet(state: MemberState<Record>, peer: Address): boolean;
-  /** As follower: leaves the lease and the liveness of this leader to its machine. */
+  /**
+   * On a follower, delegates lease renewal and failure detection for this leader to the follower's
+   * machine.
+   */
   leave(
     state: MemberState<Record>,
     leader: Address,
     ballot: Ballot,
     effects: GroupEffects<Record>,
   ): void;
-  /** As follower: sees to both itself again. */
+  /** On a follower, ends the delegation and resumes lease renewal and failure detection. */
   takeBack(state: MemberState<Record>, at: LocalTime, effects: GroupEffects<Record>): void;
 }

@@ -1,19 +1,20 @@
 /**
- * Detecting that the leader is gone, and not standing for nothing: a follower that misses its
- * leader first asks the other members whether they can talk to it, and drops the attempt when one
- * says yes (ATC '22, §6.2, gray network failures).
+ * Leader failure detection. To avoid unnecessary elections, a follower that stops hearing from its
+ * leader first asks the other members whether they can reach the leader, and abandons the election
+ * if they can (ATC '22, §6.2, gray network failures).
  *
- * The paper does not say how many must say yes, nor what silence means. We drop the attempt on one
- * yes. Silence is no answer: without enough answers for a majority nobody could be elected, and a
- * member that stood all the same while it was cut off would depose a healthy leader when it comes
- * back, by its higher ballot alone (what Raft's pre-vote is for: Ongaro 2014, §9.6). So it asks on.
+ * The paper does not say how many members must confirm, or how to treat silence. Here, one
+ * confirmation is enough. Without responses from a majority, the follower retries instead of
+ * starting an election. It could not win, and if it were partitioned, its higher ballot would
+ * depose a healthy leader when it reconnects. Raft's pre-vote solves the same problem (Ongaro 2014,
+ * §9.6).
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type Duration } from "../../kernel/time.ts";
 import { majority } from "../quorum.ts";
 import type { Context } from "./context.ts";
-import { stand } from "./election.ts";
+import { startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";
 import type { LeaderHealth } from "./messages.ts";
 import { isLeading } from "./state.ts";
@@ -24,28 +25,32 @@ export function onDetect<Record extends Entry>(context: Context<Record>): void {
   if (state.role !== "follower" || state.delegated !== undefined) return;
   const { detection, detectionSpread } = state.setup.config;
   const left = (detection - between(state.heard, at)) as Duration;
-  // Setting a timer at every sign of life would cost more than looking once at its end.
+  // Checking once when the timer expires is cheaper than resetting it on every message from the
+  // leader.
   if (left > 0) {
     return effects.setTimer("detect", left, (left + detectionSpread) as Duration);
   }
   if (state.draining || state.setup.kind === "log") return armDetection(state, effects);
   effects.mark("leader-suspected");
-  askPeers(context);
+  queryLeaderHealth(context);
 }
 
-/** A round without a majority, or a leader deposed by somebody who does not come to lead. */
+/**
+ * Retries after an election that got no majority, or after a leader was deposed by a candidate that
+ * did not win.
+ */
 export function onElectionTimeout<Record extends Entry>(context: Context<Record>): void {
   const { role, leader, draining, setup } = context.state;
   const leaderless =
     role === "follower" && leader === undefined && !draining && setup.kind !== "log";
-  if (role === "candidate" || leaderless) askPeers(context);
+  if (role === "candidate" || leaderless) queryLeaderHealth(context);
 }
 
-/** Asks all but the leader that is suspected, if one is; all when none is known. */
-function askPeers<Record extends Entry>(context: Context<Record>): void {
+/** Asks every peer except the suspected leader whether the leader is healthy. */
+function queryLeaderHealth<Record extends Entry>(context: Context<Record>): void {
   const { state, effects } = context;
   const { askPeersBeforeStanding, askTimeout } = state.setup.config;
-  if (!askPeersBeforeStanding) return stand(context);
+  if (!askPeersBeforeStanding) return startElection(context);
   const { leader } = state;
   state.role = "asking";
   state.candidacy = undefined;
@@ -54,7 +59,10 @@ function askPeers<Record extends Entry>(context: Context<Record>): void {
   effects.setTimer("ask", askTimeout, askTimeout);
 }
 
-/** `member` has shown that it does not lead. Its node's beats would hide that from a follower that relies on them. */
+/**
+ * Called when `member` has shown that it is not the leader. A follower that relies on node-level
+ * heartbeats would otherwise not notice.
+ */
 export function dropDelegationTo<Record extends Entry>(
   { state, at, effects, protocol }: Context<Record>,
   member: Address,
@@ -65,18 +73,18 @@ export function dropDelegationTo<Record extends Entry>(
   armDetection(state, effects);
 }
 
-/** Healthy: this member leads, or has heard a leader lately, whoever it is by now. */
+/** Reports healthy if this member is the leader or has recently heard from any leader. */
 export function onAskLeaderHealth<Record extends Entry>(
   context: Context<Record>,
   from: Address,
 ): void {
   const { state, at, effects } = context;
-  // A leader asks this after a handover that its successor never received.
+  // A leader sends this request after a handover that its successor never received.
   dropDelegationTo(context, from);
   const silence = between(state.heard, at);
-  const hears = state.leader !== undefined && silence < state.setup.config.detection;
+  const hasHeardLeader = state.leader !== undefined && silence < state.setup.config.detection;
   const left = state.delegated !== undefined;
-  const healthy = isLeading(state) || (state.role === "follower" && (hears || left));
+  const healthy = isLeading(state) || (state.role === "follower" && (hasHeardLeader || left));
   effects.send(from, { kind: "leader-health", healthy });
 }
 
@@ -95,16 +103,16 @@ export function onLeaderHealth<Record extends Entry>(
     return armDetection(state, effects);
   }
   state.unanswered = state.unanswered.filter((peer) => peer !== from);
-  if (state.unanswered.length === 0) stand(context);
+  if (state.unanswered.length === 0) startElection(context);
 }
 
-/** Those who have not answered by now are taken to be as far away as the leader. */
+/** Peers that have not responded by now are assumed to be unreachable, like the leader. */
 export function onAskTimeout<Record extends Entry>(context: Context<Record>): void {
   const { state, effects } = context;
   if (state.role !== "asking") return;
-  const asked = state.peers.filter((peer) => peer !== state.leader).length;
-  const answers = asked - state.unanswered.length;
-  if (answers + 1 >= majority(state.members.length)) return stand(context);
+  const queriedCount = state.peers.filter((peer) => peer !== state.leader).length;
+  const responseCount = queriedCount - state.unanswered.length;
+  if (responseCount + 1 >= majority(state.members.length)) return startElection(context);
   effects.mark("nobody-answers");
   state.role = "follower";
   state.unanswered = [];

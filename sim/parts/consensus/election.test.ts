@@ -1,9 +1,9 @@
 import test from "ava";
 import type { Ballot } from "../ballot.ts";
 import { type Lsn, recordsBetween } from "../replicated-log.ts";
-import { stand } from "./election.ts";
+import { startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";
-import { whyRefuse } from "./lease.ts";
+import { findReasonNotToServe } from "./lease.ts";
 import { b, c, entry, member } from "./member.test-helper.ts";
 import { onGroupMessage, onGroupPersisted, onGroupTimer } from "./member.ts";
 import type { HeartbeatAck, Promised } from "./messages.ts";
@@ -18,16 +18,18 @@ const promised = (ballot: number, changes: Partial<Promised<Entry>> = {}): Promi
   ...changes,
 });
 
-/** Member `a` stands, and its own promise is on disk: it asks the others. */
-function standing() {
+/**
+ * Starts an election on member `a` and makes its own promise durable, so that it sends prepares.
+ */
+function createCandidate() {
   const one = member();
-  const { written } = one.does((context) => stand(context));
+  const { written } = one.does((context) => startElection(context));
   const asked = one.does((context) => onGroupPersisted(context, written[0]!));
   return { ...one, asked: asked.sent };
 }
 
-test("a candidate asks for promises once its own is on disk, and leads with a majority", (t) => {
-  const { state, does, asked } = standing();
+test("a candidate requests promises once its own is durable, and becomes leader with a majority", (t) => {
+  const { state, does, asked } = createCandidate();
   t.deepEqual(
     asked.map(({ to, kind }) => `${kind} to ${to}`),
     ["prepare to b", "prepare to c"],
@@ -37,8 +39,8 @@ test("a candidate asks for promises once its own is on disk, and leads with a ma
   t.is(state.role, "waiting");
 });
 
-test("for each position it takes the record of the highest ballot, and proposes it as its own", (t) => {
-  const { state, does } = standing();
+test("a new leader takes the highest-ballot record at each position and proposes it under its own ballot", (t) => {
+  const { state, does } = createCandidate();
   const records = [entry(1, 1, "older"), entry(2, 2, "newer")];
   state.candidacy!.reported.set(2, entry(2, 1, "older"));
   does((context) => onGroupMessage(context, c, promised(state.promised, { records })));
@@ -48,9 +50,9 @@ test("for each position it takes the record of the highest ballot, and proposes 
   );
 });
 
-test("a new leader serves when the old lease is over, unless its holder gave it up", (t) => {
+test("a new leader waits for the old lease to expire, unless its holder released it", (t) => {
   for (const released of [0, 1]) {
-    const { state, does } = standing();
+    const { state, does } = createCandidate();
     const ballot = state.promised;
     const leases = [{ ballot: 1 as Ballot, left: 900_000 as Promised<Entry>["leases"][0]["left"] }];
     const told = { leases, released: released as Ballot };
@@ -61,11 +63,11 @@ test("a new leader serves when the old lease is over, unless its holder gave it 
     t.is(state.role, released === 1 ? "leader" : "waiting");
     does((context) => onGroupTimer(context, "serve"), 900_000);
     t.is(state.role, "leader");
-    t.is(whyRefuse(state, state.leaseEnd), "no-lease");
+    t.is(findReasonNotToServe(state, state.leaseEnd), "no-lease");
   }
 });
 
-test("a follower promises a higher ballot, tells of its lease, and turns away a lower one", (t) => {
+test("a follower promises a higher ballot, reports its lease, and rejects a lower ballot", (t) => {
   const { does } = member();
   const beat = { kind: "heartbeat", ballot: 65, committed: 0, last: 0, renew: 5 } as const;
   const { written } = does((context) => onGroupMessage(context, b, beat as never));

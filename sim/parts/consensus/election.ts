@@ -1,36 +1,39 @@
 /**
- * Becoming leader: Multi-Paxos's first phase, once for all positions of the log (ATC '22, §3).
+ * Leader election: phase 1 of Multi-Paxos, run once for all log positions (ATC '22, §3).
  *
- * A candidate asks every member to promise its ballot and to report what it has logged above the
- * candidate's commit. With a majority of promises it takes, for each position, the record of the
- * highest ballot, and proposes all of them again under its own: so it holds every record that may
- * have been committed, and whatever else followers hold is void.
+ * A candidate asks every member to promise its ballot and to report the records above the
+ * candidate's commit position. With promises from a majority, it takes the record with the highest
+ * ballot at each position and proposes them all again under its own ballot. It then has every
+ * record that may have been committed, and any other records on followers are obsolete.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { type Ballot, ballotAfter, noBallot } from "../ballot.ts";
+import { type Ballot, createNextBallot, noBallot } from "../ballot.ts";
 import { majority } from "../quorum.ts";
 import { type Lsn, recordsBetween } from "../replicated-log.ts";
 import type { Context } from "./context.ts";
-import { type Entry, membershipIn } from "./entry.ts";
-import { promise } from "./follower.ts";
-import { bytesOf } from "./log.ts";
+import { type Entry, getMembershipChange } from "./entry.ts";
+import { promiseBallot } from "./follower.ts";
+import { sumRecordBytes } from "./log.ts";
 import type { HandOver, Outdated, Prepare, Promised } from "./messages.ts";
-import { buggy } from "./settings.ts";
-import { type Candidacy, isLeading, type MemberState, mayStand } from "./state.ts";
-import { runningLeases, stepDown } from "./step-down.ts";
-import { takeOver } from "./taking-over.ts";
+import { hasConsensusBug } from "./settings.ts";
+import { type Candidacy, canStartElection, isLeading, type MemberState } from "./state.ts";
+import { listUnexpiredLeases, stepDown } from "./step-down.ts";
+import { takeOver } from "./takeover.ts";
 
-/** Stands for leadership with a ballot above all heard of. `released`: a lease handed over to it. */
-export function stand<Record extends Entry>(
+/**
+ * Starts an election with a ballot above every ballot seen so far. `released` is the ballot of a
+ * lease that the previous leader gave up in a handover.
+ */
+export function startElection<Record extends Entry>(
   { state, at, effects, protocol }: Context<Record>,
   released: Ballot = noBallot,
 ): void {
-  if (isLeading(state) || !mayStand(state)) return;
+  if (isLeading(state) || !canStartElection(state)) return;
   protocol.delegation?.takeBack(state, at, effects);
   const highest = Math.max(state.highest, state.promised) as Ballot;
-  const ballot = ballotAfter(highest, state.roster.indexOf(state.self));
+  const ballot = createNextBallot(highest, state.roster.indexOf(state.self));
   state.role = "candidate";
   state.promised = ballot;
   state.highest = ballot;
@@ -53,7 +56,7 @@ export function stand<Record extends Entry>(
   effects.setTimer("election", electionTimeout, (electionTimeout + electionSpread) as Duration);
 }
 
-/** Promises a higher ballot; answers when the promise is on disk. */
+/** Promises a higher ballot and responds once the promise is durable. */
 export function onPrepare<Record extends Entry>(
   context: Context<Record>,
   from: Address,
@@ -64,26 +67,28 @@ export function onPrepare<Record extends Entry>(
   if (ballot < state.promised) {
     return effects.send(from, { kind: "outdated", promised: state.promised });
   }
-  // A copy of a prepare already promised: the answer to the first is on its way.
+  // This is a duplicate of a prepare that was already promised. The response to the original is on
+  // its way.
   if (ballot === state.promised) return;
-  promise(context, ballot);
+  promiseBallot(context, ballot);
   state.heard = at;
-  if (buggy(state, "ballot-forgotten-in-a-crash")) return sendPromise(context, from, committed);
+  if (hasConsensusBug(state, "ballot-forgotten-in-a-crash"))
+    return sendPromise(context, from, committed);
   state.owed = { ballot, committed };
   effects.persist({ kind: "promise", ballot });
 }
 
-/** Reports to the candidate what it needs to carry on: records, commit, and leases that run. */
+/** Sends the candidate this member's records, commit position and unexpired leases. */
 export function sendPromise<Record extends Entry>(
   { state, at, effects }: Context<Record>,
   to: Address,
   committed: Lsn,
 ): void {
   const records = recordsBetween(state.log, committed + 1, state.log.last);
-  effects.send(to, promiseOf(state, records, at), bytesOf(records));
+  effects.send(to, createPromiseMessage(state, records, at), sumRecordBytes(records));
 }
 
-const promiseOf = <Record extends Entry>(
+const createPromiseMessage = <Record extends Entry>(
   state: MemberState<Record>,
   records: readonly Record[],
   at: LocalTime,
@@ -92,7 +97,7 @@ const promiseOf = <Record extends Entry>(
   ballot: state.promised,
   records,
   committed: state.committed,
-  leases: runningLeases(state, at),
+  leases: listUnexpiredLeases(state, at),
   released: state.released,
 });
 
@@ -115,15 +120,15 @@ export function onPromised<Record extends Entry>(
   if (omitted > state.committed) candidacy.trimmed = Math.max(candidacy.trimmed ?? 0, omitted);
   else if (message.committed > state.committed)
     candidacy.confirmed = Math.max(candidacy.confirmed ?? 0, message.committed);
-  if (!buggy(state, "elect-without-catching-up")) {
-    for (const record of message.records) report(candidacy.reported, record);
+  if (!hasConsensusBug(state, "elect-without-catching-up")) {
+    for (const record of message.records) mergeReportedRecord(candidacy.reported, record);
   }
   if (isElected(context, candidacy, from)) takeOver(context);
 }
 
 /**
- * A candidate may learn from a promise that the group has changed: then it needs a majority of each
- * membership that may count, and asks those that it has not asked.
+ * A promise can reveal a membership change. The candidate then needs a majority of every membership
+ * that may be in effect, and sends prepares to the members that it has not contacted.
  */
 function isElected<Record extends Entry>(
   { state, effects }: Context<Record>,
@@ -133,7 +138,7 @@ function isElected<Record extends Entry>(
   const { promised: ballot, committed, self } = state;
   let elected = isMajority(promises, state.members);
   for (const record of reported.values()) {
-    const change = membershipIn(record);
+    const change = getMembershipChange(record);
     if (change === undefined) continue;
     elected &&= isMajority(promises, change.members);
     if (from === self) continue;
@@ -149,24 +154,31 @@ const isMajority = (promises: readonly Address[], members: readonly Address[]): 
   promises.filter((promised) => members.includes(promised)).length >= majority(members.length);
 
 /**
- * The candidate's disk has its own promise: it counts, and others may be asked. Not before, or a
- * crash could make it propose one ballot twice, and answers to the first would count for the second.
+ * Called once the candidate's own promise is durable. It counts that promise and sends prepares. If
+ * they were sent earlier, a crash could make the candidate reuse the ballot and count responses
+ * from the first attempt.
  */
-export function canvass<Record extends Entry>(context: Context<Record>): void {
+export function requestPromises<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects } = context;
   const { promised: ballot, committed } = state;
   for (const peer of state.peers) effects.send(peer, { kind: "prepare", ballot, committed });
   const records = recordsBetween(state.log, state.committed + 1, state.log.last);
-  onPromised(context, state.self, promiseOf(state, records, at));
+  onPromised(context, state.self, createPromiseMessage(state, records, at));
 }
 
-/** For each position the record of the highest ballot counts: only that may have been chosen. */
-function report<Record extends Entry>(reported: Map<number, Record>, record: Record): void {
-  const known = reported.get(record.lsn);
-  if (known === undefined || record.ballot > known.ballot) reported.set(record.lsn, record);
+/**
+ * Keeps the record with the highest ballot at each position, because only that record can have been
+ * chosen.
+ */
+function mergeReportedRecord<Record extends Entry>(
+  reported: Map<number, Record>,
+  record: Record,
+): void {
+  const existing = reported.get(record.lsn);
+  if (existing === undefined || record.ballot > existing.ballot) reported.set(record.lsn, record);
 }
 
-/** Somebody has promised a higher ballot: this leadership or candidacy cannot go on. */
+/** Another member has promised a higher ballot, so this leader or candidate must step down. */
 export function onOutdated<Record extends Entry>(
   context: Context<Record>,
   { promised }: Outdated,
@@ -175,19 +187,22 @@ export function onOutdated<Record extends Entry>(
   if (promised > state.highest) state.highest = promised;
   if (promised <= state.promised || state.role === "follower") return;
   stepDown(context);
-  // If the other one does not come to lead soon, this member tries again.
+  // If the other candidate does not become leader soon, this member tries again.
   const { electionTimeout, electionSpread } = state.setup.config;
-  const soon = (electionTimeout + electionSpread) as Duration;
-  effects.setTimer("election", electionTimeout, soon);
+  const maxTimeout = (electionTimeout + electionSpread) as Duration;
+  effects.setTimer("election", electionTimeout, maxTimeout);
 }
 
-/** The leader that hands over names its lease, which nobody need wait for. */
+/**
+ * Starts an election at the leader's request. The leader has released its lease, so the successor
+ * need not wait for it to expire.
+ */
 export function onHandOver<Record extends Entry>(
   context: Context<Record>,
   { released }: HandOver,
 ): void {
   const { role, draining, promised } = context.state;
-  // An old hand-over, delivered late, is no reason to depose whoever leads by now.
+  // A delayed handover from an old ballot must not depose the current leader.
   if (role !== "follower" || draining || released < promised) return;
-  stand(context, released);
+  startElection(context, released);
 }

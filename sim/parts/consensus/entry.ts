@@ -1,42 +1,53 @@
-/** What consensus must know of a record of the log. A protocol adds what its store needs. */
+/**
+ * The fields of a log record that consensus needs. A protocol adds the fields that its store needs.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import type { Ballot } from "../ballot.ts";
 import type { Positioned } from "../replicated-log.ts";
 
 export interface Entry extends Positioned {
-  /** The leadership that proposed it, or proposed it again. */
+  /** The ballot under which the record was most recently proposed. */
   readonly ballot: Ballot;
-  /** Of a record that was proposed again: the ballot that created it. */
+  /** For a re-proposed record, the ballot under which it was created. */
   readonly origin?: Ballot;
-  /** What it changes in the store. A new leader's first record, and nothing else, has an empty key. */
+  /** The key that the record changes. It is empty only in a new leader's first record. */
   readonly key: string;
   readonly bytes: number;
-  /** What it changes in the group itself, in place of the store. Only memberships matter here. */
-  readonly order?: MembershipOrder | { readonly kind: string };
+  /**
+   * A command that changes the group instead of the store. Consensus interprets only membership
+   * changes.
+   */
+  readonly order?: MembershipChange | { readonly kind: string };
 }
 
-/** From this record on other members count. */
-export interface MembershipOrder {
+/** A membership change, which takes effect at this record. */
+export interface MembershipChange {
   readonly kind: "membership";
-  /** Those whose disks and promises count. */
+  /** The voting members. */
   readonly members: readonly Address[];
-  /** All who ever belonged, in the order of joining: a ballot names its proposer by this place. */
+  /**
+   * Every member that has ever belonged to the group, in order of joining. A ballot identifies its
+   * proposer by index in this list.
+   */
   readonly roster: readonly Address[];
-  /** Those of the members that keep the log only; absent: none. */
+  /** The members that store only the log. Defaults to none. */
   readonly logMembers?: readonly Address[];
 }
 
-/** The membership that the record brings; undefined: it is about something else. */
-export const membershipIn = ({ order }: Entry): MembershipOrder | undefined =>
-  order?.kind === "membership" ? (order as MembershipOrder) : undefined;
-
-/** Whether a new leader logged it first, to commit what it inherited. */
-export const opensBallot = ({ key }: Entry): boolean => key === "";
+/** Returns the record's membership change, or undefined if it has none. */
+export const getMembershipChange = ({ order }: Entry): MembershipChange | undefined =>
+  order?.kind === "membership" ? (order as MembershipChange) : undefined;
 
 /**
- * A record is computed from the ones before it, so the ballots that created a log's records never
- * decrease. Where they do, `next` is left over from a log that a later leader has replaced.
+ * Returns true for the no-op record that a new leader logs first, in order to commit the records
+ * that it inherited.
+ */
+export const isLeaderNoOp = ({ key }: Entry): boolean => key === "";
+
+/**
+ * Each record is computed from the previous ones, so the ballots that created a log's records never
+ * decrease. If they do, `next` is left over from a log that a later leader replaced.
  */
 export const isLeftOver = (previous: Entry | undefined, next: Entry | undefined): boolean =>
   previous !== undefined &&

@@ -1,7 +1,8 @@
 /**
- * The follower's half: it obeys the leader of the highest ballot it knows, keeps its log equal to
- * the leader's, and says so once its disk holds it (ATC '22, §3). It applies a record when it
- * learns that it is committed: so an eventually consistent read here can be a little old.
+ * The follower side of replication (ATC '22, §3). A follower follows the leader with the highest
+ * known ballot, keeps its log identical to the leader's, and acknowledges records once they are
+ * durable. It applies a record only after learning that it is committed, so an eventually
+ * consistent read from a follower can be slightly stale.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -10,14 +11,14 @@ import type { Ballot } from "../ballot.ts";
 import type { Lsn } from "../replicated-log.ts";
 import { applyUpTo } from "./commit.ts";
 import type { Context } from "./context.ts";
-import { type Entry, membershipIn } from "./entry.ts";
-import { fits, persistRecords, takeIn } from "./log.ts";
+import { type Entry, getMembershipChange } from "./entry.ts";
+import { continuesLog, mergeAppendedRecords, persistRecords } from "./log.ts";
 import type { Append, CommitNotice, GroupEffects, Heartbeat } from "./messages.ts";
-import { buggy } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import type { MemberState } from "./state.ts";
-import { servesOn, stepDown } from "./step-down.ts";
+import { keepsServingAfterRelease, stepDown } from "./step-down.ts";
 
-/** Logs what the leader sends, if it fits behind what is here. */
+/** Appends the leader's records if they continue this member's log. */
 export function onAppend<Record extends Entry>(
   context: Context<Record>,
   from: Address,
@@ -25,26 +26,28 @@ export function onAppend<Record extends Entry>(
 ): void {
   const { state, at, effects } = context;
   const { ballot, previous, records } = message;
-  if (!obey(context, from, ballot)) return;
-  if (!fits(state, message)) {
+  if (!acceptLeader(context, from, ballot)) return;
+  if (!continuesLog(state, message)) {
     const have = Math.max(state.committed, state.matched) as Lsn;
     effects.mark("append-refused");
     return effects.send(from, { kind: "append-refused", ballot, have });
   }
-  const fresh = takeIn(state, message, effects);
-  // Members that go may have granted the leader's lease: those that stay answer for it too.
-  if (records.some((record) => membershipIn(record) !== undefined)) grant(state, ballot, at);
+  const newRecords = mergeAppendedRecords(state, message, effects);
+  // Departing members may have granted the leader's lease, so the remaining members must honor it
+  // too.
+  if (records.some((record) => getMembershipChange(record) !== undefined))
+    grantLease(state, ballot, at);
   const end = (previous + records.length) as Lsn;
   if (end > state.matched) state.matched = end;
-  if (fresh.length === 0) acknowledge(state, effects);
-  else persistRecords(state, fresh, effects);
-  if (fresh.length > 0 && buggy(state, "follower-acks-before-persist")) {
+  if (newRecords.length === 0) acknowledge(state, effects);
+  else persistRecords(state, newRecords, effects);
+  if (newRecords.length > 0 && hasConsensusBug(state, "follower-acks-before-persist")) {
     effects.send(from, { kind: "append-ack", ballot, upTo: end });
   }
-  follow(context, message.committed);
+  applyCommitted(context, message.committed);
 }
 
-/** Tells the leader how far this disk holds its log. */
+/** Reports to the leader how much of its log is durable on this member. */
 export function acknowledge<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
@@ -54,18 +57,19 @@ export function acknowledge<Record extends Entry>(
   effects.send(state.leader, { kind: "append-ack", ballot: state.promised, upTo });
 }
 
-/** Grants the lease that a leader asks for, and tells it how far this disk is. */
+/** Grants the lease that the leader requests and reports this member's durable position. */
 export function onHeartbeat<Record extends Entry>(
   context: Context<Record>,
   from: Address,
   { ballot, committed, renew, delegate, sent }: Heartbeat,
 ): void {
   const { state, at, effects, protocol } = context;
-  if (!obey(context, from, ballot)) return;
-  // A crash before the promise is on disk would make this member look new, and free to vote.
+  if (!acceptLeader(context, from, ballot)) return;
+  // Grant only once the promise is durable. After a crash before that, this member would appear new
+  // and free to vote.
   const granted = state.promiseDurable >= ballot ? renew : undefined;
-  if (granted !== undefined) grant(state, ballot, at);
-  follow(context, committed);
+  if (granted !== undefined) grantLease(state, ballot, at);
+  applyCommitted(context, committed);
   const upTo = Math.min(state.durable, state.matched) as Lsn;
   const { committed: applied } = state;
   const ack = { kind: "heartbeat-ack", ballot, renew: granted, upTo, committed: applied } as const;
@@ -74,36 +78,41 @@ export function onHeartbeat<Record extends Entry>(
   effects.send(from, { delegated: true, sent, ...ack });
 }
 
-/** Notes the lease until it is over, beside leases of earlier ballots that may still run. */
-function grant(state: MemberState<Entry>, ballot: Ballot, at: LocalTime): void {
+/** Records the lease, and keeps the leases of earlier ballots that have not expired. */
+function grantLease(state: MemberState<Entry>, ballot: Ballot, at: LocalTime): void {
   const until = after(at, state.setup.config.leaderLease);
-  const own = { ballot, until };
+  const newLease = { ballot, until };
   if (state.grants.every((lease) => lease.ballot === ballot)) {
-    state.grants = [own];
+    state.grants = [newLease];
     return;
   }
   const others = state.grants.filter((lease) => lease.ballot !== ballot && lease.until > at);
-  state.grants = [...others, own];
+  state.grants = [...others, newLease];
 }
 
 export function onCommitNotice<Record extends Entry>(
   context: Context<Record>,
   { ballot, committed }: CommitNotice,
 ): void {
-  if (ballot === context.state.promised) follow(context, committed);
+  if (ballot === context.state.promised) applyCommitted(context, committed);
 }
 
-/** Applies what the leader has committed, as far as this log is known to be the leader's. */
-function follow<Record extends Entry>(context: Context<Record>, committed: Lsn): void {
+/**
+ * Applies the records that the leader has committed, as far as this log is known to match the
+ * leader's.
+ */
+function applyCommitted<Record extends Entry>(context: Context<Record>, committed: Lsn): void {
   const { state, at, effects, protocol } = context;
-  const known = buggy(state, "commit-without-matching") ? state.log.last : state.matched;
+  const matchedUpTo = hasConsensusBug(state, "commit-without-matching")
+    ? state.log.last
+    : state.matched;
   const before = state.committed;
-  applyUpTo(context, Math.min(committed, known) as Lsn);
+  applyUpTo(context, Math.min(committed, matchedUpTo) as Lsn);
   protocol.store.snapshots?.checkpointIfDue(state, before, at, effects);
 }
 
-/** Whether `from` leads by a ballot that this member may follow; if so, follows it from now on. */
-function obey<Record extends Entry>(
+/** Accepts `from` as leader unless its ballot is outdated, and returns whether it was accepted. */
+function acceptLeader<Record extends Entry>(
   context: Context<Record>,
   from: Address,
   ballot: Ballot,
@@ -114,19 +123,24 @@ function obey<Record extends Entry>(
     return false;
   }
   if (ballot > state.promised) {
-    promise(context, ballot);
+    promiseBallot(context, ballot);
     effects.persist({ kind: "promise", ballot });
   }
-  if (state.role !== "follower" && !servesOn(state, at)) stepDown(context);
+  if (state.role !== "follower" && !keepsServingAfterRelease(state, at)) stepDown(context);
   state.leader = from;
   state.heard = at;
   return true;
 }
 
-/** Takes a higher ballot; the caller persists it before anybody may rely on it. */
-export function promise<Record extends Entry>(context: Context<Record>, ballot: Ballot): void {
+/**
+ * Adopts a higher ballot. The caller must persist the promise before any other member relies on it.
+ */
+export function promiseBallot<Record extends Entry>(
+  context: Context<Record>,
+  ballot: Ballot,
+): void {
   const { state, at, effects, protocol } = context;
-  if (state.role !== "follower" && !servesOn(state, at)) stepDown(context);
+  if (state.role !== "follower" && !keepsServingAfterRelease(state, at)) stepDown(context);
   protocol.delegation?.takeBack(state, at, effects);
   state.promised = ballot;
   if (ballot > state.highest) state.highest = ballot;

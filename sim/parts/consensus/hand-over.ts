@@ -1,9 +1,10 @@
 /**
- * Planned hand-over: a leader whose machine will be updated gives its lease up, so that its
- * successor need not wait for it (ATC '22, §6.4). The machine is also marked as not to lead.
+ * Planned leadership handover (ATC '22, §6.4). Before its machine is updated, a leader releases its
+ * lease so that its successor need not wait for it to expire. The machine is also marked as
+ * ineligible to lead.
  *
- * How the successor is chosen is ours: the follower that has most of the log. The leader stops
- * serving, waits until that follower has everything, and only then hands over.
+ * The choice of successor is our own design: it is the follower with the longest durable log. The
+ * leader stops serving, waits for that follower to catch up, and then hands over.
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -11,32 +12,35 @@ import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";
 import { isLeading, type MemberState } from "./state.ts";
-import { servesOn, stepDown } from "./step-down.ts";
+import { keepsServingAfterRelease, stepDown } from "./step-down.ts";
 
-/** As leader: chooses who leads next, and lets it have everything. */
+/** On the leader, chooses a successor and starts waiting for it to catch up. */
 export function beginHandOver<Record extends Entry>(context: Context<Record>): void {
   const { state, effects } = context;
   const { handOverPatience } = state.setup.config;
-  state.successor = mostAdvanced(state);
+  state.successor = chooseSuccessor(state);
   effects.mark("hand-over-begun");
   effects.setTimer("hand-over", handOverPatience, handOverPatience);
   handOverIfReady(context);
 }
 
-/** The follower with most of the log; among equals the first. One that ignored a handover comes last. */
-function mostAdvanced(state: MemberState<Entry>): Address | undefined {
+/**
+ * Returns the follower with the longest durable log, or the first one in a tie. A follower that
+ * ignored a handover ranks last.
+ */
+function chooseSuccessor(state: MemberState<Entry>): Address | undefined {
   let best: Address | undefined;
-  let most = -1;
+  let bestRank = -1;
   for (const [peer, { persisted }] of state.progress) {
     const rank = peer === state.unresponsiveSuccessor ? 0 : persisted + 1;
-    if (rank <= most || state.logMembers.includes(peer)) continue;
-    most = rank;
+    if (rank <= bestRank || state.logMembers.includes(peer)) continue;
+    bestRank = rank;
     best = peer;
   }
   return best;
 }
 
-/** Hands over once the successor has the whole log, and all of it is committed. */
+/** Hands over once the successor has the whole log and all of it is committed. */
 export function handOverIfReady<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects } = context;
   const { successor } = state;
@@ -45,7 +49,7 @@ export function handOverIfReady<Record extends Entry>(context: Context<Record>):
   if (persisted < state.log.last || state.committed < state.log.last) return;
   effects.mark("handed-over");
   effects.send(successor, { kind: "hand-over", released: state.promised });
-  if (servesOn(state, at)) {
+  if (keepsServingAfterRelease(state, at)) {
     state.successor = undefined;
     return;
   }
@@ -54,7 +58,7 @@ export function handOverIfReady<Record extends Entry>(context: Context<Record>):
   state.unresponsiveSuccessor = successor;
 }
 
-/** The successor does not catch up: serve again rather than stand still. */
+/** The successor did not catch up in time, so the leader resumes serving. */
 export function onHandOverTimeout<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,

@@ -1,11 +1,13 @@
 /**
- * The leader's lease: it serves writes and strong reads while a quorum has promised to let no other
- * leader serve (ATC '22, §3). A new leader waits until the old lease has run out (§6.2).
+ * The leader lease. A leader serves writes and strongly consistent reads only while a quorum has
+ * promised not to let another leader serve (ATC '22, §3). A new leader waits for the old lease to
+ * expire (§6.2).
  *
- * How a lease is granted is ours: a follower grants `leaderLease` from the arrival of the request,
- * on its own clock; the leader counts from the moment it asked, on its own clock, and stops
- * `clockBound` earlier. It holds the lease while the members that grant it, itself included, make a
- * quorum: any candidate needs a promise from one of them, and learns from it how long to wait.
+ * The grant protocol is our own design. A follower grants `leaderLease`, measured on its own clock
+ * from when the request arrives. The leader measures on its own clock from when it sent the
+ * request, and stops `clockBound` early. It holds the lease while the granting members, including
+ * itself, form a quorum. Every candidate needs a promise from one of them, and so learns how long
+ * to wait.
  */
 
 import { after, between, type Duration, type LocalTime } from "../../kernel/time.ts";
@@ -14,11 +16,14 @@ import { majority } from "../quorum.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";
-import { buggy } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import type { MemberState, Progress } from "./state.ts";
 
-/** A leader acts only inside its lease, and only once it has all that its predecessors committed. */
-export function whyRefuse(
+/**
+ * Returns the reason that this member cannot serve a request, or undefined if it can. A leader
+ * serves only while it holds the lease and has everything that earlier leaders committed.
+ */
+export function findReasonNotToServe(
   state: MemberState<Entry>,
   at: LocalTime,
 ): "not-leader" | "no-lease" | "handing-over" | undefined {
@@ -28,14 +33,17 @@ export function whyRefuse(
   return undefined;
 }
 
-/** Until when it serves on its clock, unless its lease is renewed; undefined: it serves nobody. */
-export function servesUntil(state: MemberState<Entry>): LocalTime | undefined {
+/**
+ * Returns the local time until which this member serves unless its lease is renewed, or undefined
+ * if it is not serving.
+ */
+export function getServingDeadline(state: MemberState<Entry>): LocalTime | undefined {
   if (state.role !== "leader" || state.successor !== undefined) return undefined;
-  const noEnd = Number.MAX_SAFE_INTEGER as LocalTime;
-  return buggy(state, "read-without-lease") ? noEnd : state.leaseEnd;
+  const never = Number.MAX_SAFE_INTEGER as LocalTime;
+  return hasConsensusBug(state, "read-without-lease") ? never : state.leaseEnd;
 }
 
-/** Tells followers that the leader is there; asks for the lease anew when that is due. */
+/** Sends heartbeats to the followers, with a lease renewal request if one is due. */
 export function sendHeartbeats<Record extends Entry>({
   state,
   at,
@@ -61,7 +69,10 @@ export function sendHeartbeats<Record extends Entry>({
   if (state.beating) effects.setTimer("heartbeat", heartbeat, heartbeat);
 }
 
-/** As leader: something was logged, or a follower is on its own: somebody needs to hear of it. */
+/**
+ * On the leader, restarts heartbeats after a record is logged or a follower stops delegating to its
+ * machine.
+ */
 export function wakeHeartbeats<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
@@ -73,13 +84,18 @@ export function wakeHeartbeats<Record extends Entry>(
   effects.setTimer("heartbeat", heartbeat, heartbeat);
 }
 
-/** Notes that a follower granted the lease asked for at `asked`. */
-export function onGrant(state: MemberState<Entry>, progress: Progress, asked: LocalTime): void {
-  if (progress.granted === undefined || asked > progress.granted) progress.granted = asked;
+/** Records that a follower granted the lease that was requested at `requestedAt`. */
+export function onGrant(
+  state: MemberState<Entry>,
+  progress: Progress,
+  requestedAt: LocalTime,
+): void {
+  if (progress.granted === undefined || requestedAt > progress.granted)
+    progress.granted = requestedAt;
   extendLease(state);
 }
 
-/** The lease runs from the request that enough followers, with the leader itself, have granted. */
+/** Extends the lease from the latest request that a quorum, including the leader, has granted. */
 function extendLease(state: MemberState<Entry>): void {
   const { leaderLease, clockBound } = state.setup.config;
   const granted: LocalTime[] = [];
@@ -87,20 +103,24 @@ function extendLease(state: MemberState<Entry>): void {
     if (progress.granted !== undefined) granted.push(progress.granted);
   }
   granted.sort((left, right) => right - left);
-  const asked = granted[majority(state.members.length) - 2];
-  if (asked === undefined) return;
-  const end = after(asked, (leaderLease - clockBound) as Duration);
+  const requestedAt = granted[majority(state.members.length) - 2];
+  if (requestedAt === undefined) return;
+  const end = after(requestedAt, (leaderLease - clockBound) as Duration);
   if (end > state.leaseEnd) state.leaseEnd = end;
 }
 
-/** Begins to serve when the old lease is over, its own is granted, and it has caught up. */
+/**
+ * Starts serving once the old lease has expired, this leader's lease is granted, and it has caught
+ * up.
+ */
 export function tryToServe<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects, protocol } = context;
   if (state.role !== "waiting") return;
-  const caughtUp = state.committed >= state.ownFrom || buggy(state, "serve-before-own-ballot");
+  const caughtUp =
+    state.committed >= state.ownFrom || hasConsensusBug(state, "serve-before-own-ballot");
   if (!caughtUp || at >= state.leaseEnd) return;
-  const wait = between(at, oldLeaseEnd(state));
-  if (wait > 0 && !buggy(state, "no-lease-wait")) {
+  const wait = between(at, computeOldLeaseEnd(state));
+  if (wait > 0 && !hasConsensusBug(state, "no-lease-wait")) {
     effects.setTimer("serve", wait, wait);
     return;
   }
@@ -110,8 +130,11 @@ export function tryToServe<Record extends Entry>(context: Context<Record>): void
   if (protocol.delegation?.mayDelegate(state)) sendHeartbeats(context);
 }
 
-/** When the last lease ends that somebody else may still hold, as far as promises told. */
-function oldLeaseEnd({ heard, candidacy }: MemberState<Entry>): LocalTime {
+/**
+ * Returns the time at which the last lease that another member may hold expires, according to the
+ * promises.
+ */
+function computeOldLeaseEnd({ heard, candidacy }: MemberState<Entry>): LocalTime {
   let end = heard;
   if (candidacy === undefined) return end;
   for (const { until, ballot } of candidacy.leases) {

@@ -19,7 +19,7 @@ const append = (
   committed: 0 as Lsn,
 });
 
-test("a follower takes what fits behind its log, and acknowledges it once its disk has it", (t) => {
+test("a follower appends records that continue its log and acknowledges them once they are durable", (t) => {
   const { does } = member();
   const first = does((context) => onGroupMessage(context, b, append(0, 0, [entry(1, 192)])));
   t.deepEqual(first.sent, []);
@@ -31,7 +31,7 @@ test("a follower takes what fits behind its log, and acknowledges it once its di
   t.like(sent[0], { to: b, kind: "append-ack", upTo: 1 });
 });
 
-test("it refuses records behind a hole, and behind a record of another leader", (t) => {
+test("a follower rejects records that follow a gap or a record from another leader", (t) => {
   const { does } = member();
   does((context) => onGroupMessage(context, b, append(0, 0, [entry(1, 192), entry(2, 192)])));
   for (const misfit of [append(3, 192, [entry(4, 192)]), append(2, 64, [entry(3, 192)])]) {
@@ -41,7 +41,7 @@ test("it refuses records behind a hole, and behind a record of another leader", 
   }
 });
 
-test("a record of a new leader takes the place of an old one; only behind its first is all void", (t) => {
+test("a new leader's record replaces an old one, and only its first record truncates the log", (t) => {
   const { state, does } = member();
   const logged = () => recordsBetween(state.log, 1, 9).map(({ lsn, ballot }) => `${lsn}:${ballot}`);
   does((context) => {

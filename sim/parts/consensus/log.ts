@@ -1,4 +1,4 @@
-/** One member's log: what is put into it, and how far its own disk holds it. */
+/** Operations on one member's log: adding records and tracking which of them are durable. */
 
 import {
   append,
@@ -9,79 +9,91 @@ import {
   recordsBetween,
   truncateAfter,
 } from "../replicated-log.ts";
-import { type Entry, isLeftOver, opensBallot } from "./entry.ts";
+import { type Entry, isLeaderNoOp, isLeftOver } from "./entry.ts";
 import { noteLogged } from "./membership.ts";
 import type { Append, GroupEffects } from "./messages.ts";
-import { buggy } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { ballotAt, type MemberState } from "./state.ts";
 
 /**
- * Puts a record at its position in the log, in place of an older one that may be there. Records
- * behind it stay: an earlier leader may have committed them, and this one will propose them again.
- * Only behind a leader's own first record is everything void: no promise had reported it.
+ * Stores a record at its position, replacing any older record there. Later records are kept,
+ * because an earlier leader may have committed them and the current leader will propose them again.
+ * They are truncated only after a leader's first record, since no promise reported them.
  */
 export function putRecord<Record extends Entry>(state: MemberState<Record>, record: Record): void {
   const { log, memberships } = state;
   const { lsn } = record;
-  if (lsn > log.last + 1 && buggy(state, "follower-accepts-a-hole")) state.log = emptyLog(lsn);
+  if (lsn > log.last + 1 && hasConsensusBug(state, "follower-accepts-a-hole"))
+    state.log = emptyLog(lsn);
   if (lsn > state.log.last) append(state.log, record);
   else if (lsn >= state.log.first) overwrite(state.log, record);
   if (state.durable >= lsn) state.durable = (lsn - 1) as Lsn;
-  if (voidsSuffix(state, record)) truncateAfter(state.log, lsn);
+  if (invalidatesSuffix(state, record)) truncateAfter(state.log, lsn);
   const newestMembership = memberships[memberships.length - 1]!.lsn;
   if (record.order !== undefined || lsn <= newestMembership) noteLogged(state, record);
 }
 
-/** An earlier leader's first record can arrive again. What that leader logged after it may be committed. */
-const voidsSuffix = ({ log }: MemberState<Entry>, record: Entry): boolean =>
-  opensBallot(record) && isLeftOver(record, recordAt(log, record.lsn + 1));
+/**
+ * An earlier leader's first record can arrive again. The records that it logged afterward may be
+ * committed, so they must be kept.
+ */
+const invalidatesSuffix = ({ log }: MemberState<Entry>, record: Entry): boolean =>
+  isLeaderNoOp(record) && isLeftOver(record, recordAt(log, record.lsn + 1));
 
-/** Writes records to this member's disk, with what it knows to be committed. */
+/** Writes records to this member's disk, together with its commit position. */
 export function persistRecords<Record extends Entry>(
   state: MemberState<Record>,
   records: readonly Record[],
   effects: GroupEffects<Record>,
 ): void {
-  effects.persist({ kind: "records", records, committed: state.committed }, bytesOf(records));
+  effects.persist(
+    { kind: "records", records, committed: state.committed },
+    sumRecordBytes(records),
+  );
 }
 
-export function bytesOf(records: readonly Entry[]): number {
+export function sumRecordBytes(records: readonly Entry[]): number {
   let bytes = 0;
   for (const record of records) bytes += record.bytes;
   return bytes;
 }
 
-/** The disk has these records. */
+/** Advances the durable position after these records have been flushed. */
 export function noteDurable(state: MemberState<Entry>, records: readonly Entry[]): void {
-  const minds = !buggy(state, "follower-accepts-a-hole");
+  const checksForGaps = !hasConsensusBug(state, "follower-accepts-a-hole");
   for (const { lsn, ballot } of records) {
     if (ballot > state.promiseDurable) state.promiseDurable = ballot;
-    // Behind one that was replaced since it was asked for, the disk is not yet what the log is.
-    if ((minds && lsn > state.durable + 1) || ballotAt(state, lsn) !== ballot) break;
+    // Stop at a gap or at a record that was replaced while it was being written, because the disk
+    // no longer matches the log from there.
+    if ((checksForGaps && lsn > state.durable + 1) || ballotAt(state, lsn) !== ballot) break;
     if (lsn > state.durable) state.durable = lsn;
   }
 }
 
-/** Whether the records continue a log that is the leader's up to there. */
-export function fits(
+/**
+ * Returns true if this log matches the leader's up to the position just before the appended
+ * records.
+ */
+export function continuesLog(
   state: MemberState<Entry>,
   { previous, previousBallot, records }: Append<Entry>,
 ): boolean {
-  if (buggy(state, "follower-accepts-a-hole")) return records.length > 0;
+  if (hasConsensusBug(state, "follower-accepts-a-hole")) return records.length > 0;
   if (previous <= state.committed) return true;
   return previous <= state.log.last && ballotAt(state, previous) === previousBallot;
 }
 
 /**
- * Logs what is new, in place of older records at the same positions. Returns what has to be written to
- * disk: what stays behind a record that was replaced is written again, as the disk keeps the log's order.
+ * Adds the new records to the log, replacing older records at the same positions, and returns the
+ * records to persist. Records after a replaced one are persisted again, so that the disk keeps the
+ * log's order.
  */
-export function takeIn<Record extends Entry>(
+export function mergeAppendedRecords<Record extends Entry>(
   state: MemberState<Record>,
   { records, previous }: Append<Record>,
   effects: GroupEffects<Record>,
 ): readonly Record[] {
-  if (buggy(state, "truncate-on-any-append")) {
+  if (hasConsensusBug(state, "truncate-on-any-append")) {
     truncateAfter(state.log, Math.max(previous + records.length, state.log.first - 1) as Lsn);
     state.durable = Math.min(state.durable, state.log.last) as Lsn;
     state.matched = Math.min(state.matched, state.log.last) as Lsn;
@@ -89,9 +101,10 @@ export function takeIn<Record extends Entry>(
   let first: Record | undefined;
   for (const record of records) {
     if (record.lsn < state.log.first || ballotAt(state, record.lsn) === record.ballot) continue;
-    // What is committed is the same everywhere, under whatever ballot it was learned.
+    // A committed record is the same on every member, regardless of the ballot under which it was
+    // learned.
     if (record.lsn <= state.committed) continue;
-    if (voidsSuffix(state, record)) effects.mark("suffix-truncated");
+    if (invalidatesSuffix(state, record)) effects.mark("suffix-truncated");
     putRecord(state, record);
     first ??= record;
   }

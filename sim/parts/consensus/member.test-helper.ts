@@ -1,4 +1,6 @@
-/** For tests: one member of a group of three, asked by hand; what it wants done is listed. */
+/**
+ * A test helper that drives one member of a three-member group directly and collects its effects.
+ */
 
 import { EffectBuffer } from "../../kernel/effect-buffer.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -10,7 +12,7 @@ import type { Entry } from "./entry.ts";
 import { syncProgress } from "./membership.ts";
 import type { GroupMessage, GroupRecord } from "./messages.ts";
 import { registerSettings } from "./register.test-helper.ts";
-import { freshMember } from "./restart.ts";
+import { createMemberState } from "./restart.ts";
 
 export const [a, b, c] = ["a", "b", "c"] as unknown as readonly [Address, Address, Address];
 
@@ -21,11 +23,11 @@ export const entry = (lsn: number, ballot: number, key = "x"): Entry => ({
   bytes: 8,
 });
 
-/** Member `a`. Its store only counts what is applied. */
+/** Creates member `a`, with a store that only counts applied records. */
 export function member(config: Partial<typeof registerSettings> = {}) {
   const members = [a, b, c];
   const setup = { config: { ...registerSettings, ...config } };
-  const state = freshMember<Entry>(a, setup, { members, roster: members }, 0 as LocalTime);
+  const state = createMemberState<Entry>(a, setup, { members, roster: members }, 0 as LocalTime);
   const buffer = new EffectBuffer();
   const applied: number[] = [];
   const context = (now = 0): Context<Entry> => ({
@@ -40,7 +42,7 @@ export function member(config: Partial<typeof registerSettings> = {}) {
       },
     },
   });
-  /** Lets it do something, and gives what it sends and writes. */
+  /** Runs an action on the member and returns the messages and disk writes that it produces. */
   const does = (act: (context: Context<Entry>) => void, now = 0) => {
     buffer.clear();
     act(context(now));
@@ -53,7 +55,7 @@ export function member(config: Partial<typeof registerSettings> = {}) {
     );
     return { sent, written };
   };
-  /** Makes it the leader of a ballot, with nothing in its log. */
+  /** Makes the member the leader for a ballot, with an empty log. */
   const leads = (ballot: number) => {
     state.role = "leader";
     state.leader = a;

@@ -1,8 +1,9 @@
 /**
- * A member of a replication group: which code answers which event. Read this first.
+ * The event dispatch for a member of a replication group. Start reading the consensus code here.
  *
- * A protocol keeps a `MemberState` within its own role's state, says what it replicates (`context.ts`), and
- * passes on the messages, timers and completed disk writes that are the group's.
+ * A protocol embeds a `MemberState` in its role's state, describes the replicated store
+ * (`context.ts`), and forwards the group's messages, timers and disk write completions to these
+ * functions.
  */
 
 import { assertNever } from "../../kernel/assert.ts";
@@ -18,7 +19,14 @@ import {
   onElectionTimeout,
   onLeaderHealth,
 } from "./detection.ts";
-import { canvass, onHandOver, onOutdated, onPrepare, onPromised, sendPromise } from "./election.ts";
+import {
+  onHandOver,
+  onOutdated,
+  onPrepare,
+  onPromised,
+  requestPromises,
+  sendPromise,
+} from "./election.ts";
 import type { Entry } from "./entry.ts";
 import { acknowledge, onAppend, onCommitNotice, onHeartbeat } from "./follower.ts";
 import { onHandOverTimeout } from "./hand-over.ts";
@@ -27,7 +35,7 @@ import { noteDurable } from "./log.ts";
 import type { GroupMessage, GroupRecord } from "./messages.ts";
 import { onAskCopy, onRecover, onRecoverAnswer, recover } from "./recovery.ts";
 import { onAppendAck, onAppendRefused, onHeartbeatAck } from "./replies.ts";
-import { isLeading, memberOf } from "./state.ts";
+import { findBallotProposer, isLeading } from "./state.ts";
 
 export function onGroupMessage<Record extends Entry>(
   context: Context<Record>,
@@ -72,7 +80,7 @@ export function onGroupMessage<Record extends Entry>(
   }
 }
 
-/** False: the timer is not the group's. */
+/** Handles a timer. Returns false if it is not a consensus timer. */
 export function onGroupTimer<Record extends Entry>(
   context: Context<Record>,
   timer: string,
@@ -107,7 +115,7 @@ export function onGroupTimer<Record extends Entry>(
   }
 }
 
-/** The disk has done what was asked: whoever waits for that can be told now. */
+/** Handles a completed disk write and notifies the members that are waiting for it. */
 export function onGroupPersisted<Record extends Entry>(
   context: Context<Record>,
   record: GroupRecord<Record>,
@@ -119,14 +127,14 @@ export function onGroupPersisted<Record extends Entry>(
   else acknowledge(state, effects);
 }
 
-/** Only now may the candidate rely on the promise: this member remembers it through a crash. */
+/** The promise now survives a crash, so the candidate can rely on it. */
 function onPromisePersisted<Record extends Entry>(context: Context<Record>, ballot: Ballot): void {
   const { state } = context;
   if (ballot > state.promiseDurable) state.promiseDurable = ballot;
   if (ballot !== state.promised) return;
-  if (state.role === "candidate") return canvass(context);
+  if (state.role === "candidate") return requestPromises(context);
   const { owed } = state;
-  const candidate = memberOf(state, ballot);
+  const candidate = findBallotProposer(state, ballot);
   if (owed?.ballot !== ballot || candidate === undefined) return;
   state.owed = undefined;
   sendPromise(context, candidate, owed.committed);

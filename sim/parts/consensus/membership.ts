@@ -1,92 +1,103 @@
 /**
- * Who belongs to a group, by the rule of one member at a time (Ongaro 2014, §4.1): a membership counts
- * from the moment it is logged, and the next change waits until the last one is committed, by a leader
- * that has committed in its own ballot. Any majority of one membership then meets any majority of the
- * next.
+ * Group membership, changed one member at a time (Ongaro 2014, §4.1). A membership takes effect as
+ * soon as it is logged. The next change waits until the previous one is committed and the leader
+ * has committed a record in its own ballot. Any majority of one membership therefore overlaps any
+ * majority of the next.
  */
 
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Lsn } from "../replicated-log.ts";
-import { type Entry, membershipIn, opensBallot } from "./entry.ts";
-import { buggy } from "./settings.ts";
+import { type Entry, getMembershipChange, isLeaderNoOp } from "./entry.ts";
+import { hasConsensusBug } from "./settings.ts";
 import type { MemberState, Membership, Progress } from "./state.ts";
 
-/** Why a leader may not change the membership now; undefined: it may. */
-export function whyNotChange(state: MemberState<Entry>): "not-leader" | "not-settled" | undefined {
+/** Returns the reason that this member cannot change the membership now, or undefined if it can. */
+export function findMembershipChangeBlocker(
+  state: MemberState<Entry>,
+): "not-leader" | "not-settled" | undefined {
   if (state.role !== "leader") return "not-leader";
   const newest = state.memberships[state.memberships.length - 1]!;
   const settled = newest.lsn <= state.committed && state.committed >= state.ownFrom;
-  return settled || buggy(state, "two-changes-at-once") ? undefined : "not-settled";
+  return settled || hasConsensusBug(state, "two-changes-at-once") ? undefined : "not-settled";
 }
 
-/** A record has taken its position in the log: a membership in it counts from now on. */
+/**
+ * Updates the membership after a record is stored in the log. A membership change takes effect
+ * immediately.
+ */
 export function noteLogged(state: MemberState<Entry>, record: Entry): void {
   const { lsn } = record;
-  const opens = opensBallot(record) && state.log.last === lsn;
+  const isNewLeaderRecord = isLeaderNoOp(record) && state.log.last === lsn;
   const newest = state.memberships[state.memberships.length - 1]!;
-  // What stood there before is gone; behind a leader's first record everything is.
-  if (newest.lsn === lsn || (opens && newest.lsn > lsn)) {
+  // Discard any membership at this position. After a leader's first record, discard all later ones
+  // too.
+  if (newest.lsn === lsn || (isNewLeaderRecord && newest.lsn > lsn)) {
     state.memberships = state.memberships.filter(
-      (known) => known.lsn < lsn || (!opens && known.lsn > lsn),
+      (existing) => existing.lsn < lsn || (!isNewLeaderRecord && existing.lsn > lsn),
     );
   }
-  const change = membershipIn(record);
+  const change = getMembershipChange(record);
   if (change !== undefined) {
     const { members, roster, logMembers = [] } = change;
-    const others = state.memberships.filter((known) => known.lsn < lsn);
-    const later = state.memberships.filter((known) => known.lsn > lsn);
+    const others = state.memberships.filter((existing) => existing.lsn < lsn);
+    const later = state.memberships.filter((existing) => existing.lsn > lsn);
     state.memberships = [...others, { lsn, members, roster, logMembers }, ...later];
   }
-  followNewest(state);
+  applyNewestMembership(state);
 }
 
-/** A membership is committed: the ones before it will never count again. */
+/** Discards the memberships that precede a newly committed one. */
 export function settleMembership(state: MemberState<Entry>, lsn: Lsn): void {
-  const index = state.memberships.findIndex((known) => known.lsn === lsn);
+  const index = state.memberships.findIndex((existing) => existing.lsn === lsn);
   if (index > 0) state.memberships = state.memberships.slice(index);
 }
 
-/** Takes over a membership as a checkpoint or a copy has it. */
+/** Replaces the membership with one from a checkpoint or snapshot. */
 export function adoptMembership(state: MemberState<Entry>, membership: Membership): void {
   state.memberships = [membership];
-  followNewest(state);
+  applyNewestMembership(state);
 }
 
-function followNewest(state: MemberState<Entry>): void {
+function applyNewestMembership(state: MemberState<Entry>): void {
   const { members, roster, logMembers = [] } = state.memberships[state.memberships.length - 1]!;
-  const counted = buggy(state, "removed-replica-still-counts")
+  const countedMembers = hasConsensusBug(state, "removed-replica-still-counts")
     ? [...new Set([...members, ...roster])]
     : members;
   state.members = members;
   state.roster = roster;
   state.logMembers = logMembers;
-  state.peers = counted.filter((member) => member !== state.self);
+  state.peers = countedMembers.filter((member) => member !== state.self);
 }
 
-/** The newest membership that is committed: what a checkpoint or a copy hands on. */
+/**
+ * Returns the newest committed membership, which is the one that a checkpoint or snapshot stores.
+ */
 export function committedMembership(
   state: MemberState<Entry>,
   upTo: number = state.committed,
 ): Membership {
   let found = state.memberships[0]!;
-  for (const known of state.memberships) if (known.lsn <= upTo) found = known;
+  for (const existing of state.memberships) if (existing.lsn <= upTo) found = existing;
   return found;
 }
 
-/** As leader: keeps progress of all peers and of nobody else. */
+/** On the leader, adds and removes progress entries to match the current peers. */
 export function syncProgress(state: MemberState<Entry>, at: LocalTime): void {
-  for (const known of state.progress.keys()) {
-    if (!state.peers.includes(known)) state.progress.delete(known);
+  for (const existing of state.progress.keys()) {
+    if (!state.peers.includes(existing)) state.progress.delete(existing);
   }
   for (const peer of state.peers) {
     if (state.progress.has(peer)) continue;
-    state.progress.set(peer, unknownProgress(state, state.heard));
+    state.progress.set(peer, createInitialProgress(state, state.heard));
     state.upkeep?.answered.set(peer, at);
   }
 }
 
-/** A follower of which nothing is known but that it should have what is committed. */
-export const unknownProgress = (
+/**
+ * Creates the progress entry for a follower whose log is unknown. Replication starts after the
+ * commit position.
+ */
+export const createInitialProgress = (
   { committed }: Pick<MemberState<Entry>, "committed">,
   rewound: LocalTime,
 ): Progress => ({

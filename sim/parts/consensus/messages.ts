@@ -1,4 +1,7 @@
-/** What members of a group say to one another, whatever store they replicate. */
+/**
+ * The messages between members of a replication group. They are independent of the replicated
+ * store.
+ */
 
 import type { Effects } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
@@ -6,7 +9,10 @@ import type { Ballot } from "../ballot.ts";
 import type { Lsn } from "../replicated-log.ts";
 import type { Entry } from "./entry.ts";
 
-/** Leader to follower: records behind `previous`, which is of `previousBallot`. */
+/**
+ * Leader to follower: the records after position `previous`, whose record has ballot
+ * `previousBallot`.
+ */
 export interface Append<Record extends Entry> {
   readonly kind: "append";
   readonly ballot: Ballot;
@@ -16,61 +22,66 @@ export interface Append<Record extends Entry> {
   readonly committed: Lsn;
 }
 
-/** Follower to leader: its disk holds the leader's log up to `upTo`. */
+/** Follower to leader: the leader's log is durable on the follower up to `upTo`. */
 export interface AppendAck {
   readonly kind: "append-ack";
   readonly ballot: Ballot;
   readonly upTo: Lsn;
 }
 
-/** Follower to leader: the records do not fit behind what it has; send from `have` on. */
+/**
+ * Follower to leader: the records do not continue the follower's log, so resend from after `have`.
+ */
 export interface AppendRefused {
   readonly kind: "append-refused";
   readonly ballot: Ballot;
   readonly have: Lsn;
 }
 
-/** Leader to follower: everything up to `committed` is committed, `last` is the end of my log. */
+/** Leader to follower: the log is committed up to `committed` and ends at `last`. */
 export interface Heartbeat {
   readonly kind: "heartbeat";
   readonly ballot: Ballot;
   readonly committed: Lsn;
   readonly last: Lsn;
-  /** When the leader asked for its lease anew, on its own clock; undefined: it does not. */
+  /** The leader's local time of the lease renewal request, or undefined if it is not renewing. */
   readonly renew: LocalTime | undefined;
-  /** Leave lease and liveness to our machines from now on (`LeaseDelegation`). */
+  /**
+   * Asks the follower to delegate lease renewal and failure detection to the machines
+   * (`LeaseDelegation`).
+   */
   readonly delegate?: boolean;
-  /** With `delegate`: when the leader sent it, on its own clock. */
+  /** The leader's local send time. Set together with `delegate`. */
   readonly sent?: LocalTime;
 }
 
-/** Follower to leader: the lease asked for at `renew` is granted; `upTo` as in an append-ack. */
+/** Follower to leader: the lease requested at `renew` is granted. `upTo` is as in `AppendAck`. */
 export interface HeartbeatAck {
   readonly kind: "heartbeat-ack";
   readonly ballot: Ballot;
   readonly renew: LocalTime | undefined;
   readonly upTo: Lsn;
-  /** What the follower knows to be committed. */
+  /** The follower's commit position. */
   readonly committed: Lsn;
   readonly delegated?: boolean;
-  /** With `delegated`: the `sent` time of the heartbeat. */
+  /** The `sent` time of the heartbeat. Set together with `delegated`. */
   readonly sent?: LocalTime | undefined;
 }
 
-/** Leader to follower, when no append is due soon: everything up to `committed` is committed. */
+/** Leader to follower: the log is committed up to `committed`. Sent when no append follows soon. */
 export interface CommitNotice {
   readonly kind: "commit-notice";
   readonly ballot: Ballot;
   readonly committed: Lsn;
 }
 
-/** Somebody of a higher ballot is known: step down. */
+/** Tells a leader or candidate that a higher ballot has been promised, so it must step down. */
 export interface Outdated {
   readonly kind: "outdated";
   readonly promised: Ballot;
 }
 
-/** Follower to its peers: can you talk to the leader? */
+/** Follower to its peers: asks whether they can reach the leader. */
 export interface AskLeaderHealth {
   readonly kind: "ask-leader-health";
 }
@@ -80,7 +91,9 @@ export interface LeaderHealth {
   readonly healthy: boolean;
 }
 
-/** Candidate to all: promise me this ballot, and report what you hold above `committed`. */
+/**
+ * Candidate to all members: requests a promise for this ballot and the records above `committed`.
+ */
 export interface Prepare {
   readonly kind: "prepare";
   readonly ballot: Ballot;
@@ -90,22 +103,28 @@ export interface Prepare {
 export interface Promised<Record extends Entry> {
   readonly kind: "promised";
   readonly ballot: Ballot;
-  /** Records above the candidate's commit, oldest first. */
+  /** The records above the candidate's commit position, oldest first. */
   readonly records: readonly Record[];
   readonly committed: Lsn;
-  /** Leases this member has granted that still run: to which ballot, and for how long. */
+  /** The unexpired leases that this member has granted, each with its ballot and remaining time. */
   readonly leases: readonly { readonly ballot: Ballot; readonly left: Duration }[];
-  /** Ballot of a lease that this member held itself and has given up; no ballot: none. */
+  /** The ballot of a lease that this member held and has released, or `noBallot`. */
   readonly released: Ballot;
 }
 
-/** Leader to its chosen successor: my lease of `released` is over, stand at once. */
+/**
+ * Leader to its chosen successor: the lease for ballot `released` has ended, so start an election
+ * now.
+ */
 export interface HandOver {
   readonly kind: "hand-over";
   readonly released: Ballot;
 }
 
-/** A member without its disk to its peers: what did I promise, who leads? */
+/**
+ * From a member that lost its disk to its peers: asks for the highest ballot that each has
+ * promised.
+ */
 export interface Recover {
   readonly kind: "recover";
 }
@@ -115,7 +134,7 @@ export interface RecoverAnswer {
   readonly promised: Ballot;
 }
 
-/** A member without its disk to the leader of `ballot`: give me a full copy. */
+/** From a member that lost its disk to the leader of `ballot`: requests a snapshot. */
 export interface AskCopy {
   readonly kind: "ask-copy";
   readonly ballot: Ballot;
@@ -138,16 +157,16 @@ export type GroupMessage<Record extends Entry> =
   | RecoverAnswer
   | AskCopy;
 
-/** What a member must find on its disk again. */
+/** The records that a member persists. */
 export type GroupRecord<Record extends Entry> =
   | { readonly kind: "promise"; readonly ballot: Ballot }
   /**
-   * Records that take the place of whatever was at their positions. Behind a leader's first record
-   * nothing older counts. Everything up to `committed` is committed.
+   * Log records that replace any earlier ones at the same positions. A leader's first record also
+   * invalidates older records after it. The log is committed up to `committed`.
    */
   | { readonly kind: "records"; readonly records: readonly Record[]; readonly committed: Lsn };
 
-/** What these parts ask of the machine that they run on. */
+/** The effects that the consensus code uses. */
 export type GroupEffects<Record extends Entry> = Pick<
   Effects<GroupMessage<Record>, GroupRecord<Record>>,
   "send" | "persist" | "setTimer" | "cancelTimer" | "mark"

@@ -1,16 +1,19 @@
-/** The write path: what a leader logs goes to all disks together, and is committed once a quorum has it. */
+/**
+ * The write path. The leader writes a record to its own disk and its followers in parallel, and
+ * commits it once it is durable on a quorum.
+ */
 
 import type { LocalTime } from "../../kernel/time.ts";
 import { append } from "../replicated-log.ts";
 import type { Entry } from "./entry.ts";
 import { wakeHeartbeats } from "./lease.ts";
 import { persistRecords, putRecord } from "./log.ts";
+import { sendNewRecords } from "./log-sender.ts";
 import { syncProgress } from "./membership.ts";
 import type { GroupEffects } from "./messages.ts";
-import { sendNew } from "./sending.ts";
 import type { MemberState } from "./state.ts";
 
-/** As leader: logs new records, and has its own disk and its followers write them. */
+/** On the leader, appends new records to the log and replicates them. */
 export function propose<Record extends Entry>(
   state: MemberState<Record>,
   records: readonly Record[],
@@ -21,10 +24,10 @@ export function propose<Record extends Entry>(
 }
 
 /**
- * The same for a record that changes the group itself, such as its membership: that counts at once
- * (`membership.ts`), and `whyNotChange` says whether it may be changed.
+ * Like `propose`, but for a record that changes the group itself. A membership change takes effect
+ * immediately (`membership.ts`), so check `findMembershipChangeBlocker` first.
  */
-export function proposeOrder<Record extends Entry>(
+export function proposeGroupChange<Record extends Entry>(
   state: MemberState<Record>,
   record: Record,
   at: LocalTime,
@@ -42,5 +45,5 @@ function replicate<Record extends Entry>(
 ): void {
   wakeHeartbeats(state, effects);
   persistRecords(state, records, effects);
-  for (const peer of state.peers) sendNew(state, peer, records, effects);
+  for (const peer of state.peers) sendNewRecords(state, peer, records, effects);
 }

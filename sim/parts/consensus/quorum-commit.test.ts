@@ -4,12 +4,12 @@ import type { Lsn } from "../replicated-log.ts";
 import { b, c, entry, member } from "./member.test-helper.ts";
 import { onGroupMessage, onGroupPersisted } from "./member.ts";
 import { propose } from "./propose.ts";
-import { newlyCommitted } from "./quorum-commit.ts";
+import { findNewCommitPosition } from "./quorum-commit.ts";
 
 const ack = (ballot: number, upTo: number) =>
   ({ kind: "append-ack", ballot, upTo }) as unknown as Parameters<typeof onGroupMessage>[2];
 
-test("a record goes to all disks at once, and is committed with the second that has it", (t) => {
+test("a record is sent to all members at once and commits when the second one has persisted it", (t) => {
   const { state, applied, does, leads } = member();
   leads(64);
   const records = [entry(1, 64), entry(2, 64)];
@@ -28,7 +28,7 @@ test("a record goes to all disks at once, and is committed with the second that 
   t.deepEqual(applied, [1, 2]);
 });
 
-test("an answer that was meant for an earlier leadership counts for nothing", (t) => {
+test("an acknowledgment for an earlier ballot is ignored", (t) => {
   const { state, applied, does, leads } = member();
   leads(128);
   does(({ effects }) => propose(state, [entry(1, 128)], effects));
@@ -51,7 +51,7 @@ testProp(
     state.progress.get(c)!.persisted = atC as Lsn;
     const second = [own, atB, atC].sort((one, other) => other - one)[1]!;
     t.is<Lsn | undefined, Lsn | undefined>(
-      newlyCommitted(state),
+      findNewCommitPosition(state),
       second > inherited ? (second as Lsn) : undefined,
     );
   },

@@ -1,43 +1,47 @@
-/** The commit rule: a record is committed once a quorum of disks holds it (ATC '22, §3). */
+/** The commit rule: a record is committed once it is durable on a quorum (ATC '22, §3). */
 
 import { majority, positionReachedBy } from "../quorum.ts";
 import type { Lsn } from "../replicated-log.ts";
 import type { Entry } from "./entry.ts";
-import { buggy } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { ballotAt, type MemberState } from "./state.ts";
 
-const countsEarly = "log-replica-counts-before-it-has-the-log";
+const earlyCountBug = "log-replica-counts-before-it-has-the-log";
 
 /**
- * As leader: up to where its log is committed by now; undefined: no further than before. The leader's own
- * disk counts like any other, so that followers can carry a leader whose disk is slow.
+ * On the leader, returns the new commit position, or undefined if it has not advanced. The leader's
+ * disk counts like any other, so followers alone can form a quorum when the leader's disk is slow.
  */
-export function newlyCommitted(state: MemberState<Entry>): Lsn | undefined {
-  const quorum = writeQuorum(state);
-  // Most of what a leader hears moves nothing.
-  if (membersAhead(state) < quorum && !buggy(state, countsEarly)) return undefined;
+export function findNewCommitPosition(state: MemberState<Entry>): Lsn | undefined {
+  const quorum = getWriteQuorum(state);
+  // Fast path: most acknowledgments do not advance the commit position.
+  if (countMembersAhead(state) < quorum && !hasConsensusBug(state, earlyCountBug)) return undefined;
   const reached = [state.durable as number];
   for (const [peer, { persisted, next }] of state.progress) {
-    const early = state.logMembers.includes(peer) && buggy(state, countsEarly);
+    const early = state.logMembers.includes(peer) && hasConsensusBug(state, earlyCountBug);
     reached.push(early ? next - 1 : persisted);
   }
   const target = Math.min(positionReachedBy(quorum, reached), state.log.last) as Lsn;
-  // Only a record of this ballot proves that a quorum follows this leader.
+  // Only a record of the current ballot proves that a quorum follows this leader.
   const isProven = target > state.committed && ballotAt(state, target) === state.promised;
   return isProven ? target : undefined;
 }
 
-/** Disks that must hold a record: a majority, unless somebody wants to see what else would do. */
-function writeQuorum(state: MemberState<Entry>): number {
+/**
+ * Returns the number of members on which a record must be durable. It is a majority unless a
+ * setting or injected bug overrides it.
+ */
+function getWriteQuorum(state: MemberState<Entry>): number {
   const { members, setup } = state;
-  if (buggy(state, "ack-before-quorum")) return 1;
-  if (buggy(state, "half-of-an-even-group-is-a-majority")) return Math.ceil(members.length / 2);
-  const wanted = setup.config.writeQuorum;
-  return wanted === 2 ? majority(members.length) : Math.min(wanted, members.length);
+  if (hasConsensusBug(state, "ack-before-quorum")) return 1;
+  if (hasConsensusBug(state, "half-of-an-even-group-is-a-majority"))
+    return Math.ceil(members.length / 2);
+  const configured = setup.config.writeQuorum;
+  return configured === 2 ? majority(members.length) : Math.min(configured, members.length);
 }
 
-/** How many disks hold more than what is committed. */
-function membersAhead({ durable, committed, progress }: MemberState<Entry>): number {
+/** Counts the members whose durable position is beyond the commit position. */
+function countMembersAhead({ durable, committed, progress }: MemberState<Entry>): number {
   let ahead = durable > committed ? 1 : 0;
   for (const { persisted } of progress.values()) if (persisted > committed) ahead += 1;
   return ahead;

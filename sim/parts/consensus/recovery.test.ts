@@ -4,12 +4,12 @@ import type { Ballot } from "../ballot.ts";
 import { type Lsn, recordsBetween } from "../replicated-log.ts";
 import { b, c, entry, member } from "./member.test-helper.ts";
 import { onGroupMessage } from "./member.ts";
-import { adoptCopy, recover, wantsCopy } from "./recovery.ts";
+import { installSnapshotLog, recover, shouldInstallSnapshot } from "./recovery.ts";
 
 const answer = (promised: number) =>
   ({ kind: "recover-answer", promised: promised as Ballot }) as const;
 
-test("who lost its disk asks all others, and copies from the leader of the highest ballot", (t) => {
+test("a member that lost its disk queries all peers and requests a snapshot from the leader of the highest ballot", (t) => {
   const { state, does } = member();
   state.role = "recovering";
   const { sent } = does(({ effects }) => recover(state, effects));
@@ -17,17 +17,17 @@ test("who lost its disk asks all others, and copies from the leader of the highe
     sent.map(({ to, kind }) => `${kind} to ${to}`),
     ["recover to b", "recover to c"],
   );
-  // Ballot 65 is b's, ballot 130 is c's.
+  // Ballot 65 belongs to b, and ballot 130 belongs to c.
   t.deepEqual(does((context) => onGroupMessage(context, b, answer(65))).sent, []);
   const asked = does((context) => onGroupMessage(context, c, answer(130)));
   t.deepEqual(asked.sent, [{ to: c, kind: "ask-copy", ballot: 130 as Ballot }]);
 
   const copy = { upTo: 2 as Lsn, records: [entry(3, 130)] };
-  t.false(wantsCopy(state, { ...copy, ballot: 65 as Ballot }));
+  t.false(shouldInstallSnapshot(state, { ...copy, ballot: 65 as Ballot }));
   const newest = { ...copy, ballot: 130 as Ballot };
-  t.true(wantsCopy(state, newest));
+  t.true(shouldInstallSnapshot(state, newest));
   const membership = { lsn: 0 as Lsn, members: state.members, roster: state.roster };
-  adoptCopy(state, c, newest, membership, 0 as LocalTime);
+  installSnapshotLog(state, c, newest, membership, 0 as LocalTime);
   t.like(state, { leader: c, committed: 2, matched: 3, durable: 0 });
   t.deepEqual(recordsBetween(state.log, 1, 9), copy.records);
 });

@@ -1,11 +1,11 @@
 /**
- * A member that lost its disk, and full copies in place of a log.
+ * Recovery of a member that lost its disk, and installation of snapshots.
  *
- * A lost disk is more than lost records: the member no longer knows what it promised, and a vote
- * given twice elects two leaders. Until it knows again it takes no part. It asks every other member
- * what it has promised (all of them are needed: any majority that this member once completed has
- * a member among them), and copies everything from the leader of the highest ballot, logged but
- * uncommitted records too, as it may once have acknowledged them. This is the recovery of
+ * Such a member has lost its promises as well as its records, and voting twice could elect two
+ * leaders, so it does not participate until it has recovered. It asks every other member for its
+ * promised ballot. All must respond, because any majority that this member was part of includes at
+ * least one of them. It then copies everything from the leader of the highest ballot, including
+ * uncommitted records, which it may have acknowledged earlier. This is the recovery protocol of
  * Viewstamped Replication (Liskov and Cowling 2012, §4.3).
  */
 
@@ -17,10 +17,10 @@ import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { adoptMembership, noteLogged } from "./membership.ts";
 import type { AskCopy, GroupEffects, RecoverAnswer } from "./messages.ts";
-import { isLeading, type MemberState, type Membership, memberOf } from "./state.ts";
+import { findBallotProposer, isLeading, type MemberState, type Membership } from "./state.ts";
 import { armDetection } from "./step-down.ts";
 
-/** Asks the other members, again and again, until the copy is here. */
+/** Sends recovery requests to the other members, and retries until the snapshot arrives. */
 export function recover<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
@@ -51,19 +51,21 @@ export function onRecoverAnswer<Record extends Entry>(
   state.recovered ??= new Map();
   state.recovered.set(from, promised);
   if (state.recovered.size < state.peers.length) return;
-  const ballot = highestReported(state);
-  const leader = memberOf(state, ballot);
-  // No leader yet, or the last one was this member itself: another must be elected first.
+  const ballot = getHighestReportedBallot(state);
+  const leader = findBallotProposer(state, ballot);
+  // There is no leader yet, or this member was the last one, so another leader must be elected
+  // first.
   if (leader === undefined || leader === state.self) return;
   effects.send(leader, { kind: "ask-copy", ballot });
 }
 
-const highestReported = ({ recovered }: MemberState<Entry>): Ballot =>
+const getHighestReportedBallot = ({ recovered }: MemberState<Entry>): Ballot =>
   Math.max(noBallot, ...(recovered?.values() ?? [])) as Ballot;
 
 /**
- * Sends the copy if this member leads by that ballot and has committed in it. If a commit needs every
- * disk, it cannot precede the copy. The election is then enough: the winner has every committed record.
+ * Sends a snapshot if this member is the leader for that ballot and has committed a record in it.
+ * If the write quorum is all members, nothing can commit before the snapshot is installed. Being
+ * elected is then enough, because the winner has every committed record.
  */
 export function onAskCopy<Record extends Entry>(
   { state, effects, protocol }: Context<Record>,
@@ -76,32 +78,34 @@ export function onAskCopy<Record extends Entry>(
   protocol.store.snapshots?.sendCopy(state, from, effects);
 }
 
-/** What a copy says of the group, beside what the store holds. */
-export interface CopiedLog<Record extends Entry> {
+/** The consensus state that accompanies a snapshot of the store. */
+export interface SnapshotLog<Record extends Entry> {
   readonly ballot: Ballot;
-  /** The copied store holds everything up to here. */
+  /** The snapshot includes all records up to this position. */
   readonly upTo: Lsn;
-  /** Everything logged after that, committed or not; some before it may come along. */
+  /** All records after `upTo`, committed or not. Some earlier records may be included. */
   readonly records: readonly Record[];
-  /** In place of a store found wrong: also for a member that has as much. */
+  /** The snapshot replaces a corrupt store, so even an up-to-date member must install it. */
   readonly rebuild?: boolean;
 }
 
-/** Whether a copy is of use here: it is the leader's, and has more than this member. */
-export function wantsCopy(
+/** Returns true if the snapshot comes from the current leader and this member needs it. */
+export function shouldInstallSnapshot(
   state: MemberState<Entry>,
-  { ballot, upTo, rebuild }: CopiedLog<Entry>,
+  { ballot, upTo, rebuild }: SnapshotLog<Entry>,
 ): boolean {
-  if (state.role === "recovering") return ballot >= highestReported(state);
+  if (state.role === "recovering") return ballot >= getHighestReportedBallot(state);
   const isNewer = rebuild === true ? upTo >= state.committed : upTo > state.committed;
   return ballot === state.promised && state.role === "follower" && isNewer;
 }
 
-/** Takes the copied log in place of the one here. The caller takes the store, and writes both down. */
-export function adoptCopy<Record extends Entry>(
+/**
+ * Replaces this member's log with the snapshot's. The caller installs the store and persists both.
+ */
+export function installSnapshotLog<Record extends Entry>(
   state: MemberState<Record>,
   from: Address,
-  { ballot, upTo, records }: CopiedLog<Record>,
+  { ballot, upTo, records }: SnapshotLog<Record>,
   membership: Membership,
   at: LocalTime,
 ): void {
@@ -109,7 +113,7 @@ export function adoptCopy<Record extends Entry>(
   state.highest = ballot;
   state.leader = from;
   state.heard = at;
-  // Of what the disk holds only the committed part is sure to be the leader's.
+  // Only the committed part of the on-disk log is known to match the leader's.
   state.durable = Math.min(state.durable, state.committed) as Lsn;
   state.committed = upTo;
   state.log = emptyLog(records[0]?.lsn ?? ((upTo + 1) as Lsn));
@@ -120,11 +124,12 @@ export function adoptCopy<Record extends Entry>(
   }
   state.matched = state.log.last;
   if (membership.lsn === 0) return;
-  // As where a change is logged: those who granted the leader's lease may have gone.
+  // As when a membership change is logged, the members that granted the leader's lease may have
+  // left.
   state.grants.push({ ballot, until: after(at, state.setup.config.leaderLease) });
 }
 
-/** The copy is on disk: the member takes part again. */
+/** Called once the snapshot is durable. The member rejoins as a follower. */
 export function finishRecovery<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,

@@ -1,20 +1,21 @@
 /**
- * A replicated register: the smallest store on these parts, to be tested and to be read. One number, which
- * clients write and read at the leader. All that it says itself is what a write is, and who is answered.
+ * A replicated register: the smallest store built on the consensus code, used for tests and as an
+ * example. It holds one number, which clients write and read at the leader. It defines only the
+ * write record and how clients get responses.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import type { Context, Protocol } from "./context.ts";
-import { stand } from "./election.ts";
+import { startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";
-import { whyRefuse } from "./lease.ts";
+import { findReasonNotToServe } from "./lease.ts";
+import { sendBatch } from "./log-sender.ts";
 import { onGroupMessage, onGroupPersisted, onGroupTimer } from "./member.ts";
-import { whyNotChange } from "./membership.ts";
+import { findMembershipChangeBlocker } from "./membership.ts";
 import type { GroupMessage, GroupRecord } from "./messages.ts";
-import { propose, proposeOrder } from "./propose.ts";
-import { assumeLease, freshMember, readBack, resume } from "./restart.ts";
-import { sendBatch } from "./sending.ts";
+import { propose, proposeGroupChange } from "./propose.ts";
+import { assumeLease, createMemberState, finishReplay, replayGroupRecord } from "./restart.ts";
 import type { ConsensusSettings } from "./settings.ts";
 import { type MemberState, nextLsn } from "./state.ts";
 import { armDetection } from "./step-down.ts";
@@ -33,7 +34,7 @@ export type RegisterMessage =
 
 export interface RegisterState extends MemberState<Write> {
   value: number;
-  /** As leader: writes that are not yet answered. */
+  /** On the leader, the writes that have not been acknowledged. */
   waiting: Write[];
 }
 
@@ -58,7 +59,7 @@ const register: Protocol<Write> = {
 };
 
 export interface RegisterSetup {
-  /** Those that the group begins with. */
+  /** The initial members of the group. */
   readonly members: readonly Address[];
   readonly config: ConsensusSettings;
 }
@@ -73,12 +74,15 @@ export const registerMember: Role<
 
   start(self, setup, disk, at, effects) {
     const { members } = setup;
-    const fresh = freshMember<Write>(self, setup, { members, roster: members }, at);
+    const fresh = createMemberState<Write>(self, setup, { members, roster: members }, at);
     const state: RegisterState = { ...fresh, value: 0, waiting: [] };
     const context = { state, at, effects, protocol: register };
-    resume(context, Math.max(0, ...disk.records.map((record) => readBack(state, record))));
+    finishReplay(
+      context,
+      Math.max(0, ...disk.records.map((record) => replayGroupRecord(state, record))),
+    );
     if (disk.restarted) assumeLease(state, at);
-    if (!disk.restarted && self === members[0]) stand(context);
+    if (!disk.restarted && self === members[0]) startElection(context);
     else armDetection(state, effects);
     return state;
   },
@@ -94,8 +98,8 @@ export const registerMember: Role<
       if (message.kind !== "write" && message.kind !== "read") {
         return onGroupMessage(context, from, message);
       }
-      // The client asks another member if nobody answers.
-      if (whyRefuse(state, event.at) !== undefined) return;
+      // The client tries another member if it gets no response.
+      if (findReasonNotToServe(state, event.at) !== undefined) return;
       if (message.kind === "read") return effects.send(from, { kind: "done", value: state.value });
       const { value } = message;
       const place = { lsn: nextLsn(state), ballot: state.promised };
@@ -106,14 +110,14 @@ export const registerMember: Role<
   },
 };
 
-/** One member more or less: whoever is new gets the whole log, as that is never cut. */
+/** Adds or removes one member. A new member receives the whole log, which is never truncated. */
 function changeMembers(context: Context<Write>, members: readonly Address[]): void {
   const { state, at, effects } = context;
-  if (whyNotChange(state) !== undefined) return;
+  if (findMembershipChangeBlocker(state) !== undefined) return;
   const newcomers = members.filter((member) => !state.members.includes(member));
   const order = { kind: "membership", members, roster: [...state.roster, ...newcomers] } as const;
   const place = { lsn: nextLsn(state), ballot: state.promised };
-  proposeOrder(state, { ...place, key: "members", bytes: 8, value: 0, order }, at, effects);
+  proposeGroupChange(state, { ...place, key: "members", bytes: 8, value: 0, order }, at, effects);
   for (const newcomer of newcomers) sendBatch(context, newcomer);
 }
 

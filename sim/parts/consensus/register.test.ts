@@ -1,7 +1,7 @@
 import test from "ava";
 import { crash } from "../../faults/crash.ts";
 import { cut } from "../../faults/cut.ts";
-import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
+import { createFault, type FaultSpec } from "../../faults/schedule.ts";
 import { constant } from "../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { createSimulation } from "../../kernel/simulation.ts";
@@ -18,15 +18,17 @@ const everybody = [...members, newcomer];
 
 interface Client {
   readonly group: readonly Address[];
-  /** Which of them it asks. */
+  /** The index of the member that the client sends requests to. */
   asks: number;
   last: "write" | "read";
   written: number;
-  /** What reads gave that came after the write of `written` was answered. */
+  /** The value of each read, with the last write that was acknowledged before it. */
   reads: { readonly written: number; readonly read: number }[];
 }
 
-/** Writes 1, 2, 3 ... and reads after each; asks another member when nobody answers. */
+/**
+ * Writes 1, 2, 3 and so on, and reads after each write. It switches to another member on a timeout.
+ */
 const client: Role<Client, RegisterMessage, never, Pick<Client, "group">> = {
   name: "client",
   start(_self, { group }, _disk, _at, effects) {
@@ -48,7 +50,7 @@ const client: Role<Client, RegisterMessage, never, Pick<Client, "group">> = {
   },
 };
 
-/** Takes a fourth member in after 1 s, and lets the second go after 2 s. */
+/** Adds a fourth member after 1 s and removes the second member after 2 s. */
 const operator: Role<object, RegisterMessage, never, object> = {
   name: "operator",
   start(_self, _setup, _disk, _at, effects) {
@@ -100,7 +102,7 @@ function run(seed: number, schedule: readonly FaultSpec[], bugs: readonly Consen
         : []),
       place({ address: "client" as Address, machine: "client", role: client, setup: { group } }),
     ],
-    faults: schedule.map(faultOf),
+    faults: schedule.map(createFault),
   });
   simulation.runUntil(at(seconds(8)));
   const { state } = simulation.world.playing(client)[0]!;
@@ -109,14 +111,14 @@ function run(seed: number, schedule: readonly FaultSpec[], bugs: readonly Consen
 
 const crashOfTheLeader = crash({ machine: "machine-a", from: seconds(2), until: seconds(5) });
 
-test("a register on these parts takes writes, and every member ends with the last one", (t) => {
+test("a replicated register accepts writes, and every member converges on the last one", (t) => {
   const { state, members: all } = run(1, []);
   t.true(state.written > 500);
   t.true(state.reads.every(({ written, read }) => read === written));
   for (const member of all) t.true(state.written - member.state.value <= 1);
 });
 
-test("it goes on under another leader, forgets no answered write, and shows none that is old", (t) => {
+test("after a failover, no acknowledged write is lost and no read is stale", (t) => {
   for (const seed of [1, 2, 3]) {
     const { simulation, state, members: all } = run(seed, [crashOfTheLeader]);
     t.is(simulation.marks.get("leader-serves"), 2);
@@ -130,7 +132,7 @@ test("it goes on under another leader, forgets no answered write, and shows none
   }
 });
 
-test("a leader that is cut off answers nothing that will be lost, unless one disk is its quorum", (t) => {
+test("a partitioned leader acknowledges no write that is later lost, unless the write quorum is 1", (t) => {
   const alone = cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(6) });
   const { reads } = run(1, [alone]).state;
   t.true(reads.length > 500);
@@ -138,7 +140,7 @@ test("a leader that is cut off answers nothing that will be lost, unless one dis
   t.throws(() => run(1, [alone], ["ack-before-quorum"]), { message: /beyond the leader's log/ });
 });
 
-test("a member that joined carries the group when others have gone", (t) => {
+test("a newly added member keeps the group available after others leave", (t) => {
   const gone = crash({ machine: "machine-b", from: ms(1_500), until: seconds(20) });
   const leader = crash({ machine: "machine-a", from: seconds(3), until: seconds(20) });
   const { state, members: all, simulation } = run(1, [gone, leader]);

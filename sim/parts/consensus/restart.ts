@@ -1,4 +1,4 @@
-/** A member starts: with nothing, or with what its disk has kept. */
+/** Member startup, either with empty state or by replaying the disk. */
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
@@ -9,11 +9,11 @@ import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { putRecord } from "./log.ts";
 import type { GroupRecord } from "./messages.ts";
-import { buggy } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import type { MemberState, Membership } from "./state.ts";
 
-/** A member that knows nothing yet but who belongs to its group. */
-export function freshMember<Record extends Entry>(
+/** Creates the state of a member that knows only its group's membership. */
+export function createMemberState<Record extends Entry>(
   self: Address,
   setup: MemberState<Record>["setup"],
   { members, roster, logMembers = [] }: Omit<Membership, "lsn">,
@@ -25,7 +25,8 @@ export function freshMember<Record extends Entry>(
     setup,
     members,
     roster,
-    // Cut to its length: a filtered list keeps room for a dozen more, and there is one per member.
+    // `slice` releases the spare capacity that `filter` leaves, which adds up because every member
+    // has this list.
     peers: members.filter((member) => member !== self).slice(),
     memberships: [{ lsn: 0 as Lsn, members, roster, ...kinds }],
     logMembers,
@@ -57,8 +58,11 @@ export function freshMember<Record extends Entry>(
   };
 }
 
-/** Takes what the disk holds into the state, oldest first; the commit that the record vouches for. */
-export function readBack<Record extends Entry>(
+/**
+ * Replays one disk record into the state and returns the commit position stored with it. Replay
+ * records oldest first.
+ */
+export function replayGroupRecord<Record extends Entry>(
   state: MemberState<Record>,
   record: GroupRecord<Record>,
 ): Lsn {
@@ -73,8 +77,11 @@ export function readBack<Record extends Entry>(
   return record.committed;
 }
 
-/** All is read: applies what is known to be committed. */
-export function resume<Record extends Entry>(context: Context<Record>, committed: number): void {
+/** Finishes the replay by applying the records that are known to be committed. */
+export function finishReplay<Record extends Entry>(
+  context: Context<Record>,
+  committed: number,
+): void {
   const { state } = context;
   state.highest = state.promised;
   state.promiseDurable = state.promised;
@@ -84,11 +91,11 @@ export function resume<Record extends Entry>(context: Context<Record>, committed
 }
 
 /**
- * A lease granted before the crash may still run, and the grant was only in memory: take it that
- * the longest possible one was granted just now.
+ * Lease grants are kept only in memory, and one from before the crash may still be valid. Assume
+ * that a full-length lease was granted just now.
  */
 export function assumeLease(state: MemberState<Entry>, at: LocalTime): void {
-  if (buggy(state, "lease-forgotten-in-a-crash")) return;
+  if (hasConsensusBug(state, "lease-forgotten-in-a-crash")) return;
   const until = after(at, state.setup.config.leaderLease);
   state.grants.push({ ballot: noBallot, until });
 }

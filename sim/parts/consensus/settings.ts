@@ -1,40 +1,59 @@
 import type { Duration } from "../../kernel/time.ts";
 
-/** By what a group replicates, elects and leases. Values and their sources are the protocol's. */
+/**
+ * The settings for replication, elections and leases. Each protocol supplies the values and their
+ * sources.
+ */
 export interface ConsensusSettings {
-  /** How long a leader may serve after a quorum granted it the lease. */
+  /** How long a leader may serve after a quorum grants it the lease. */
   readonly leaderLease: Duration;
-  /** How often a leader asks for its lease anew. */
+  /** How often a leader renews its lease. */
   readonly leaseRenewal: Duration;
-  /** How much earlier than granted a leader stops serving, against clocks that disagree. */
+  /** How long before the lease expires a leader stops serving, as a margin for clock error. */
   readonly clockBound: Duration;
   readonly heartbeat: Duration;
-  /** Silence after which a follower suspects its leader, and what is drawn on top of it. */
+  /**
+   * The silence after which a follower suspects its leader. `detectionSpread` is the maximum random
+   * jitter added to it.
+   */
   readonly detection: Duration;
   readonly detectionSpread: Duration;
-  /** A follower that misses its leader asks the others whether they hear it, then stands. */
+  /**
+   * If true, a follower that suspects its leader checks with its peers before it starts an
+   * election.
+   */
   readonly askPeersBeforeStanding: boolean;
   readonly askTimeout: Duration;
-  /** How long a candidate waits for a majority, and what is drawn on top of it. */
+  /**
+   * How long a candidate waits for a majority. `electionSpread` is the maximum random jitter added
+   * to it.
+   */
   readonly electionTimeout: Duration;
   readonly electionSpread: Duration;
-  /** How long a commit waits for an append that tells followers of it. */
+  /**
+   * How long the leader waits to piggyback a commit on an append before it sends a separate notice.
+   */
   readonly commitNotice: Duration;
-  /** Most records in one append that brings a lagging follower up. */
+  /** The maximum number of records in one append to a lagging follower. */
   readonly appendBatch: number;
-  /** How soon records are sent again that a follower refused or did not get. */
+  /**
+   * The minimum interval between resends of records that a follower rejected or did not receive.
+   */
   readonly resend: Duration;
-  /** How many of three disks must hold a record; 2 stands for the majority of any group. */
+  /**
+   * The number of replicas, out of three, on which a record must be durable. 2 means a majority in
+   * a group of any size.
+   */
   readonly writeQuorum: number;
   /** How long a leader waits for its successor to catch up. */
   readonly handOverPatience: Duration;
-  /** How soon a member that lost its disk asks again. */
+  /** How long a member that lost its disk waits before it retries recovery. */
   readonly recoveryRetry: Duration;
-  /** Deliberate mistakes that are switched on. */
+  /** The injected bugs that are enabled. */
   readonly bugs: readonly string[];
 }
 
-/** Deliberate mistakes that these parts can make, so that checks can show that they catch them. */
+/** The bugs that can be injected into the consensus code, to verify that the checks detect them. */
 export type ConsensusBug =
   | "ack-before-quorum"
   | "ballot-forgotten-in-a-crash"
@@ -58,5 +77,5 @@ interface Configured {
   readonly setup: { readonly config: Pick<ConsensusSettings, "bugs"> };
 }
 
-export const buggy = ({ setup }: Configured, bug: ConsensusBug): boolean =>
+export const hasConsensusBug = ({ setup }: Configured, bug: ConsensusBug): boolean =>
   setup.config.bugs.includes(bug);

@@ -1,46 +1,49 @@
-/** What one member of a group knows, whatever store it replicates. Plain data. */
+/**
+ * The consensus state of one group member, independent of the replicated store. It is plain data.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { type Ballot, noBallot, proposerOf } from "../ballot.ts";
+import { type Ballot, getBallotProposer, noBallot } from "../ballot.ts";
 import { type Lsn, type ReplicatedLog, recordAt } from "../replicated-log.ts";
-import type { Entry, MembershipOrder } from "./entry.ts";
+import type { Entry, MembershipChange } from "./entry.ts";
 import type { ConsensusSettings } from "./settings.ts";
 
-/** The log here, and how much of it is safe. */
+/** The member's log and its durable, matched and committed positions. */
 export interface LogState<Record extends Entry> {
   log: ReplicatedLog<Record>;
-  /** Everything up to here is on this member's disk, without a hole. */
+  /** The log is on this member's disk up to this position, with no gaps. */
   durable: Lsn;
-  /** Everything up to here is known to be the same as in the log of the leader of `promised`. */
+  /** The log is known to match that of the leader of ballot `promised` up to this position. */
   matched: Lsn;
-  /** Everything up to here is committed, and applied to the store. */
+  /** The log is committed and applied to the store up to this position. */
   committed: Lsn;
 }
 
-/** Who belongs to the group from a position of the log on. */
-export interface Membership extends Omit<MembershipOrder, "kind"> {
-  /** The record that made it so; 0: the group was born with it. */
+/** A group membership that takes effect at a log position. */
+export interface Membership extends Omit<MembershipChange, "kind"> {
+  /** The position of the record that introduced it, or 0 for the initial membership. */
   readonly lsn: Lsn;
 }
 
-/** Who counts: the newest membership in the log, committed or not. */
+/** The effective membership, which is the newest one in the log, whether committed or not. */
 export interface MembershipState {
   readonly self: Address;
   members: readonly Address[];
   roster: readonly Address[];
   /** The other members. */
   peers: readonly Address[];
-  /** Members that keep the log only. */
+  /** The members that store only the log. */
   logMembers: readonly Address[];
-  /** Newest committed membership, and those logged after it, oldest first. */
+  /** The newest committed membership, followed by any logged after it. */
   memberships: Membership[];
 }
 
 /**
- * `joining`: it is being built, and takes no part.
- * `recovering`: its disk was lost; it takes no part until it has learned what it promised.
- * `waiting`: elected; it replicates, but serves nobody until the old lease has run out.
+ * `joining`: the replica is being built and does not participate. `recovering`: it lost its disk
+ * and does not participate until it has relearned its promises. `asking`: it suspects the leader
+ * and is checking with its peers. `waiting`: it was elected and replicates, but does not serve
+ * until the old lease expires.
  */
 export type MemberRole =
   | "joining"
@@ -51,89 +54,115 @@ export type MemberRole =
   | "waiting"
   | "leader";
 
-/** What a member has promised, and to whom it listens. */
+/** A member's promises and its current leader. */
 export interface BallotState<Record extends Entry> {
   role: MemberRole;
-  /** Highest ballot promised: as acceptor it obeys nobody below it. */
+  /** The highest ballot promised. The member rejects lower ballots. */
   promised: Ballot;
-  /** Highest ballot whose promise is on disk: only such a leader is granted a lease. */
+  /**
+   * The highest ballot whose promise is durable. A lease is granted only after the promise is
+   * durable.
+   */
   promiseDurable: Ballot;
-  /** Highest ballot heard of; a new candidacy goes above it. */
+  /** The highest ballot seen. A new election uses a higher one. */
   highest: Ballot;
-  /** A candidate's prepare that is answered once the promise is on disk, and its commit. */
+  /**
+   * A prepare that will be answered once the promise is durable, with the candidate's commit
+   * position.
+   */
   owed: { ballot: Ballot; committed: Lsn } | undefined;
-  /** The leader of `promised`, once heard from. */
+  /** The leader of ballot `promised`, once a message from it has arrived. */
   leader: Address | undefined;
-  /** When the leader was last heard, on this machine's clock. */
+  /** The local time of the last message from the leader. */
   heard: LocalTime;
   candidacy: Candidacy<Record> | undefined;
-  /** While asking: peers that have not answered. */
+  /** In the `asking` role, the peers that have not responded. */
   unanswered: Address[];
-  /** Its machine will be updated: it does not stand, and hands leadership over. */
+  /**
+   * True if the machine is about to be updated. The member hands over leadership and does not start
+   * elections.
+   */
   draining: boolean;
 }
 
-/** What a candidate has been promised. */
+/** The promises that a candidate has collected. */
 export interface Candidacy<Record extends Entry> {
   promises: Address[];
-  /** Leases that still run, as promises report them. */
+  /** The unexpired leases that the promises reported. */
   leases: { until: LocalTime; ballot: Ballot }[];
-  /** Leases of these ballots were given up by their holders: no need to wait for them. */
+  /**
+   * The ballots whose leases were released by their holders, so the candidate need not wait for
+   * them.
+   */
   released: Ballot[];
-  /** Best record reported so far for each position above our commit. */
+  /**
+   * The highest-ballot record reported so far for each position above the candidate's commit
+   * position.
+   */
   reported: Map<number, Record>;
   /** The highest position that a voter could not report, because it had trimmed its log. */
   trimmed?: number;
-  /** The highest commit of a voter that reported every record up to it. */
+  /** The highest commit position of a voter that reported every record up to it. */
   confirmed?: number;
-  /** Highest commit that a promise reported. */
+  /** The highest commit position that any promise reported. */
   committed: Lsn;
 }
 
 export interface LeaseState {
-  /** Leases this member has granted, by ballot; no ballot: to whom is not known any more. */
+  /**
+   * The leases that this member has granted. The ballot is `noBallot` if the holder is no longer
+   * known.
+   */
   grants: { ballot: Ballot; until: LocalTime }[];
-  /** As leader: end of its own lease. It serves before this instant and not at it. */
+  /** On the leader, the end of its own lease (exclusive). */
   leaseEnd: LocalTime;
   lastRenewal: LocalTime;
-  /** Ballot of a leadership that this member gave up itself. */
+  /** The ballot of the last lease that this member released. */
   released: Ballot;
 }
 
-/** What only a leader needs. */
+/** State that only the leader uses. */
 export interface LeaderState {
-  /** Its first record. It serves once that is committed, and so all before it. */
+  /**
+   * The position of this leader's first record. It serves once that record, and so every earlier
+   * one, is committed.
+   */
   ownFrom: Lsn;
   progress: Map<Address, Progress>;
-  /** It serves nobody any more, and waits for this follower to catch up. */
+  /**
+   * The handover target. While this is set, the leader does not serve and waits for the target to
+   * catch up.
+   */
   successor: Address | undefined;
-  /** The last successor, until it starts its election. A draining one never does. */
+  /** The last successor, until it starts its election. A draining successor never starts one. */
   unresponsiveSuccessor?: Address | undefined;
-  /** Followers have been told of the commit up to here. */
+  /** The commit position most recently sent to the followers. */
   told: Lsn;
   noticeDue: boolean;
-  /** A heartbeat timer is running. Where machines beat, it runs only while needed. */
+  /**
+   * True if the heartbeat timer is running. With node-level heartbeats, it runs only when needed.
+   */
   beating: boolean;
-  /** It was at rest, and has sent no heartbeat since. */
+  /** True if the group was quiet and no heartbeat has been sent since it woke up. */
   isRoused: boolean;
 }
 
-/** What a leader knows of one follower. */
+/** The leader's view of one follower. */
 export interface Progress {
-  /** The follower's disk holds the leader's log up to here. */
+  /** The leader's log is durable on the follower up to this position. */
   persisted: Lsn;
-  /** Next record to send. */
+  /** The position of the next record to send. */
   next: Lsn;
-  /** When the leader asked for the lease that this follower granted last; undefined: none. */
+  /** The request time of the latest lease that this follower granted, or undefined if none. */
   granted: LocalTime | undefined;
-  /** When records were last sent again from an earlier position. */
+  /** The time of the last resend from an earlier position. */
   rewound: LocalTime;
   /**
-   * What the follower's last heartbeat answer said it had: no progress since means a loss. Undefined:
-   * it is too soon to say.
+   * The durable position in the follower's last heartbeat response. No progress since then
+   * indicates a lost message. Undefined if it is too early to tell.
    */
   stalledAt: Lsn | undefined;
-  /** What the follower's last heartbeat answer said it knew to be committed. */
+  /** The commit position in the follower's last heartbeat response. */
   knows: Lsn;
 }
 
@@ -145,30 +174,41 @@ export interface MemberState<Record extends Entry>
     LeaderState {
   readonly setup: {
     readonly config: ConsensusSettings;
-    /** "log": it keeps the log only, and votes, but never leads. Absent: it may lead. */
+    /**
+     * "log" for a log replica, which stores only the log and votes but never leads. Other members
+     * can lead.
+     */
     readonly kind?: string;
   };
-  /** As follower: the ballot whose leader's lease and liveness is left to the machines. */
+  /**
+   * On a follower, the ballot for which lease renewal and failure detection are delegated to the
+   * machines.
+   */
   delegated?: Ballot | undefined;
-  /** While recovering: the promised ballots that peers report. */
+  /** During recovery, the promised ballot that each peer reported. */
   recovered?: Map<Address, Ballot> | undefined;
-  /** Where somebody replaces silent members: when each answered last, or would have had to. */
+  /**
+   * Present if unresponsive members are replaced. It holds each member's last response time, or the
+   * time when tracking began.
+   */
   upkeep?: { answered: Map<Address, LocalTime> };
 }
 
 export const isLeading = ({ role }: Pick<MemberState<Entry>, "role">): boolean =>
   role === "leader" || role === "waiting";
 
-/** Only a member that keeps the store may lead. */
-export const mayStand = ({ self, role, setup, members }: MemberState<Entry>): boolean =>
+/** Only an active member that holds the store can become leader. */
+export const canStartElection = ({ self, role, setup, members }: MemberState<Entry>): boolean =>
   role !== "recovering" && role !== "joining" && setup.kind !== "log" && members.includes(self);
 
-/** The member that proposed a ballot. */
-export const memberOf = ({ roster }: MembershipState, ballot: Ballot): Address | undefined =>
-  ballot === noBallot ? undefined : roster[proposerOf(ballot)];
+/** Returns the member that proposed a ballot. */
+export const findBallotProposer = (
+  { roster }: MembershipState,
+  ballot: Ballot,
+): Address | undefined => (ballot === noBallot ? undefined : roster[getBallotProposer(ballot)]);
 
 export const nextLsn = ({ log }: LogState<Entry>): Lsn => (log.last + 1) as Lsn;
 
-/** Ballot of the record at `lsn`; no ballot where the log does not reach. */
+/** Returns the ballot of the record at `lsn`, or `noBallot` if it is outside the log. */
 export const ballotAt = ({ log }: LogState<Entry>, lsn: number): Ballot =>
   recordAt(log, lsn)?.ballot ?? noBallot;

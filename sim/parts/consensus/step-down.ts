@@ -1,13 +1,16 @@
-/** A leader, a candidate or an asker becomes a follower. */
+/** The transition to follower from the leader, candidate or asking role. */
 
 import { between, type Duration, type LocalTime } from "../../kernel/time.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects, Promised } from "./messages.ts";
-import { buggy } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { isLeading, type MemberState } from "./state.ts";
 
-/** Gives up whatever it was. A leader gives up its lease with it: whoever comes next need not wait. */
+/**
+ * Becomes a follower. A leader also releases its lease, so that the next leader need not wait for
+ * it.
+ */
 export function stepDown<Record extends Entry>({
   state,
   at,
@@ -34,7 +37,7 @@ export function stepDown<Record extends Entry>({
   armDetection(state, effects);
 }
 
-/** Looks again when the leader has been silent for long enough to be suspected. */
+/** Sets the timer that checks whether the leader has been silent long enough to be suspected. */
 export function armDetection<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
@@ -43,8 +46,8 @@ export function armDetection<Record extends Entry>(
   effects.setTimer("detect", detection, (detection + detectionSpread) as Duration);
 }
 
-/** Leases granted that still run, as a promise reports them. */
-export const runningLeases = (
+/** Returns the unexpired leases that this member has granted, in the form used in a promise. */
+export const listUnexpiredLeases = (
   { grants }: MemberState<Entry>,
   at: LocalTime,
 ): Promised<Entry>["leases"] =>
@@ -52,6 +55,8 @@ export const runningLeases = (
     .filter(({ until }) => until > at)
     .map(({ ballot, until }) => ({ ballot, left: between(at, until) }));
 
-/** The mistake of a leader that holds on to a lease it has said to be over. */
-export const servesOn = (state: MemberState<Entry>, at: LocalTime): boolean =>
-  buggy(state, "hand-over-keeps-serving") && isLeading(state) && at < state.leaseEnd;
+/**
+ * Implements the injected bug in which a leader keeps serving under a lease that it has released.
+ */
+export const keepsServingAfterRelease = (state: MemberState<Entry>, at: LocalTime): boolean =>
+  hasConsensusBug(state, "hand-over-keeps-serving") && isLeading(state) && at < state.leaseEnd;

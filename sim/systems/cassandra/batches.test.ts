@@ -20,7 +20,7 @@ const valuesOf = (nodes: Nodes, at: string): readonly unknown[] =>
       (nodes.ask(at, { kind: "get", key, consistency: "QUORUM" }) as { value?: unknown }).value,
   );
 
-/** Its coordinator x1 dies as soon as the batch has been logged. */
+/** Creates a batch whose coordinator, x1, crashes as soon as the batch is logged. */
 function orphaned(changes: Parameters<typeof cluster>[0] = {}): Nodes {
   const nodes = cluster({ nodes: 4, ...changes });
   nodes.lost.add("batch-logged x1");
@@ -29,7 +29,7 @@ function orphaned(changes: Parameters<typeof cluster>[0] = {}): Nodes {
   return nodes;
 }
 
-test("CA-56: two nodes of other racks keep a batch until its writes are done", (t) => {
+test("CA-56: two nodes on other racks store a batch until its writes complete", (t) => {
   const nodes = cluster({ nodes: 6, racks: 3, dataCentres: ["x", "y"] });
   for (const one of ["x1", "x2", "x3", "x4", "x5", "x6"]) nodes.held.add(`write ${one}`);
   const asked = nodes.askOnly("x1", batch);
@@ -46,7 +46,7 @@ test("CA-56: two nodes of other racks keep a batch until its writes are done", (
   t.deepEqual(nodes.batchesAt(), []);
 });
 
-test("CA-57: what its coordinator has left undone is written 4 to 14 s later", (t) => {
+test("CA-57: a batch that its coordinator did not finish is replayed 4 to 14 s later", (t) => {
   const nodes = orphaned();
   nodes.pass(seconds(3.9));
   t.deepEqual(valuesOf(nodes, "x2"), [undefined, undefined]);
@@ -55,7 +55,7 @@ test("CA-57: what its coordinator has left undone is written 4 to 14 s later", (
   t.deepEqual(nodes.batchesAt(), []);
 });
 
-test("CA-58: where nobody else is alive a batch is refused, but for level ANY", (t) => {
+test("CA-58: a batch is rejected if no other node is alive, except at level ANY", (t) => {
   const nodes = cluster({ writes: "ONE" });
   nodes.crash("x2", "x3");
   t.like(nodes.ask("x1", batch), { kind: "rejected", reason: "unavailable" });
@@ -64,14 +64,14 @@ test("CA-58: where nobody else is alive a batch is refused, but for level ANY", 
   t.like(content.ask("x1", batch), { kind: "done" });
 });
 
-test("CA-59: a batch older than deletes are remembered is dropped", (t) => {
+test("CA-59: a batch older than gc_grace_seconds is dropped", (t) => {
   const nodes = orphaned({ gcGrace: seconds(3) });
   nodes.pass(seconds(20));
   t.deepEqual(valuesOf(nodes, "x2"), [undefined, undefined]);
   t.deepEqual(nodes.batchesAt(), []);
 });
 
-test("a batch with a condition is refused", (t) => {
+test("a batch with a condition is rejected", (t) => {
   const condition = { kind: "absent" };
   const actions = [put("k", "new"), { ...put("m", "new"), condition }];
   const answer = cluster().ask("x1", { ...batch, actions });

@@ -1,7 +1,7 @@
 /**
- * Logged batches: writes of several rows that all take effect, sooner or later. Two other nodes keep the batch until its
- * writes are done; if the coordinator is gone by then, they write it themselves. Others may see a part of it meanwhile
- * (`BatchlogManager`).
+ * Logged batches: multi-row writes that all take effect eventually. Two other nodes store the batch
+ * until its writes complete, and replay it if the coordinator fails. Readers can see a partial
+ * batch in the meantime (`BatchlogManager`).
  */
 
 import type { Done, Failed, RequestId, TransactWrite } from "../../client/operation.ts";
@@ -9,55 +9,58 @@ import type { Address } from "../../kernel/role.ts";
 import { after, between, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { CassandraEffects } from "./messages.ts";
-import { areEnough, needsHere, replicasOf } from "./placement.ts";
+import { canSatisfyLevel, getReplicas, getRequiredResponses } from "./placement.ts";
 import { itemValue, type KeyedRow } from "./rows.ts";
 import { type BatchCall, isDown, type NodeState } from "./state.ts";
-import { nextStamp } from "./timestamps.ts";
+import { nextTimestamp } from "./timestamps.ts";
 import type { BatchLogged, ForgetBatch, LogBatch } from "./write-messages.ts";
-import { type Change, rowOf, spread } from "./writing.ts";
+import { type Change, createRow, replicateWrite } from "./write-path.ts";
 
-/** How often a node looks for batches that nobody has finished. */
+/** How often a node looks for unfinished batches. */
 const replayEvery = seconds(10);
 
 interface Batch extends TransactWrite {
   readonly actions: readonly Extract<TransactWrite["actions"][number], Change>[];
 }
 
-interface BatchAsked {
+interface BatchRequest {
   readonly client: Address;
   readonly request: Batch;
   readonly level: WriteLevel;
   readonly stamp: number | undefined;
 }
 
-/** Conditions hold for rows of one partition only, and counters are in no logged batch. */
+/** A multi-partition logged batch cannot contain conditions or counter updates. */
 export const isBatch = (request: TransactWrite): request is Batch =>
   request.actions.every(
     ({ kind, condition, sort }) =>
       (kind === "put" || kind === "delete") && condition === undefined && sort === undefined,
   );
 
-/** False: too few replicas of a row are alive, or nobody who could keep the batch. Nothing was written. */
+/**
+ * Returns false, without writing anything, if a row has too few live replicas or no node can log
+ * the batch.
+ */
 export function coordinateBatch(
   state: NodeState,
-  { client, request, level, stamp }: BatchAsked,
+  { client, request, level, stamp }: BatchRequest,
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
-  const stampOfAll = stamp ?? nextStamp(state.clock, at);
+  const batchTimestamp = stamp ?? nextTimestamp(state.clock, at);
   const writes = request.actions.map((action): KeyedRow => {
     const key = action.table === undefined ? action.key : `${action.table}/${action.key}`;
-    return { key, row: rowOf(state, action, stampOfAll, at) };
+    return { key, row: createRow(state, action, batchTimestamp, at) };
   });
   const isWritable = ({ key }: KeyedRow): boolean => {
-    const alive = replicasOf(state, key).filter((node) => !isDown(state, node));
-    return level === "ANY" || areEnough(state, needsHere(state, level), alive);
+    const alive = getReplicas(state, key).filter((node) => !isDown(state, node));
+    return level === "ANY" || canSatisfyLevel(state, getRequiredResponses(state, level), alive);
   };
-  const log = batchLogNodes(state, level, effects);
+  const log = chooseBatchLogNodes(state, level, effects);
   if (log.length === 0 || !writes.every(isWritable)) return false;
   const call = ++state.calls;
-  const asked = { client, request: request.request, level, since: at };
-  state.batches.set(call, { ...asked, writes, log, waiting: log, parts: [] });
+  const batchFields = { client, request: request.request, level, since: at };
+  state.batches.set(call, { ...batchFields, writes, log, waiting: log, parts: [] });
   for (const node of log)
     effects.send(node, { kind: "log-batch", call, writes }, 64 * writes.length);
   watchBatches(state, at, effects);
@@ -74,7 +77,7 @@ export function onLogBatch(
   effects.persist({ kind: "logged", from, call, writes, at }, 64 * writes.length);
 }
 
-/** Once all that keep it have it on disk, its writes begin. */
+/** Starts the writes once the batch is durable on all batch log nodes. */
 export function onBatchLogged(
   state: NodeState,
   from: Address,
@@ -96,17 +99,25 @@ function writeAll(
   effects: CassandraEffects,
 ): void {
   const { writes, level } = batch;
-  // Below 0, so that no client's request has the same.
+  // The IDs are negative so that they cannot collide with client request IDs.
   batch.parts = writes.map(() => -++state.calls as RequestId);
   for (const [index, { key, row }] of writes.entries()) {
     const request = batch.parts[index]!;
-    const isSent = spread(state, { client: state.self, request, key, level, row }, at, effects);
+    const isSent = replicateWrite(
+      state,
+      { client: state.self, request, key, level, row },
+      at,
+      effects,
+    );
     // Replicas were marked down after the batch was logged. The batch log will replay it.
-    if (!isSent) return fail(state, call, batch, effects);
+    if (!isSent) return failBatch(state, call, batch, effects);
   }
 }
 
-/** One of its writes is done, or has timed out. True: the answer was for a batch. */
+/**
+ * Handles the completion or timeout of one of a batch's writes. Returns true if the response
+ * belonged to a batch.
+ */
 export function onPartWritten(
   state: NodeState,
   { kind, request }: Done | Failed,
@@ -115,17 +126,17 @@ export function onPartWritten(
 ): boolean {
   for (const [call, batch] of state.batches) {
     if (!batch.parts.includes(request)) continue;
-    if (kind === "failed") fail(state, call, batch, effects);
+    if (kind === "failed") failBatch(state, call, batch, effects);
     else {
       batch.parts = batch.parts.filter((part) => part !== request);
-      if (batch.parts.length === 0) finish(state, call, batch, at, effects);
+      if (batch.parts.length === 0) finishBatch(state, call, batch, at, effects);
     }
     return true;
   }
   return false;
 }
 
-function finish(
+function finishBatch(
   state: NodeState,
   call: number,
   { client, request, writes, log, replays }: BatchCall,
@@ -139,8 +150,8 @@ function finish(
   effects.send(client, { kind: "done", request, value: undefined, parts });
 }
 
-/** Whoever keeps it will write it. */
-function fail(
+/** Fails the request. The batch log nodes will still replay the batch. */
+function failBatch(
   state: NodeState,
   call: number,
   { client, request, replays }: BatchCall,
@@ -160,14 +171,16 @@ export const onForgetBatch = (
   effects: CassandraEffects,
 ): void => effects.persist({ kind: "unlogged", batch: `${from} ${call}` });
 
-/** One timer for what this node coordinates, one for what it keeps. */
+/**
+ * Sets one timer for the batches that this node coordinates and one for replaying its batch log.
+ */
 export function watchBatches(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   if (state.batches.size > 0 && !state.isWatchingBatches) {
     state.isWatchingBatches = true;
-    let ends: number = after(at, state.setup.config.writeTimeout);
+    let deadline: number = after(at, state.setup.config.writeTimeout);
     for (const batch of state.batches.values())
-      ends = Math.min(ends, computeDeadline(state, batch));
-    const wait = Math.max(1, ends - at) as Duration;
+      deadline = Math.min(deadline, computeDeadline(state, batch));
+    const wait = Math.max(1, deadline - at) as Duration;
     effects.setTimer("batch-time-out", wait, wait);
   }
   if (state.batchLog.size === 0 || state.isReplaying) return;
@@ -184,12 +197,15 @@ const computeDeadline = ({ setup }: NodeState, { since, waiting }: BatchCall): n
 export function onBatchTimeOut(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.isWatchingBatches = false;
   for (const [call, batch] of state.batches) {
-    if (computeDeadline(state, batch) <= at) fail(state, call, batch, effects);
+    if (computeDeadline(state, batch) <= at) failBatch(state, call, batch, effects);
   }
   watchBatches(state, at, effects);
 }
 
-/** Its coordinator has had twice the time that it takes. What is older than deletes are remembered is dropped. */
+/**
+ * Replays logged batches that are older than twice the write timeout. Batches older than
+ * `gc_grace_seconds` are dropped.
+ */
 export function replayBatches(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.isReplaying = false;
   const { writeTimeout, gcGrace } = state.setup.config;
@@ -202,35 +218,54 @@ export function replayBatches(state: NodeState, at: LocalTime, effects: Cassandr
       continue;
     }
     effects.mark("batch-replayed");
-    const own = { client: state.self, request: 0 as RequestId, level: "ANY", since: at } as const;
-    const call: BatchCall = { ...own, writes, log: [], waiting: [], parts: [], replays: batch };
+    const replayFields = {
+      client: state.self,
+      request: 0 as RequestId,
+      level: "ANY",
+      since: at,
+    } as const;
+    const call: BatchCall = {
+      ...replayFields,
+      writes,
+      log: [],
+      waiting: [],
+      parts: [],
+      replays: batch,
+    };
     state.batches.set(++state.calls, call);
     writeAll(state, state.calls, call, at, effects);
   }
   watchBatches(state, at, effects);
 }
 
-/** Who keeps a logged batch: two live nodes of this data centre, of other racks if there are any (`ReplicaPlans`). */
+/**
+ * Chooses the nodes that store a logged batch: two live nodes in the local data center, on other
+ * racks if possible (`ReplicaPlans`).
+ */
 
-/** None: the batch cannot be logged. At ANY the coordinator does it itself then. */
-export function batchLogNodes(
+/**
+ * An empty result means that the batch cannot be logged. At level ANY, the coordinator then logs it
+ * itself.
+ */
+export function chooseBatchLogNodes(
   state: NodeState,
   level: WriteLevel,
   effects: CassandraEffects,
 ): readonly Address[] {
   const { self, setup, ring } = state;
   const { places } = setup.cluster;
-  const here = places[self]!;
+  const location = places[self]!;
   const others = (ring.split(" ") as Address[]).filter(
-    (node) => node !== self && places[node]!.dataCentre === here.dataCentre && !isDown(state, node),
+    (node) =>
+      node !== self && places[node]!.dataCentre === location.dataCentre && !isDown(state, node),
   );
   if (others.length === 0) return level === "ANY" ? [self] : [];
   if (others.length <= 2) return others;
-  const elsewhere = others.filter((node) => places[node]!.rack !== here.rack);
-  const candidates = elsewhere.length >= 2 ? elsewhere : others;
+  const onOtherRacks = others.filter((node) => places[node]!.rack !== location.rack);
+  const candidates = onOtherRacks.length >= 2 ? onOtherRacks : others;
   const first = candidates[effects.pick(candidates.length)]!;
   const rest = candidates.filter((node) => node !== first);
-  const apart = rest.filter((node) => places[node]!.rack !== places[first]!.rack);
-  const seconds = apart.length > 0 ? apart : rest;
-  return [first, seconds[effects.pick(seconds.length)]!];
+  const onAnotherRack = rest.filter((node) => places[node]!.rack !== places[first]!.rack);
+  const secondCandidates = onAnotherRack.length > 0 ? onAnotherRack : rest;
+  return [first, secondCandidates[effects.pick(secondCandidates.length)]!];
 }

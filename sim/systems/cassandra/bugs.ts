@@ -1,103 +1,103 @@
 /** Injected bugs, all off by default. Each names the check that must catch it. */
 export const bugs = {
   "answer-one-short": {
-    mistake: "A write is answered when one replica less than its level asks for has it.",
+    mistake: "A write is acknowledged with one replica fewer than its consistency level requires.",
     caughtBy: "cassandra-writes-reach-their-level",
   },
   "hints-count-as-copies": {
-    mistake: "A hint counts towards every level, and not towards ANY alone.",
+    mistake: "A hint counts toward every consistency level instead of only ANY.",
     caughtBy: "cassandra-writes-reach-their-level",
   },
   "acknowledged-before-the-disk": {
-    mistake: "A replica says that it has a write before the write is on its disk.",
+    mistake: "A replica acknowledges a write before it is durable.",
     caughtBy: "cassandra-writes-reach-their-level",
   },
   "calls-counted-anew": {
     mistake:
-      "A restarted coordinator numbers its calls from 1 again, and late answers count for new ones.",
+      "A restarted coordinator restarts its request IDs at 1, so late responses are counted for new requests.",
     caughtBy: "cassandra-writes-reach-their-level",
   },
   "each-quorum-is-any": {
-    mistake: "EACH_QUORUM is content with as many answers, whatever data centres they come from.",
+    mistake: "EACH_QUORUM accepts the required total number of responses from any data centers.",
     caughtBy: "cassandra-writes-reach-their-level",
   },
   "last-come-wins": {
-    mistake: "A node keeps the write that reaches it last, whatever the timestamps say.",
+    mistake: "A node keeps the write that arrives last, regardless of timestamps.",
     caughtBy: "cassandra-latest-write-wins",
   },
   "first-of-two-wins": {
-    mistake: "Of two writes with one timestamp a node keeps the one that reached it first.",
+    mistake: "When two writes have the same timestamp, a node keeps the one that arrived first.",
     caughtBy: "cassandra-latest-write-wins",
   },
   "deletes-leave-nothing": {
-    mistake: "A delete removes the row and leaves no tombstone.",
+    mistake: "A delete removes the row without leaving a tombstone.",
     caughtBy: "cassandra-latest-write-wins",
   },
   "digests-not-compared": {
-    mistake: "A read is answered with the one row that it got, whatever the digests say.",
+    mistake: "A read returns the row from one replica without comparing digests.",
     caughtBy: "cassandra-reads-see-acknowledged",
   },
   "repair-not-awaited": {
-    mistake: "A read is answered before the replicas that lacked something have it.",
+    mistake: "A read returns before its blocking read repair completes.",
     caughtBy: "cassandra-reads-see-acknowledged",
   },
   "newcomer-misses-writes": {
-    mistake: "While a node joins, writes go to the old replicas alone.",
+    mistake: "While a node is joining, writes go only to the old replicas.",
     caughtBy: "cassandra-reads-see-acknowledged",
   },
   "hint-forgotten-when-sent": {
-    mistake: "A write kept for another node is deleted when it is sent, not when it has arrived.",
+    mistake: "A hint is deleted when it is sent instead of when it is acknowledged.",
     caughtBy: "cassandra-replicas-converge",
   },
   "hint-stamped-anew": {
-    mistake: "A write that was kept for another node gets the timestamp of its delivery.",
+    mistake: "A hinted write gets the timestamp of its delivery instead of its original timestamp.",
     caughtBy: "acknowledged-writes-survive",
   },
   "dead-for-good": {
-    mistake: "A node that was taken for dead is never taken for alive again.",
+    mistake: "A node that was marked down is never marked up again.",
     caughtBy: "cassandra-replicas-converge",
   },
   "trees-without-deletes": {
-    mistake: "Merkle trees leave out deleted rows, so that repairs do not spread deletes.",
+    mistake: "Merkle trees omit deleted rows, so repair does not propagate deletes.",
     caughtBy: "cassandra-replicas-converge",
   },
   "promise-forgotten-in-a-crash": {
-    mistake: "A replica keeps its promises to coordinators of lightweight transactions in memory.",
+    mistake: "A replica keeps its Paxos promises only in memory and loses them in a crash.",
     caughtBy: "cassandra-promises-are-kept",
   },
   "accepts-below-its-promise": {
-    mistake: "A replica accepts a proposal though it has promised to obey a later ballot.",
+    mistake: "A replica accepts a Paxos proposal although it has promised a higher ballot.",
     caughtBy: "cassandra-promises-are-kept",
   },
   "agreed-by-too-few": {
-    mistake: "A lightweight transaction is content with one replica less than a majority.",
+    mistake: "A lightweight transaction proceeds with one replica fewer than a majority.",
     caughtBy: "cassandra-agreed-writes-are-seen",
   },
   "half-done-left-alone": {
-    mistake: "A coordinator does not finish what replicas have accepted from another one.",
+    mistake:
+      "A coordinator does not complete a Paxos proposal that replicas accepted from another coordinator.",
     caughtBy: "cassandra-agreed-writes-are-seen",
   },
   "commit-not-repeated": {
     mistake:
-      "A coordinator does not bring replicas up to the last lightweight transaction before it goes on.",
+      "A coordinator proceeds without sending the last Paxos commit to replicas that missed it.",
     caughtBy: "cassandra-agreed-writes-are-seen",
   },
   "promises-not-handed-over": {
-    mistake: "Whoever takes a replica's place gets its rows, and not its part in Paxos.",
+    mistake: "A node that takes over a replica's range receives its rows but not its Paxos state.",
     caughtBy: "cassandra-agreed-writes-are-seen",
   },
   "old-transactions-remembered": {
-    mistake:
-      "Replicas remember lightweight transactions for longer than deletes, and show again what was deleted.",
+    mistake: "Replicas keep Paxos state longer than tombstones, which resurrects deleted data.",
     caughtBy: "acknowledged-writes-survive",
   },
   "serial-read-settles-nothing": {
-    mistake:
-      "A read at SERIAL leaves writes under way as they are, so that they may take effect later.",
+    mistake: "A SERIAL read does not resolve in-progress writes, so they can take effect later.",
     caughtBy: "serial-reads-settle",
   },
   "agreed-write-stamped-by-the-clock": {
-    mistake: "What was agreed on is stamped by the coordinator's clock, and not by its ballot.",
+    mistake:
+      "A lightweight transaction's write is timestamped with the coordinator's clock instead of its ballot.",
     caughtBy: "linearizable",
   },
   "no-duplicate-filter": {
@@ -106,12 +106,12 @@ export const bugs = {
   },
   "increments-read-the-disk": {
     mistake:
-      "A replica adds to what it has on disk of a counter, and not to what is on its way there.",
+      "A replica increments the counter value on its disk and ignores increments that are still being written.",
     caughtBy: "acknowledged-writes-survive",
   },
   "index-rows-not-compared": {
     mistake:
-      "A query by an index shows what matches on one replica, though another one has something newer.",
+      "A secondary index query returns a row that matches on one replica although another has a newer version.",
     caughtBy: "no-stale-rows-in-queries",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -1,6 +1,6 @@
 /**
- * The drivers inside the clients of a zone: they stamp writes, each by its client's clock, and pass every
- * request to one of the nodes that answer them.
+ * Models the Cassandra client drivers of one zone. It timestamps each write with that client's
+ * clock and routes each request to a live node.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
@@ -13,10 +13,10 @@ import {
 import { describe } from "./describe.ts";
 import type { CassandraMessage } from "./messages.ts";
 import type { Config } from "./settings.ts";
-import { nextStamp, type StampingClock, stampingClock } from "./timestamps.ts";
+import { createTimestampClock, nextTimestamp, type TimestampClock } from "./timestamps.ts";
 
 interface DriverSetup {
-  /** Those of its own data centre. */
+  /** The nodes in the local data center. */
   readonly nodes: readonly Address[];
   readonly config: Config;
 }
@@ -24,15 +24,17 @@ interface DriverSetup {
 interface DriverState {
   readonly setup: DriverSetup;
   alive: readonly Address[];
-  /** Since the last check. */
+  /** The nodes that have responded since the last health check. */
   readonly heard: Set<Address>;
-  /** By client, once it has written. */
-  readonly clocks: Map<Address, StampingClock>;
+  /** Each client's timestamp clock, created on its first write. */
+  readonly clocks: Map<Address, TimestampClock>;
   readonly received: DuplicateFilter;
   turn: number;
 }
 
-/** Assumption: a closed connection is noticed as soon. */
+/**
+ * The health check interval. We assume that a real driver notices a closed connection this quickly.
+ */
 const checkEvery = ms(500);
 
 export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetup> = {
@@ -40,7 +42,7 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
   describe,
 
   start(_self, setup, _disk, _at, effects) {
-    check(setup, effects);
+    pingNodes(setup, effects);
     return {
       setup,
       alive: setup.nodes,
@@ -55,7 +57,7 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
     if (event.kind === "timer") {
       state.alive = state.setup.nodes.filter((node) => state.heard.has(node));
       state.heard.clear();
-      return check(state.setup, effects);
+      return pingNodes(state.setup, effects);
     }
     if (event.kind !== "message") return;
     const { from, message } = event;
@@ -72,25 +74,27 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
     state.turn += 1;
     const to = alive[state.turn % alive.length]!;
     const isStamped = setup.config.timestamps === "client" && message.kind !== "get";
-    const stamp = isStamped ? nextStamp(clockOf(state, from, effects), event.at) : undefined;
+    const stamp = isStamped
+      ? nextTimestamp(getClientClock(state, from, effects), event.at)
+      : undefined;
     const bytes = "bytes" in message ? message.bytes : 0;
     effects.send(to, { kind: "ask", client: from, request: message, stamp }, bytes);
   },
 };
 
-function clockOf(
+function getClientClock(
   { clocks, setup }: DriverState,
   client: Address,
   effects: Effects<CassandraMessage, never>,
-): StampingClock {
-  const known = clocks.get(client);
-  if (known !== undefined) return known;
-  const clock = stampingClock(setup.config, effects);
+): TimestampClock {
+  const existing = clocks.get(client);
+  if (existing !== undefined) return existing;
+  const clock = createTimestampClock(setup.config, effects);
   clocks.set(client, clock);
   return clock;
 }
 
-function check({ nodes }: DriverSetup, effects: Effects<CassandraMessage, never>): void {
+function pingNodes({ nodes }: DriverSetup, effects: Effects<CassandraMessage, never>): void {
   for (const node of nodes) effects.send(node, { kind: "ping" });
   effects.setTimer("check", checkEvery, checkEvery);
 }

@@ -1,11 +1,14 @@
-/** Nodes of Cassandra without a kernel: messages arrive at once and in order, and time passes as a test says. */
+/**
+ * A Cassandra cluster for tests, without the kernel. Messages arrive immediately and in order, and
+ * the test controls time.
+ */
 
 import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { CassandraEffects, CassandraMessage, CassandraRecord } from "./messages.ts";
 import { node } from "./node.ts";
-import { itemValue, noRow } from "./rows.ts";
+import { emptyRow, itemValue } from "./rows.ts";
 import { type Config, configure } from "./settings.ts";
 import type { Cluster, NodeState } from "./state.ts";
 
@@ -15,14 +18,17 @@ const client = "client" as Address;
 const answerKinds: readonly string[] = ["found", "promise", "accept", "written"];
 
 interface Options extends Partial<Config> {
-  /** Nodes of each data centre. Default 3. */
+  /** The number of nodes per data center. Defaults to 3. */
   readonly nodes?: number;
   readonly dataCentres?: readonly string[];
-  /** In each data centre; default 1. */
+  /** The number of racks per data center. Defaults to 1. */
   readonly racks?: number;
 }
 
-/** Nodes are "x1", "x2" ... in data centre x; each test asks for one key. */
+/**
+ * Creates a cluster. The nodes in data center x are named "x1", "x2" and so on. Each test uses one
+ * key.
+ */
 export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes }: Options = {}) {
   const names = dataCentres.flatMap((name) =>
     Array.from({ length: nodes }, (_, index) => `${name}${index + 1}` as Address),
@@ -39,15 +45,15 @@ export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes 
   const timers = new Map<string, { readonly to: Address; readonly timer: string; at: number }>();
   const queue: (() => void)[] = [];
   const answers = new Map<RequestId, CassandraMessage>();
-  /** Neither hear nor answer, and nobody need know. */
+  /** Nodes that neither receive nor respond, without being marked down. */
   const silent = new Set<Address>();
-  /** Kinds of messages that never reach a node: "write x2". */
+  /** Message kinds that are dropped on the way to a node, such as "write x2". */
   const lost = new Set<string>();
-  /** The same, but they are only held back until `release`. */
+  /** Like `lost`, but the messages are only delayed until `release` is called. */
   const held = new Set<string>();
   const holding: (() => void)[] = [];
   const marks: string[] = [];
-  /** Kinds of the answers that nodes have had from one another since the last request was asked. */
+  /** The kinds of internode responses received since the last client request. */
   const heard = new Set<string>();
   const trips = new Map<RequestId, number>();
   let now = 1;
@@ -119,9 +125,12 @@ export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes 
       queue.push(...holding.splice(0));
       settle();
     },
-    /** Round trips between nodes before the client had its answer, of a request that was alone. */
+    /**
+     * Returns the number of internode round trips before the client got its response. The request
+     * must have run alone.
+     */
     tripsOf: (request: RequestId) => trips.get(request),
-    /** Lets time pass: timers fire in their order. */
+    /** Advances time and fires timers in order. */
     pass(length: Duration): void {
       const end = now + length;
       while (true) {
@@ -138,12 +147,12 @@ export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes 
       }
       now = end;
     },
-    /** Its timers come so much later, and nothing else does. */
+    /** Delays the node's timers by `length`. Nothing else is delayed. */
     pause(paused: string, length: Duration): void {
       for (const each of timers.values()) if (each.to === paused) each.at += length;
       this.pass(length);
     },
-    /** It loses its memory, and everybody takes it for dead. */
+    /** Crashes nodes: they lose their memory, and all other nodes mark them down. */
     crash(...failed: readonly string[]): void {
       for (const one of failed as readonly Address[]) {
         states.delete(one);
@@ -158,7 +167,7 @@ export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes 
     restart(...back: readonly string[]): void {
       for (const one of back as readonly Address[]) start(one);
     },
-    /** What the client is told; undefined: nothing yet. */
+    /** Sends a request and returns the client's response, or undefined if there is none yet. */
     ask(to: string, request: object): { readonly kind: string } | undefined {
       return this.answerTo(this.askOnly(to, request));
     },
@@ -184,10 +193,10 @@ export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes 
     remove(to: string, consistency?: string) {
       return this.ask(to, { kind: "delete", consistency });
     },
-    /** Who keeps a batch that is not done. */
+    /** Returns the nodes that store an unfinished batch. */
     batchesAt: () => names.filter((name) => (states.get(name)?.batchLog.size ?? 0) > 0),
-    /** What each of these has on its own. */
+    /** Returns the local value on each of these nodes. */
     valuesAt: (...at: readonly string[]) =>
-      at.map((each) => itemValue(states.get(each as Address)!.rows.get(key) ?? noRow, now)),
+      at.map((each) => itemValue(states.get(each as Address)!.rows.get(key) ?? emptyRow, now)),
   };
 }

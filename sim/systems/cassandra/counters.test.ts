@@ -5,14 +5,14 @@ import { cluster } from "./cluster.test-helper.ts";
 const add = (amount = 1) => ({ kind: "update", add: amount, bytes: 10 }) as const;
 const done = (value: number) => ({ kind: "done", value });
 
-test("increments that different nodes lead are added up", (t) => {
+test("increments led by different nodes are summed", (t) => {
   const nodes = cluster();
   for (const one of ["x1", "x2", "x3", "x1"]) nodes.ask(one, add(2));
   t.like(nodes.get("x2"), done(8));
   t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), [8, 8, 8]);
 });
 
-test("neither a restart nor a replica that missed something makes them fewer", (t) => {
+test("no increment is lost after a restart or on a replica that missed writes", (t) => {
   const nodes = cluster();
   nodes.crash("x3");
   nodes.ask("x1", add());
@@ -25,7 +25,7 @@ test("neither a restart nor a replica that missed something makes them fewer", (
   t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), [3, 3, 3]);
 });
 
-test("CA-26: a counter times out after 5 s, and who tries again may count twice", (t) => {
+test("CA-26: a counter write times out after 5 s, and a retry can count twice", (t) => {
   const nodes = cluster({ hints: false });
   for (const one of ["x2", "x3"]) nodes.lost.add(`write ${one}`);
   const first = nodes.askOnly("x1", add());
@@ -37,7 +37,7 @@ test("CA-26: a counter times out after 5 s, and who tries again may count twice"
   t.like(nodes.ask("x1", add()), done(2));
 });
 
-test("counters have no conditions, and hints are no copies of them", (t) => {
+test("counter updates support neither conditions nor level ANY", (t) => {
   const nodes = cluster();
   const refused = { kind: "rejected", reason: "unsupported" };
   t.like(nodes.ask("x1", { ...add(), condition: { kind: "exists" } }), refused);

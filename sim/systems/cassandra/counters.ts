@@ -1,7 +1,7 @@
 /**
- * Counters. One replica of the key leads each increment: it adds to its own share of the sum, and sends that share to the
- * others. Shares of several leaders are added up, so no increment needs to see another one. Nothing tells an increment
- * that is tried again from a new one.
+ * Counters. One replica leads each increment: it adds to its own share (shard) of the counter and
+ * replicates that share. The counter's value is the sum of all shares, so increments need no
+ * coordination. A retried increment cannot be distinguished from a new one.
  */
 
 import type { RequestId, Response, Update } from "../../client/operation.ts";
@@ -9,31 +9,37 @@ import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { CassandraEffects } from "./messages.ts";
-import { areEnough, nearestFirst, needsHere, replicasOf } from "./placement.ts";
+import {
+  canSatisfyLevel,
+  getReplicas,
+  getRequiredResponses,
+  sortByProximity,
+} from "./placement.ts";
 import { counterCell } from "./rows.ts";
-import { buggy, isDown, type NodeState } from "./state.ts";
-import { nextStamp } from "./timestamps.ts";
+import { hasCassandraBug, isDown, type NodeState } from "./state.ts";
+import { nextTimestamp } from "./timestamps.ts";
 import type { Count } from "./write-messages.ts";
-import { spread } from "./writing.ts";
+import { replicateWrite } from "./write-path.ts";
 
-interface CountAsked {
+interface CounterRequest {
   readonly client: Address;
   readonly request: Update;
   readonly key: string;
   readonly level: WriteLevel;
 }
 
-/** False: too few replicas are alive, and nobody was asked. */
+/** Returns false, without contacting any replica, if too few are alive. */
 export function coordinateCount(
   state: NodeState,
-  { client, request, key, level }: CountAsked,
+  { client, request, key, level }: CounterRequest,
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
-  const replicas = nearestFirst(state, replicasOf(state, key), ++state.calls);
+  const replicas = sortByProximity(state, getReplicas(state, key), ++state.calls);
   const alive = replicas.filter((node) => !isDown(state, node));
   const [leader] = alive;
-  if (leader === undefined || !areEnough(state, needsHere(state, level), alive)) return false;
+  if (leader === undefined || !canSatisfyLevel(state, getRequiredResponses(state, level), alive))
+    return false;
   state.counts.set(request.request, { client, since: at });
   const { add, bytes } = request;
   effects.send(
@@ -45,7 +51,7 @@ export function coordinateCount(
   return true;
 }
 
-/** This replica leads the increment. */
+/** Applies an increment on the replica that leads it. */
 export function onCount(
   state: NodeState,
   from: Address,
@@ -54,32 +60,39 @@ export function onCount(
   effects: CassandraEffects,
 ): void {
   const { counterId, shares } = state;
-  const has = state.rows.get(key)?.cells[0]?.shares;
-  const isSlow = buggy(state, "increments-read-the-disk");
-  const own = (isSlow ? undefined : shares.get(key)) ?? has?.[counterId];
-  const share = { clock: (own?.clock ?? 0) + 1, count: (own?.count ?? 0) + add };
-  // The next increment may come before this one is on disk.
+  const storedShares = state.rows.get(key)?.cells[0]?.shares;
+  const readsFromDisk = hasCassandraBug(state, "increments-read-the-disk");
+  const ownShare = (readsFromDisk ? undefined : shares.get(key)) ?? storedShares?.[counterId];
+  const share = { clock: (ownShare?.clock ?? 0) + 1, count: (ownShare?.count ?? 0) + add };
+  // Keep the share in memory, because the next increment may arrive before this one is durable.
   shares.set(key, share);
-  const cell = counterCell({ ...has, [counterId]: share }, nextStamp(state.clock, at), bytes);
+  const cell = counterCell(
+    { ...storedShares, [counterId]: share },
+    nextTimestamp(state.clock, at),
+    bytes,
+  );
   const row = { tombstone: undefined, cells: [cell] };
-  spread(state, { client: from, request, key, level, row }, at, effects);
+  replicateWrite(state, { client: from, request, key, level, row }, at, effects);
 }
 
-/** What a leader tells: that enough replicas have it. If they have not, the others wait on. */
-export function onCounted(state: NodeState, answer: Response, effects: CassandraEffects): void {
-  const count = state.counts.get(answer.request);
-  if (count === undefined || answer.kind !== "done") return;
-  state.counts.delete(answer.request);
-  effects.send(count.client, answer);
+/**
+ * Forwards the leader's success response to the client. After a failure, the request waits for its
+ * own timeout.
+ */
+export function onCounted(state: NodeState, response: Response, effects: CassandraEffects): void {
+  const count = state.counts.get(response.request);
+  if (count === undefined || response.kind !== "done") return;
+  state.counts.delete(response.request);
+  effects.send(count.client, response);
 }
 
-/** One timer for all: every increment has the same time. */
+/** All increments have the same timeout, so one timer for the oldest is enough. */
 function watchCounts(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const [oldest] = state.counts.values();
   if (oldest === undefined || state.isWatchingCounts) return;
   state.isWatchingCounts = true;
-  const ends = after(oldest.since, state.setup.config.counterWriteTimeout);
-  const wait = Math.max(1, ends - at) as Duration;
+  const deadline = after(oldest.since, state.setup.config.counterWriteTimeout);
+  const wait = Math.max(1, deadline - at) as Duration;
   effects.setTimer("count-time-out", wait, wait);
 }
 

@@ -3,7 +3,7 @@ import { counted } from "../../parts/counted.ts";
 import type { CassandraMessage, CassandraRecord } from "./messages.ts";
 import type { Row } from "./rows.ts";
 
-/** Messages and records in words, for traces: "write key-1=42 @1200". */
+/** Formats messages and records for traces, such as "write key-1=42 @1200". */
 export function describe(message: CassandraMessage | CassandraRecord): string {
   switch (message.kind) {
     case "ask": {
@@ -14,10 +14,10 @@ export function describe(message: CassandraMessage | CassandraRecord): string {
     case "row":
     case "hint":
     case "hinted":
-      return `${message.kind} ${rowText(message.key, message.row)}`;
+      return `${message.kind} ${formatRow(message.key, message.row)}`;
     case "kept":
     case "delivered":
-      return `${message.kind} ${rowText(message.key, message.row)} for ${message.to}`;
+      return `${message.kind} ${formatRow(message.key, message.row)} for ${message.to}`;
     case "log-batch":
     case "logged":
       return `${message.kind} ${message.call} with ${counted(message.writes.length, "write")}`;
@@ -31,7 +31,7 @@ export function describe(message: CassandraMessage | CassandraRecord): string {
     case "read":
       return `read ${message.isDigest ? "digest of " : ""}${message.key}`;
     case "found":
-      return message.row === undefined ? "found digest" : `found ${rowText("", message.row)}`;
+      return message.row === undefined ? "found digest" : `found ${formatRow("", message.row)}`;
     case "search":
       return `search ${counted(message.ranges.length, "range")} for ${message.column}=${message.value}`;
     case "compare":
@@ -49,7 +49,7 @@ export function describe(message: CassandraMessage | CassandraRecord): string {
     case "propose":
     case "accepted": {
       const { ballot, row } = message.proposal;
-      const what = row === undefined ? `nothing for ${message.key}` : rowText(message.key, row);
+      const what = row === undefined ? `nothing for ${message.key}` : formatRow(message.key, row);
       return `${message.kind} ${what} under ${ballot}`;
     }
     case "accept":
@@ -87,7 +87,7 @@ export function describe(message: CassandraMessage | CassandraRecord): string {
   }
 }
 
-function rowText(key: string, { tombstone, cells }: Row): string {
+function formatRow(key: string, { tombstone, cells }: Row): string {
   const deleted = tombstone === undefined ? [] : [`deleted @${tombstone.stamp}`];
   const columns = cells.map(
     ({ column, value, stamp }) => `${column === "" ? "" : `${column}=`}${value} @${stamp}`,

@@ -1,26 +1,31 @@
-import type { Driver, Promised } from "../../client/driver.ts";
+import type { ConsistencyGuarantee, Driver } from "../../client/driver.ts";
 import type { SettingInForce } from "../../kernel/system.ts";
 import { readLevels, writeLevels } from "./levels.ts";
 
-const weaker = (levels: readonly string[]): Readonly<Record<string, Promised>> =>
+const markAsWeaker = (levels: readonly string[]): Readonly<Record<string, ConsistencyGuarantee>> =>
   Object.fromEntries(levels.map((level) => [level, "weaker"]));
 
 /**
- * What Cassandra's clients know of it. No level of plain reads and writes is linearizable, ALL included: only
- * writes with a condition are, to reads at a serial level whose majorities overlap with theirs.
+ * Describes Cassandra's consistency guarantees and retryable errors to clients. Plain reads and
+ * writes are not linearizable at any level, even ALL. Conditional writes are linearizable with
+ * respect to serial reads whose quorums overlap theirs.
  */
 export function cassandraDriver(settings: readonly SettingInForce[]): Driver {
-  const of = (name: string) => settings.find((each) => each.name === name)?.value;
-  const isOneMajority = of("zonesAre") !== "data-centres";
-  const isOfAll = isOneMajority || of("serialWrites") === "SERIAL";
-  const reads: Readonly<Record<string, Promised>> = {
-    ...weaker(readLevels),
-    SERIAL: isOfAll ? "linearizable" : "weaker",
-    LOCAL_SERIAL: isOneMajority ? "linearizable" : "weaker",
+  const getSetting = (name: string) => settings.find((each) => each.name === name)?.value;
+  const isSingleDataCenter = getSetting("zonesAre") !== "data-centres";
+  const usesGlobalQuorum = isSingleDataCenter || getSetting("serialWrites") === "SERIAL";
+  const reads: Readonly<Record<string, ConsistencyGuarantee>> = {
+    ...markAsWeaker(readLevels),
+    SERIAL: usesGlobalQuorum ? "linearizable" : "weaker",
+    LOCAL_SERIAL: isSingleDataCenter ? "linearizable" : "weaker",
   };
   return {
-    reads: { strong: reads[String(of("strongReads"))] ?? "weaker", eventual: "weaker", ...reads },
-    writes: weaker(writeLevels),
+    reads: {
+      strong: reads[String(getSetting("strongReads"))] ?? "weaker",
+      eventual: "weaker",
+      ...reads,
+    },
+    writes: markAsWeaker(writeLevels),
     retries: {
       retried: {
         "time-out": "transient",

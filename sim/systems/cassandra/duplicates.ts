@@ -4,7 +4,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { isDuplicate } from "../../parts/duplicate-filter.ts";
 import type { CassandraMessage } from "./messages.ts";
-import { buggy, type NodeState } from "./state.ts";
+import { hasCassandraBug, type NodeState } from "./state.ts";
 
 export function isDuplicateMessage(
   state: NodeState,
@@ -13,7 +13,7 @@ export function isDuplicateMessage(
   at: LocalTime,
 ): boolean {
   const id = identify(state, from, message);
-  if (id === undefined || buggy(state, "no-duplicate-filter")) return false;
+  if (id === undefined || hasCassandraBug(state, "no-duplicate-filter")) return false;
   return isDuplicate(state.received, id, at);
 }
 

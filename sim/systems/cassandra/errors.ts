@@ -1,15 +1,15 @@
-/** Cassandra's errors, by the names of its protocol and of its drivers. */
+/** Cassandra's errors, named as in its protocol and drivers. */
 
-/** Nothing was asked of any replica, or the row is not as the condition wants it. */
-export type Refusal =
+/** Errors after which the request is known to have had no effect. */
+export type CassandraRejectionReason =
   | "condition-failed"
   | "unsupported"
-  /** Fewer replicas are alive than the consistency level needs. */
+  /** Fewer replicas are alive than the consistency level requires. */
   | "unavailable"
-  /** A replica gave up reading: it came by too many tombstones. */
+  /** A replica aborted the read because it scanned too many tombstones. */
   | "read-failure"
-  /** The client's driver knows no node that is up. */
+  /** The client's driver knows of no live node. */
   | "no-host-available";
 
-/** Too few replicas answered in time: a write may be seen all the same. */
-export type TimedOut = "read-timeout" | "write-timeout";
+/** Too few replicas responded in time. A write may still take effect. */
+export type CassandraTimeoutReason = "read-timeout" | "write-timeout";

@@ -1,27 +1,31 @@
 /**
- * Hinted hand-off: a coordinator keeps the writes that a node misses, for as long as the window says, and
- * hands them over when that node is back. They keep their timestamps, so late ones do no harm.
+ * Hinted handoff. A coordinator stores the writes that a node misses during the hint window and
+ * delivers them when the node returns. Hints keep their original timestamps, so late delivery is
+ * harmless.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
 import type { CassandraEffects, Hint, Hinted } from "./messages.ts";
-import { bytesOf, type Row, restamped } from "./rows.ts";
-import { buggy, isDown, type NodeState } from "./state.ts";
-import { keep } from "./storage.ts";
+import { computeRowBytes, type Row, withTimestamp } from "./rows.ts";
+import { hasCassandraBug, isDown, type NodeState } from "./state.ts";
+import { storeRow } from "./storage.ts";
 
-interface Missed {
+interface MissedWrite {
   readonly to: Address;
   readonly key: string;
   readonly row: Row;
-  /** Of a write that is content with a hint. */
+  /** The call ID, if a hint is enough to acknowledge the write. */
   readonly call?: number | undefined;
 }
 
-/** Keeps a write for a node that missed it; false if that one has been away for too long. */
-export function keepHint(
+/**
+ * Stores a hint for a node that missed a write. Returns false if hints are disabled or the hint
+ * window has passed.
+ */
+export function storeHint(
   state: NodeState,
-  { to, key, row, call }: Missed,
+  { to, key, row, call }: MissedWrite,
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
@@ -31,7 +35,7 @@ export function keepHint(
     return false;
   }
   effects.mark("hint-kept");
-  effects.persist({ kind: "kept", to, key, row, at, call }, key.length + bytesOf(row));
+  effects.persist({ kind: "kept", to, key, row, at, call }, key.length + computeRowBytes(row));
   return true;
 }
 
@@ -40,21 +44,22 @@ function isPastWindow({ setup, peers, hints }: NodeState, to: Address, at: Local
   const since = peers.get(to)?.downSince;
   if (since !== undefined && between(since, at) > hintWindow) return true;
   if (!hintWindowPersistent) return false;
-  // The first to come is the oldest.
+  // Hints are in insertion order, so the first is the oldest.
   const [oldest] = hints.get(to)?.values() ?? [];
   return oldest !== undefined && between(oldest.since, at) > hintWindow;
 }
 
-/** Hands over what is kept for nodes that are alive. */
+/** Sends the stored hints to the nodes that are alive. */
 export function deliverHints(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const { gcGrace } = state.setup.config;
   for (const [to, kept] of state.hints) {
     if (isDown(state, to)) continue;
     for (const [key, { row, since }] of kept) {
-      // Others may have forgotten by now that the row was deleted since.
+      // Drop a hint older than `gc_grace_seconds`, because the tombstone of a later delete may have
+      // been purged.
       if (between(since, at) > gcGrace) effects.persist({ kind: "delivered", to, key, row });
-      else effects.send(to, { kind: "hint", key, row }, key.length + bytesOf(row));
-      if (buggy(state, "hint-forgotten-when-sent")) kept.delete(key);
+      else effects.send(to, { kind: "hint", key, row }, key.length + computeRowBytes(row));
+      if (hasCassandraBug(state, "hint-forgotten-when-sent")) kept.delete(key);
     }
     if (kept.size === 0) state.hints.delete(to);
   }
@@ -68,14 +73,14 @@ export function onHint(
   effects: CassandraEffects,
 ): void {
   effects.mark("hint-delivered");
-  const isThere = keep(
+  const isAlreadyStored = storeRow(
     state,
     key,
-    buggy(state, "hint-stamped-anew") ? restamped(row, at) : row,
+    hasCassandraBug(state, "hint-stamped-anew") ? withTimestamp(row, at) : row,
     effects,
     { to: from, call: undefined },
   );
-  if (isThere) effects.send(from, { kind: "hinted", key, row });
+  if (isAlreadyStored) effects.send(from, { kind: "hinted", key, row });
 }
 
 export function onHinted(

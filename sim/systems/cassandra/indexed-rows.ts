@@ -1,63 +1,68 @@
-/** What a node answers to queries by a secondary index: each indexes its own rows and no others. */
+/** The replica side of secondary index queries. Each node indexes only its own rows. */
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { placeOf } from "../../parts/hash-ring.ts";
-import { tombstonesOf } from "./index-tombstones.ts";
-import type { CassandraEffects, Compare, Matching, Search } from "./messages.ts";
-import { rangeOf } from "./placement.ts";
-import { bytesOf, itemValue, type KeyedRow, valueIn } from "./rows.ts";
+import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { countIndexTombstones } from "./index-tombstones.ts";
+import type { CassandraEffects, Compare, IndexMatches, Search } from "./messages.ts";
+import { findRangeEnd } from "./placement.ts";
+import { computeRowBytes, getColumnValue, itemValue, type KeyedRow } from "./rows.ts";
 import type { NodeState } from "./state.ts";
-import { rowFor } from "./storage.ts";
+import { readLocalRow } from "./storage.ts";
 
 export const onSearch = (
   state: NodeState,
   from: Address,
-  question: Search,
+  query: Search,
   at: LocalTime,
   effects: CassandraEffects,
-): void => send(from, matching(state, question, at), effects);
+): void => send(from, findMatchingRows(state, query, at), effects);
 
 export const onCompare = (
   state: NodeState,
   from: Address,
-  question: Compare,
+  query: Compare,
   at: LocalTime,
   effects: CassandraEffects,
-): void => send(from, having(state, question, at), effects);
+): void => send(from, readRowsForComparison(state, query, at), effects);
 
-const send = (to: Address, found: Matching, effects: CassandraEffects): void =>
+const send = (to: Address, found: IndexMatches, effects: CassandraEffects): void =>
   effects.send(
     to,
     found,
-    found.rows.reduce((bytes, { key, row }) => bytes + key.length + bytesOf(row), 16),
+    found.rows.reduce((bytes, { key, row }) => bytes + key.length + computeRowBytes(row), 16),
   );
 
-/** The rows under these keys, be they as they may. */
-export const having = (state: NodeState, { call, keys }: Compare, at: LocalTime): Matching => ({
+/** Returns this node's rows for these keys, whether or not they match the query. */
+export const readRowsForComparison = (
+  state: NodeState,
+  { call, keys }: Compare,
+  at: LocalTime,
+): IndexMatches => ({
   kind: "matching",
   call,
   isComparison: true,
-  rows: keys.map((key) => ({ key, row: rowFor(state, key, at) })),
+  rows: keys.map((key) => ({ key, row: readLocalRow(state, key, at) })),
 });
 
-/** What the node's index would give: finding it takes no time here. */
-export function matching(
+/** Returns the rows that this node's index matches. The lookup takes no simulated time. */
+export function findMatchingRows(
   state: NodeState,
   { call, column, value, table, ranges, ring = state.ring }: Search,
   at: LocalTime,
-): Matching {
+): IndexMatches {
   const wanted = new Set(ranges);
-  const tombstones = tombstonesOf(state, { column, value, ranges: wanted }, at);
+  const tombstones = countIndexTombstones(state, { column, value, ranges: wanted }, at);
   if (tombstones > state.setup.config.tombstoneFailureThreshold) {
     return { kind: "matching", call, rows: [], isOverwhelmed: true };
   }
   const rows: KeyedRow[] = [];
-  for (const [key, has] of state.rows) {
-    if (String(valueIn(has, column, at)) !== value) continue;
+  for (const [key, storedRow] of state.rows) {
+    if (String(getColumnValue(storedRow, column, at)) !== value) continue;
     if (table !== undefined && !key.startsWith(`${table}/`)) continue;
-    if (!wanted.has(rangeOf({ setup: state.setup, ring }, placeOf(key)))) continue;
-    const row = rowFor(state, key, at);
+    if (!wanted.has(findRangeEnd({ setup: state.setup, ring }, getCachedRingPosition(key))))
+      continue;
+    const row = readLocalRow(state, key, at);
     if (itemValue(row, at) !== undefined) rows.push({ key, row });
   }
   return { kind: "matching", call, rows };

@@ -1,19 +1,22 @@
-/** How long reads take here: who is slower than 99 of 100 is asked in vain, perhaps. */
+/**
+ * The number of recent read latencies from which the p99 threshold for speculative retry is
+ * computed.
+ */
 
 import type { Duration } from "../../kernel/time.ts";
 import type { NodeState } from "./state.ts";
 
-const most = 100;
+const sampleSize = 100;
 
 export function noteLatency({ latencies }: NodeState, latency: number): void {
   latencies.push(latency);
-  if (latencies.length > 2 * most) latencies.splice(0, most);
+  if (latencies.length > 2 * sampleSize) latencies.splice(0, sampleSize);
 }
 
-/** Looked at once a second. */
-export function noteSlowest(state: NodeState): void {
+/** Recomputes the p99 read latency. Called once per gossip interval. */
+export function updateSlowReadThreshold(state: NodeState): void {
   const { latencies } = state;
   if (latencies.length === 0) return;
-  const ordered = latencies.slice(-most).sort((one, other) => one - other);
+  const ordered = latencies.slice(-sampleSize).sort((one, other) => one - other);
   state.slowRead = Math.max(1, ordered[Math.floor(0.99 * ordered.length)]!) as Duration;
 }

@@ -5,8 +5,11 @@ import { cluster } from "./cluster.test-helper.ts";
 const unavailable = { kind: "rejected", reason: "unavailable" };
 const done = { kind: "done" };
 
-/** Replication factor, level, replicas alive, and what becomes of a write and of a read. */
-const one = [
+/**
+ * Each case has a replication factor, a level, the number of live replicas, and the outcomes of a
+ * write and a read.
+ */
+const singleDataCenterCases = [
   ["CA-02", 3, "ONE", 1, done],
   ["CA-03", 3, "ONE", 0, unavailable],
   ["CA-04", 3, "TWO", 2, done],
@@ -18,7 +21,7 @@ const one = [
   ["CA-11", 5, "QUORUM", 2, unavailable],
 ] as const;
 
-/** The node that coordinates keeps no copy: it is the only one beside the replicas. */
+/** Creates a cluster in which the coordinator is the only node that is not a replica. */
 function besideReplicas(copies: number) {
   const names = Array.from({ length: copies + 1 }, (_, index) => `x${index + 1}`);
   const trial = cluster({ nodes: copies + 1, copies });
@@ -29,7 +32,7 @@ function besideReplicas(copies: number) {
   return { coordinator, replicas };
 }
 
-for (const [id, copies, level, alive, expected] of one) {
+for (const [id, copies, level, alive, expected] of singleDataCenterCases) {
   test(`${id}: ${level} with ${alive} of ${copies} replicas alive`, (t) => {
     const { coordinator, replicas } = besideReplicas(copies);
     const nodes = cluster({ nodes: copies + 1, copies });
@@ -42,8 +45,8 @@ for (const [id, copies, level, alive, expected] of one) {
   });
 }
 
-/** Replicas alive in the coordinator's data centre and in the other one. */
-const two = [
+/** Each case has the number of live replicas in the local and remote data centers. */
+const twoDataCenterCases = [
   ["CA-13", "QUORUM", 3, 1, done],
   ["CA-14", "QUORUM", 3, 0, unavailable],
   ["CA-15", "LOCAL_QUORUM", 2, 0, done],
@@ -51,8 +54,8 @@ const two = [
   ["CA-17", "EACH_QUORUM", 2, 2, done],
 ] as const;
 
-for (const [id, level, local, remote, expected] of two) {
-  test(`${id}: ${level} with ${local} replicas alive here and ${remote} in the other data centre`, (t) => {
+for (const [id, level, local, remote, expected] of twoDataCenterCases) {
+  test(`${id}: ${level} with ${local} live local replicas and ${remote} live remote replicas`, (t) => {
     const nodes = cluster({ dataCentres: ["x", "y"] });
     nodes.crash(...["x1", "x2", "x3"].slice(local), ...["y1", "y2", "y3"].slice(remote));
     t.like(nodes.put("x1", "v", level), expected);
@@ -60,7 +63,7 @@ for (const [id, level, local, remote, expected] of two) {
   });
 }
 
-test("CA-19: LOCAL_ONE does not ask another data centre", (t) => {
+test("CA-19: LOCAL_ONE does not contact another data center", (t) => {
   const nodes = cluster({ nodes: 2, copies: 1, dataCentres: ["x", "y"] });
   nodes.put("x1", "v", "ALL");
   const [replica, other] = nodes.valuesAt("x1")[0] === "v" ? ["x1", "x2"] : ["x2", "x1"];
@@ -70,7 +73,7 @@ test("CA-19: LOCAL_ONE does not ask another data centre", (t) => {
   t.like(nodes.get(other, "ONE"), { kind: "done", value: "v" });
 });
 
-test("CA-01, CA-55: ANY is content with a hint, which no read finds before it is handed over", (t) => {
+test("CA-01, CA-55: a hint satisfies ANY, and reads do not see the write until the hint is delivered", (t) => {
   const { coordinator, replicas } = besideReplicas(3);
   const nodes = cluster({ nodes: 4 });
   nodes.crash(...replicas);
@@ -82,7 +85,7 @@ test("CA-01, CA-55: ANY is content with a hint, which no read finds before it is
   t.deepEqual(nodes.valuesAt(...replicas), ["v", "v", "v"]);
 });
 
-test("CA-22, CA-23: a write that too few confirm times out after 2 s, stays where it is, and is handed on", (t) => {
+test("CA-22, CA-23: a write with too few acknowledgments times out after 2 s, is not rolled back, and is hinted", (t) => {
   for (const [silent, answer] of [
     [["x2", "x3"], "failed"],
     [["x3"], "done"],
@@ -101,7 +104,7 @@ test("CA-22, CA-23: a write that too few confirm times out after 2 s, stays wher
   }
 });
 
-test("CA-25: a read at ALL has no spare replica to ask, and times out after 5 s", (t) => {
+test("CA-25: a read at ALL has no spare replica and times out after 5 s", (t) => {
   const nodes = cluster();
   nodes.lost.add("read x3");
   const request = nodes.askOnly("x1", { kind: "get", consistency: "ALL" });
@@ -111,7 +114,7 @@ test("CA-25: a read at ALL has no spare replica to ask, and times out after 5 s"
   t.like(nodes.answerTo(request), { kind: "failed", reason: "read-timeout" });
 });
 
-test("at QUORUM a silent replica is replaced by the third one", (t) => {
+test("at QUORUM, the third replica replaces an unresponsive one", (t) => {
   const nodes = cluster();
   nodes.put("x1", "v");
   nodes.lost.add("read x2").add("read x3");

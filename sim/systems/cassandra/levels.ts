@@ -1,4 +1,4 @@
-/** Consistency levels: how many replicas, and of which data centres, have to answer a request. */
+/** Consistency levels: how many replicas, in which data centers, must respond to a request. */
 
 import { majority } from "../../parts/quorum.ts";
 
@@ -13,31 +13,40 @@ export const readLevels = [
   "EACH_QUORUM",
 ] as const;
 
-/** ANY is content with a hint. */
+/** A hint is enough to satisfy ANY. */
 export const writeLevels = ["ANY", ...readLevels] as const;
 
-/** Of lightweight transactions: whose majority decides, that of all data centres or of the coordinator's. */
+/**
+ * The levels for lightweight transactions. The quorum is taken from all data centers (SERIAL) or
+ * the coordinator's (LOCAL_SERIAL).
+ */
 export const serialLevels = ["SERIAL", "LOCAL_SERIAL"] as const;
 
 export type SerialLevel = (typeof serialLevels)[number];
 export type ReadLevel = (typeof readLevels)[number];
 export type WriteLevel = (typeof writeLevels)[number];
 
-/** Answers that are still missing. */
-export interface Need {
-  /** Undefined: whichever it is. */
+/** A number of responses that are still required. */
+export interface RequiredResponses {
+  /** Undefined means any data center. */
   readonly dataCentre: string | undefined;
   count: number;
 }
 
-/** Where copies are: so many in each data centre. `local` is the coordinator's. */
+/**
+ * The replication layout: `copies` replicas in each data center. `local` is the coordinator's data
+ * center.
+ */
 export interface Replication {
   readonly copies: number;
   readonly dataCentres: readonly string[];
   readonly local: string;
 }
 
-export function needsOf(level: WriteLevel, { copies, dataCentres, local }: Replication): Need[] {
+export function computeRequiredResponses(
+  level: WriteLevel,
+  { copies, dataCentres, local }: Replication,
+): RequiredResponses[] {
   const all = copies * dataCentres.length;
   switch (level) {
     case "ANY":
@@ -60,16 +69,17 @@ export function needsOf(level: WriteLevel, { copies, dataCentres, local }: Repli
   }
 }
 
-/** Counts an answer. */
-export function countAnswer(needs: readonly Need[], from: string): void {
+/** Counts a response from data center `from`. */
+export function countResponse(needs: readonly RequiredResponses[], from: string): void {
   const need = needs.find(({ dataCentre, count }) => count > 0 && (dataCentre ?? from) === from);
   if (need !== undefined) need.count -= 1;
 }
 
-/** One answer more, of a replica that is about to take the place of another. */
-export function needMore(needs: readonly Need[], from: string): void {
+/** Requires one more response, for a pending replica that is about to replace another. */
+export function requireExtraResponse(needs: readonly RequiredResponses[], from: string): void {
   const need = needs.find(({ dataCentre }) => (dataCentre ?? from) === from);
   if (need !== undefined) need.count += 1;
 }
 
-export const areMet = (needs: readonly Need[]): boolean => needs.every(({ count }) => count === 0);
+export const hasAllResponses = (needs: readonly RequiredResponses[]): boolean =>
+  needs.every(({ count }) => count === 0);

@@ -1,51 +1,55 @@
 /**
- * Who is on the ring. Operators add and remove nodes, gossip spreads it. What a node need not keep any longer
- * goes to whoever takes its place; until that is over, both get every write.
+ * Ring membership. Operators add and remove nodes, and gossip spreads the change. A node streams
+ * the data that it no longer owns to the new owner. Until that finishes, both receive every write.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { placeOf } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/hash-ring.ts";
 import type { CassandraEffects, KeyedAcceptor, TakeOver } from "./messages.ts";
-import { replicasAt } from "./placement.ts";
-import { noteStatus, statusOf } from "./ring-status.ts";
+import { getReplicasAt } from "./placement.ts";
+import { getRingStatus, noteStatus } from "./ring-status.ts";
 import type { KeyedRow } from "./rows.ts";
-import { buggy, type NodeState, type RingStatus } from "./state.ts";
+import { hasCassandraBug, type NodeState, type RingStatus } from "./state.ts";
 import { sendRows } from "./streaming.ts";
 
-export function awaitChange(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
+export function scheduleRingChange(
+  state: NodeState,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
   const { self, setup } = state;
   const { joinAfter, bootstrap, ringDelay, leaveAfter, leaveEvery } = setup.config;
-  const place = setup.cluster.joining.indexOf(self);
-  if (place === -1) return;
+  const index = setup.cluster.joining.indexOf(self);
+  if (index === -1) return;
   const wait = (until: number): Duration => Math.max(1, until - at) as Duration;
-  const status = statusOf(state, self);
-  // A change that a crash interrupted resumes once the others have had time to learn of it.
+  const status = getRingStatus(state, self);
+  // A change that a crash interrupted resumes once the other nodes have had time to learn of it.
   if (status === "leaving") return effects.setTimer("leave", ringDelay, ringDelay);
   if (status === "joining") effects.setTimer("join", ringDelay, ringDelay);
   if (status === "out") {
-    // Those that copy their data first are added one after the other.
-    const joins = joinAfter + (bootstrap ? 3 * place * ringDelay : 0);
+    // Nodes that bootstrap are added one at a time.
+    const joins = joinAfter + (bootstrap ? 3 * index * ringDelay : 0);
     effects.setTimer("join", wait(joins), wait(joins));
   }
   if (leaveAfter === 0 || status === "left") return;
-  const leaves = leaveAfter + place * leaveEvery;
+  const leaves = leaveAfter + index * leaveEvery;
   effects.setTimer("leave", wait(leaves), wait(leaves));
 }
 
-/** The operator's command, and again until everybody has handed over. */
-export function join(state: NodeState, _at: LocalTime, effects: CassandraEffects): void {
-  const status = statusOf(state, state.self);
+/** Starts joining the ring, and retries until all nodes have streamed their data. */
+export function joinRing(state: NodeState, _at: LocalTime, effects: CassandraEffects): void {
+  const status = getRingStatus(state, state.self);
   const { bootstrap, ringDelay } = state.setup.config;
   if (status !== "out" && status !== "joining") return;
-  if (!bootstrap) return become(state, "normal", effects);
-  if (status === "out") become(state, "joining", effects);
-  else takeOver(state, effects);
+  if (!bootstrap) return setOwnStatus(state, "normal", effects);
+  if (status === "out") setOwnStatus(state, "joining", effects);
+  else requestStreams(state, effects);
   effects.setTimer("join", ringDelay, ringDelay);
 }
 
-/** Asks all for what it takes over from them. */
-function takeOver(state: NodeState, effects: CassandraEffects): void {
+/** Asks every node to stream the data that this node takes over from it. */
+function requestStreams(state: NodeState, effects: CassandraEffects): void {
   const stream = ++state.calls;
   const nodes = state.ring.split(" ") as Address[];
   state.streams = { number: stream, waiting: nodes };
@@ -59,68 +63,73 @@ export function onTakeOver(
   _at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  // Gossip may be slower than the newcomer itself.
-  if (statusOf(state, from) === "out") noteStatus(state, from, "joining");
-  const { rows, acceptors } = handedTo(state).get(from) ?? nothing;
+  // The joining node's request can arrive before gossip about its status.
+  if (getRingStatus(state, from) === "out") noteStatus(state, from, "joining");
+  const { rows, acceptors } = groupDataByNewOwner(state).get(from) ?? noData;
   sendRows(from, rows, { number: stream, isTaken: true }, effects, acceptors);
 }
 
-/** Hands over what it has, if it is told to, and is gone once that has arrived. */
-export function leave(state: NodeState, _at: LocalTime, effects: CassandraEffects): void {
-  const status = statusOf(state, state.self);
+/** Leaves the ring. With `decommission`, the node first streams its data to the new owners. */
+export function leaveRing(state: NodeState, _at: LocalTime, effects: CassandraEffects): void {
+  const status = getRingStatus(state, state.self);
   const { decommission, ringDelay } = state.setup.config;
   if (status === "left" || status === "out") return;
-  if (!decommission) return become(state, "left", effects);
+  if (!decommission) return setOwnStatus(state, "left", effects);
   // A leaving node serves reads, so a joining node must first finish streaming.
   if (status === "normal") {
     state.streams = undefined;
-    become(state, "leaving", effects);
+    setOwnStatus(state, "leaving", effects);
   } else if (status === "leaving") {
     const stream = ++state.calls;
-    const handed = handedTo(state);
-    state.streams = { number: stream, waiting: [...handed.keys()] };
-    for (const [to, { rows, acceptors }] of handed) {
+    const transfers = groupDataByNewOwner(state);
+    state.streams = { number: stream, waiting: [...transfers.keys()] };
+    for (const [to, { rows, acceptors }] of transfers) {
       sendRows(to, rows, { number: stream, isTaken: false }, effects, acceptors);
     }
-    if (handed.size === 0) return become(state, "left", effects);
+    if (transfers.size === 0) return setOwnStatus(state, "left", effects);
   }
   effects.setTimer("leave", ringDelay, ringDelay);
 }
 
-interface Handed {
+interface TransferredData {
   readonly rows: readonly KeyedRow[];
   readonly acceptors: readonly KeyedAcceptor[];
 }
 
-const nothing: Handed = { rows: [], acceptors: [] };
+const noData: TransferredData = { rows: [], acceptors: [] };
 
-/** What this node does not keep once the ring has changed, by who takes its place. */
-function handedTo(state: NodeState): ReadonlyMap<Address, Handed> {
-  const handed = new Map<Address, { rows: KeyedRow[]; acceptors: KeyedAcceptor[] }>();
-  const handedWith = (key: string) => {
-    const heir = heirOf(state, key);
-    if (heir === undefined) return undefined;
-    const known = handed.get(heir) ?? { rows: [], acceptors: [] };
-    handed.set(heir, known);
-    return known;
+/** Returns the data that this node stops owning after the ring change, grouped by new owner. */
+function groupDataByNewOwner(state: NodeState): ReadonlyMap<Address, TransferredData> {
+  const transfers = new Map<Address, { rows: KeyedRow[]; acceptors: KeyedAcceptor[] }>();
+  const getTransferForKey = (key: string) => {
+    const newOwner = findNewOwner(state, key);
+    if (newOwner === undefined) return undefined;
+    const transfer = transfers.get(newOwner) ?? { rows: [], acceptors: [] };
+    transfers.set(newOwner, transfer);
+    return transfer;
   };
-  for (const [key, row] of state.rows) handedWith(key)?.rows.push({ key, row });
-  if (buggy(state, "promises-not-handed-over")) return handed;
-  // A key may have been promised on and never written.
-  for (const [key, acceptor] of state.acceptors) handedWith(key)?.acceptors.push({ key, acceptor });
-  return handed;
+  for (const [key, row] of state.rows) getTransferForKey(key)?.rows.push({ key, row });
+  if (hasCassandraBug(state, "promises-not-handed-over")) return transfers;
+  // A key can have Paxos state without having a row.
+  for (const [key, acceptor] of state.acceptors)
+    getTransferForKey(key)?.acceptors.push({ key, acceptor });
+  return transfers;
 }
 
-/** Who takes this node's place for a key; undefined: it stays. */
-function heirOf(state: NodeState, key: string): Address | undefined {
-  const position = placeOf(key);
-  const now = replicasAt(state, position);
-  const then = replicasAt({ setup: state.setup, ring: state.nextRing }, position);
-  const place = now.filter((node) => !then.includes(node)).indexOf(state.self);
-  return place === -1 ? undefined : then.filter((node) => !now.includes(node))[place];
+/**
+ * Returns the node that replaces this one for a key, or undefined if this node remains a replica.
+ */
+function findNewOwner(state: NodeState, key: string): Address | undefined {
+  const position = getCachedRingPosition(key);
+  const currentReplicas = getReplicasAt(state, position);
+  const nextReplicas = getReplicasAt({ setup: state.setup, ring: state.nextRing }, position);
+  const index = currentReplicas.filter((node) => !nextReplicas.includes(node)).indexOf(state.self);
+  return index === -1
+    ? undefined
+    : nextReplicas.filter((node) => !currentReplicas.includes(node))[index];
 }
 
-/** One of those that hand over, or take over, is done. */
+/** Handles the completion of one stream to or from another node. */
 export function onStreamed(
   state: NodeState,
   from: Address,
@@ -132,12 +141,12 @@ export function onStreamed(
   streams.waiting = streams.waiting.filter((node) => node !== from);
   if (streams.waiting.length > 0) return;
   state.streams = undefined;
-  const status = statusOf(state, self);
-  if (status === "joining") become(state, "normal", effects);
-  else if (status === "leaving") become(state, "left", effects);
+  const status = getRingStatus(state, self);
+  if (status === "joining") setOwnStatus(state, "normal", effects);
+  else if (status === "leaving") setOwnStatus(state, "left", effects);
 }
 
-function become(state: NodeState, status: RingStatus, effects: CassandraEffects): void {
+function setOwnStatus(state: NodeState, status: RingStatus, effects: CassandraEffects): void {
   effects.mark(`node-${status}`);
   effects.persist({ kind: "status", node: state.self, status });
 }

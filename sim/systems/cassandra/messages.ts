@@ -1,36 +1,38 @@
-/** What nodes of Cassandra say to one another, and what they write to disk. */
+/** Cassandra's internode messages and disk records. */
 
 import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { PlacedHash } from "../../parts/merkle-tree.ts";
-import type { Ballot, Known, Proposal } from "./paxos/proposal.ts";
+import type { NodeHash } from "../../parts/merkle-tree.ts";
+import type { Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row } from "./rows.ts";
 import type { Acceptor, RingStatus } from "./state.ts";
 import type { BatchLogged, Count, ForgetBatch, LogBatch } from "./write-messages.ts";
 
-/** A client's request, on its way from its driver to a coordinator. */
-export interface Ask {
+/** A client request that the driver forwards to a coordinator. */
+export interface CoordinatorRequest {
   readonly kind: "ask";
   readonly client: Address;
   readonly request: Request;
-  /** The driver's timestamp of a write. Undefined: the coordinator stamps it. */
+  /** The driver's write timestamp. If undefined, the coordinator assigns one. */
   readonly stamp: number | undefined;
 }
 
-/** Merge this into the row: a write, or what a read found missing. */
+/** A mutation to merge into a row, from a write or a read repair. */
 export interface Write {
   readonly kind: "write";
-  /** Of the coordinator. */
+  /** The coordinator's call ID. */
   readonly call: number;
   readonly key: string;
   readonly row: Row;
-  /** Of the lightweight transaction that this write commits. Absent: it is a plain one. */
+  /**
+   * The ballot of the lightweight transaction that this write commits. Omitted for a plain write.
+   */
   readonly ballot?: Ballot;
 }
 
-/** It is on disk. */
-export interface Written {
+/** Acknowledges that a write is durable. */
+export interface WriteAck {
   readonly kind: "written";
   readonly call: number;
 }
@@ -39,35 +41,35 @@ export interface Read {
   readonly kind: "read";
   readonly call: number;
   readonly key: string;
-  /** Whether a digest will do. */
+  /** True if only a digest is requested. */
   readonly isDigest: boolean;
 }
 
-export interface Found {
+export interface ReadResponse {
   readonly kind: "found";
   readonly call: number;
   readonly digest: string;
-  /** Undefined: only the digest was asked for. */
+  /** Undefined if only the digest was requested. */
   readonly row: Row | undefined;
 }
 
-/** Promise to obey no lower ballot for this key. */
+/** Paxos prepare: asks a replica to reject lower ballots for this key. */
 export interface Prepare {
   readonly kind: "prepare";
   readonly call: number;
   readonly key: string;
   readonly ballot: Ballot;
-  /** Whether it may propose something, and is not a read. */
+  /** True for a conditional write, false for a serial read. */
   readonly isWrite: boolean;
   readonly wantsRow: boolean;
 }
 
-export interface PromiseGiven extends Known {
+export interface PrepareResponse extends ReportedPaxosState {
   readonly kind: "promise";
   readonly call: number;
   readonly ballot: Ballot;
   readonly isGiven: boolean;
-  /** The latest ballot that the sender has promised to obey. */
+  /** The highest ballot that the sender has promised. */
   readonly highest: Ballot;
 }
 
@@ -86,29 +88,32 @@ export interface Accept {
   readonly highest: Ballot;
 }
 
-/** Which of your rows in these ranges, each named by its last position, have this value in this column? */
+/**
+ * A secondary index query for the rows in `ranges` whose `column` has `value`. A range is
+ * identified by its last position.
+ */
 export interface Search {
   readonly kind: "search";
   readonly call: number;
   readonly column: string;
   readonly value: string;
   readonly table: string | undefined;
-  /** The coordinator's ring, which defines where the ranges begin. Default: the receiver's. */
+  /** The coordinator's ring, which defines where the ranges begin. Defaults to the receiver's. */
   readonly ring?: string;
   readonly ranges: readonly number[];
 }
 
-/** What do you have under these keys? */
+/** Requests a replica's rows for these keys, to compare them with other replicas' index matches. */
 export interface Compare {
   readonly kind: "compare";
   readonly call: number;
   readonly keys: readonly string[];
 }
 
-export interface Matching {
+export interface IndexMatches {
   readonly kind: "matching";
   readonly call: number;
-  /** It came by too many tombstones, and gave up. */
+  /** The replica scanned too many tombstones and aborted the query. */
   readonly isOverwhelmed?: true;
   /** Set in the response to `Compare`. */
   readonly isComparison?: true;
@@ -126,13 +131,16 @@ export interface Hinted extends Omit<Hint, "kind"> {
   readonly kind: "hinted";
 }
 
-/** Whom the sender has heard of, itself first. */
+/** The heartbeats that the sender knows, starting with its own. */
 export interface Gossip {
   readonly kind: "gossip" | "gossip-back";
   readonly heartbeats: readonly Heartbeat[];
 }
 
-/** A sign of life: of two from one node, the one with the later start, then the higher count, is newer. */
+/**
+ * A node's heartbeat state. Heartbeats of one node are ordered by `started` (the generation), then
+ * by `count`.
+ */
 export interface Heartbeat {
   readonly node: Address;
   readonly started: number;
@@ -140,42 +148,42 @@ export interface Heartbeat {
   readonly status: RingStatus;
 }
 
-/** A change of the ring that waits for rows. */
+/** Identifies a streaming operation. */
 export interface Stream {
-  /** Of the node that joins or leaves. */
+  /** The stream ID, assigned by the node that joins or leaves. */
   readonly number: number;
-  /** Whether the receiver has asked for them, and not the sender to be rid of them. */
+  /** True if the receiver requested the rows (bootstrap), false if the sender is pushing them. */
   readonly isTaken: boolean;
 }
 
-/** Rows in bulk: merge them. */
+/** Streamed rows for the receiver to merge. */
 export interface Rows {
   readonly kind: "rows";
   readonly rows: readonly KeyedRow[];
   readonly stream: Stream | undefined;
-  /** Absent: none. */
+  /** The Paxos state that is streamed with the rows. Defaults to none. */
   readonly acceptors?: readonly KeyedAcceptor[];
 }
 
-/** What the sender remembers of a key's lightweight transactions, for whoever takes its place. */
+/** The Paxos state for one key, which is streamed to the key's new owner. */
 export interface KeyedAcceptor {
   readonly key: string;
   readonly acceptor: Acceptor;
 }
 
-/** They are on disk. */
+/** Acknowledges that streamed rows are durable. */
 export interface Streamed {
   readonly kind: "streamed";
   readonly stream: number;
 }
 
-/** Send me what I keep from now on in your place. */
+/** A joining node's request for the data that it takes over from the receiver. */
 export interface TakeOver {
   readonly kind: "take-over";
   readonly stream: number;
 }
 
-/** Make a Merkle tree of these ranges, each named by its last position. */
+/** Requests a Merkle tree of these ranges, each identified by its last position. */
 export interface Validate {
   readonly kind: "validate";
   readonly call: number;
@@ -185,18 +193,18 @@ export interface Validate {
 export interface Tree {
   readonly kind: "tree";
   readonly call: number;
-  readonly hashes: readonly PlacedHash[];
+  readonly hashes: readonly NodeHash[];
 }
 
-/** Exchange with `partner` what lies under these leaves. */
-export interface Synchronise {
+/** Instructs a replica to exchange the rows under these leaves with `partner`. */
+export interface Synchronize {
   readonly kind: "synchronise";
   readonly partner: Address;
   readonly ranges: readonly number[];
   readonly leaves: readonly number[];
 }
 
-/** All that the sender has there; what it lacks is to be sent back. */
+/** All of the sender's rows under these leaves. The receiver sends back what the sender lacks. */
 export interface Leaves {
   readonly kind: "leaves";
   readonly ranges: readonly number[];
@@ -204,28 +212,28 @@ export interface Leaves {
   readonly rows: readonly KeyedRow[];
 }
 
-/** Are you there? Asked by drivers, and of nodes that were down. */
+/** A liveness probe, sent by drivers and to nodes that are marked down. */
 export interface Ping {
   readonly kind: "ping" | "pong";
 }
 
 export type NodeMessage =
-  | Ask
+  | CoordinatorRequest
   | Write
   | Count
   | LogBatch
   | BatchLogged
   | ForgetBatch
-  | Written
+  | WriteAck
   | Read
-  | Found
+  | ReadResponse
   | Prepare
-  | PromiseGiven
+  | PrepareResponse
   | Propose
   | Accept
   | Search
   | Compare
-  | Matching
+  | IndexMatches
   | Hint
   | Hinted
   | Gossip
@@ -234,20 +242,20 @@ export type NodeMessage =
   | TakeOver
   | Validate
   | Tree
-  | Synchronise
+  | Synchronize
   | Leaves
   | Ping;
 
 export type CassandraMessage = NodeMessage | Request | Response;
 
 export type CassandraRecord =
-  /** When the node started: later than all of its starts before. */
+  /** The node's start time, which is greater than that of every earlier start. */
   | { readonly kind: "started"; readonly at: number }
   | {
       readonly kind: "row";
       readonly key: string;
       readonly row: Row;
-      readonly tell: Told | undefined;
+      readonly tell: AckTarget | undefined;
       /** As in `Write`. */
       readonly ballot?: Ballot;
     }
@@ -256,9 +264,9 @@ export type CassandraRecord =
       readonly key: string;
       readonly ballot: Ballot;
       readonly isWrite: boolean;
-      /** What its answer says, beside what is remembered by then. */
+      /** The recipient and fields of the response to send once this record is durable. */
       readonly tell: Pick<Prepare, "call" | "wantsRow"> &
-        Pick<PromiseGiven, "before"> & { readonly to: Address };
+        Pick<PrepareResponse, "before"> & { readonly to: Address };
     }
   | {
       readonly kind: "accepted";
@@ -266,17 +274,17 @@ export type CassandraRecord =
       readonly proposal: Proposal;
       readonly tell: { readonly to: Address; readonly call: number };
     }
-  /** A write kept for a node that missed it. */
+  /** A hint: a write stored for a node that missed it. */
   | {
       readonly kind: "kept";
       readonly to: Address;
       readonly key: string;
       readonly row: Row;
       readonly at: LocalTime;
-      /** The call of a write that is content with a hint. */
+      /** The call ID, if a hint is enough to acknowledge the write. */
       readonly call: number | undefined;
     }
-  /** `to` has it now. */
+  /** The hint has been delivered to `to`. */
   | { readonly kind: "delivered"; readonly to: Address; readonly key: string; readonly row: Row }
   | {
       readonly kind: "rows";
@@ -285,7 +293,7 @@ export type CassandraRecord =
       readonly stream: Stream | undefined;
       readonly acceptors?: readonly KeyedAcceptor[];
     }
-  /** A batch that another node coordinates. */
+  /** A batch log entry for a batch that another node coordinates. */
   | {
       readonly kind: "logged";
       readonly from: Address;
@@ -295,13 +303,13 @@ export type CassandraRecord =
     }
   | { readonly kind: "unlogged"; readonly batch: string }
   | { readonly kind: "status"; readonly node: Address; readonly status: RingStatus }
-  /** These rows forgot their deletes. */
+  /** Compaction purged the expired tombstones of these rows. */
   | { readonly kind: "compacted"; readonly before: number; readonly keys: readonly string[] };
 
-/** Who is told once a row is on disk: the coordinator of a call, or whoever kept the row for this node. */
-export interface Told {
+/** The node to notify once a row is durable: the coordinator of a call, or the sender of a hint. */
+export interface AckTarget {
   readonly to: Address;
-  /** Undefined: it was a hint. */
+  /** Undefined if the row came from a hint. */
   readonly call: number | undefined;
 }
 

@@ -5,7 +5,7 @@ import { cluster } from "./cluster.test-helper.ts";
 
 const hours = (count: number) => minutes(60 * count);
 
-/** v1 is everywhere, v2 on x1 alone: its write failed. */
+/** Creates a cluster with v1 on all replicas and v2, from a failed write, only on x1. */
 function halfWritten(changes: Parameters<typeof cluster>[0] = {}) {
   const nodes = cluster({ hints: false, ...changes });
   nodes.put("x1", "v1", "ALL");
@@ -18,7 +18,7 @@ function halfWritten(changes: Parameters<typeof cluster>[0] = {}) {
 
 const shows = (value: string) => ({ kind: "done", value });
 
-/** x1 is slow to answer, so that the two others do. */
+/** Reads while x1 is slow, so that the other two replicas respond. */
 function readWithoutX1(nodes: ReturnType<typeof cluster>) {
   nodes.lost.add("read x1");
   const request = nodes.askOnly("x2", { kind: "get", consistency: "QUORUM" });
@@ -26,32 +26,32 @@ function readWithoutX1(nodes: ReturnType<typeof cluster>) {
   return nodes.answerTo(request);
 }
 
-test("CA-43: whoever does not ask the one replica that has a write does not see it", (t) => {
+test("CA-43: a read that skips the only replica with a write does not see that write", (t) => {
   const nodes = halfWritten();
   t.like(readWithoutX1(nodes), shows("v1"));
   t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), ["v2", "v1", "v1"]);
 });
 
-test("CA-44: once a read at QUORUM has shown a write, every later one does", (t) => {
+test("CA-44: once a QUORUM read has returned a write, every later one returns it", (t) => {
   const nodes = halfWritten();
   t.like(nodes.get("x1"), shows("v2"));
   for (const one of ["x1", "x2", "x3", "x2"]) t.like(nodes.get(one), shows("v2"));
 });
 
-test("CA-45: without read repair reads go back", (t) => {
+test("CA-45: without read repair, reads are not monotonic", (t) => {
   const nodes = halfWritten({ readRepair: "NONE" });
   t.like(nodes.get("x1"), shows("v2"));
   t.like(readWithoutX1(nodes), shows("v1"));
   t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), ["v2", "v1", "v1"]);
 });
 
-test("CA-46: a read at ONE compares nothing and repairs nothing", (t) => {
+test("CA-46: a read at ONE neither compares nor repairs", (t) => {
   const nodes = halfWritten();
   t.like(nodes.get("x2", "ONE"), shows("v1"));
   t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), ["v2", "v1", "v1"]);
 });
 
-test("CA-47: where a replica does not take the repair, the third one gets it", (t) => {
+test("CA-47: if a replica does not acknowledge a read repair, the third replica receives it", (t) => {
   const nodes = halfWritten();
   nodes.lost.add("write x2");
   const request = nodes.askOnly("x1", { kind: "get", consistency: "QUORUM" });
@@ -60,7 +60,10 @@ test("CA-47: where a replica does not take the repair, the third one gets it", (
   t.is(nodes.valuesAt("x3")[0], "v2");
 });
 
-/** The last of three nodes is away for so long, and misses a write every ten minutes. */
+/**
+ * Takes the last of three nodes down for `length`, during which it misses one write every ten
+ * minutes.
+ */
 function awayFor(length: ReturnType<typeof minutes>) {
   const nodes = cluster({ gossipEvery: seconds(10) });
   nodes.crash("x3");
@@ -77,7 +80,7 @@ test("CA-50: a node that was down for ten minutes gets every write that it misse
   t.deepEqual(awayFor(minutes(10)).valuesAt("x1", "x3"), ["v0", "v0"]);
 });
 
-test("CA-51: what it missed after three hours is missing until a repair", (t) => {
+test("CA-51: writes missed after the three-hour hint window stay missing until a repair", (t) => {
   const nodes = awayFor(minutes(190));
   t.deepEqual(nodes.valuesAt("x1", "x3"), ["v180", "v170"]);
   t.true(nodes.marks.includes("x1 hint-dropped"));
@@ -87,13 +90,13 @@ for (const [id, hintWindowPersistent, last] of [
   ["CA-52", true, "2:55"],
   ["CA-53", false, "5:00"],
 ] as const) {
-  test(`${id}: a node that flaps misses nothing until ${last}, counted from the ${hintWindowPersistent ? "oldest write kept" : "latest outage"}`, (t) => {
+  test(`${id}: a flapping node misses no writes until ${last}, with the window measured from the ${hintWindowPersistent ? "oldest hint" : "latest outage"}`, (t) => {
     const nodes = cluster({ hintWindowPersistent, gossipEvery: seconds(10) });
     nodes.crash("x3");
     nodes.put("x1", "0:00");
     nodes.pass(hours(2));
     nodes.restart("x3");
-    // It is back, but what is kept for it does not arrive.
+    // The node is back, but its hints are lost in transit.
     nodes.lost.add("hint x3");
     nodes.pass(minutes(5));
     nodes.crash("x3");
@@ -109,7 +112,7 @@ for (const [id, hintWindowPersistent, last] of [
   });
 }
 
-test("CA-61: a node that was paused itself takes nobody for dead, nor in the 5 s after", (t) => {
+test("CA-61: a node that was paused marks no peer down on resuming or for the next 5 s", (t) => {
   const nodes = cluster();
   nodes.pass(seconds(60));
   const before = nodes.marks.length;
@@ -121,7 +124,7 @@ test("CA-61: a node that was paused itself takes nobody for dead, nor in the 5 s
   t.true(nodes.marks.slice(before).includes("x1 node-down"));
 });
 
-test("a silent node is taken for dead after 18.4 times the mean interval of its signs of life", (t) => {
+test("a silent node is marked down after 18.4 times its mean heartbeat interval", (t) => {
   const nodes = cluster();
   nodes.pass(seconds(500));
   nodes.silent.add("x3" as Address);
@@ -134,7 +137,7 @@ test("a silent node is taken for dead after 18.4 times the mean interval of its 
   t.true(nodes.marks.includes("x1 node-up"));
 });
 
-test("a repair copies what only one replica has left, deletes included", (t) => {
+test("a repair copies data that only one replica has, including tombstones", (t) => {
   const nodes = halfWritten({ repairEvery: minutes(1) });
   nodes.pass(minutes(2));
   t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), ["v2", "v2", "v2"]);

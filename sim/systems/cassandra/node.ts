@@ -1,6 +1,6 @@
 /**
- * A node of Cassandra: coordinates requests, keeps rows, watches the others. All nodes play this one role.
- * The tables below say which function answers what; start with `requests.ts`.
+ * A Cassandra node, which coordinates requests, stores rows and monitors its peers. Every node runs
+ * this role. The tables below map messages and timers to handlers. Start reading at `requests.ts`.
  */
 
 import type { Done, Failed } from "../../client/operation.ts";
@@ -21,17 +21,18 @@ import { describe } from "./describe.ts";
 import { isDuplicateMessage } from "./duplicates.ts";
 import { gossip, noteAlive, onGossip } from "./gossip.ts";
 import { deliverHints, onHint, onHinted } from "./hints.ts";
+import { onMatching, onSearchRepaired, onSearchTimeOut } from "./index-query.ts";
 import { onCompare, onSearch } from "./indexed-rows.ts";
-import { noteSlowest } from "./latencies.ts";
-import { awaitChange, join, leave, onStreamed, onTakeOver } from "./membership.ts";
+import { updateSlowReadThreshold } from "./latencies.ts";
+import { joinRing, leaveRing, onStreamed, onTakeOver, scheduleRingChange } from "./membership.ts";
 import type {
   CassandraEffects,
   CassandraMessage,
   CassandraRecord,
   NodeMessage,
-  Written,
+  WriteAck,
 } from "./messages.ts";
-import { accept, acceptOf, prepare, promiseOf } from "./paxos/acceptor.ts";
+import { accept, createAcceptResponse, createPrepareResponse, prepare } from "./paxos/acceptor.ts";
 import {
   onAccept,
   onPaxosFound,
@@ -39,20 +40,26 @@ import {
   onPaxosWritten,
   onPromise,
 } from "./paxos/proposer.ts";
-import { onFound, onRead, onReadTimeOut, onSlowReads } from "./reading.ts";
-import { awaitRepair, onLeaves, onSynchronise, onTree, onValidate, startRepair } from "./repair.ts";
-import { onAsk } from "./requests.ts";
-import { noteStatus, statusOf } from "./ring-status.ts";
-import { bytesOf } from "./rows.ts";
-import { onMatching, onSearchRepaired, onSearchTimeOut } from "./searching.ts";
+import { onFound, onRead, onReadTimeOut, onSlowReads } from "./read-path.ts";
+import {
+  onLeaves,
+  onSynchronize,
+  onTree,
+  onValidate,
+  scheduleRepair,
+  startRepair,
+} from "./repair.ts";
+import { onClientRequest } from "./requests.ts";
+import { getRingStatus, noteStatus } from "./ring-status.ts";
+import { computeRowBytes } from "./rows.ts";
 import type { NodeSetup, NodeState } from "./state.ts";
-import { carryOut, compact } from "./storage.ts";
+import { applyRecord, compact } from "./storage.ts";
 import { onRows } from "./streaming.ts";
-import { stampingClock } from "./timestamps.ts";
-import { onHintKept, onWrite, onWriteTimeOut, onWritten } from "./writing.ts";
+import { createTimestampClock } from "./timestamps.ts";
+import { onHintKept, onWrite, onWriteTimeOut, onWritten } from "./write-path.ts";
 
-/** Nodes ask one another, and themselves, for writes as clients do, and are answered as such. */
-type Handled = NodeMessage | Done | Failed;
+/** Counters and batches issue internal writes, so a node also receives client-style responses. */
+type HandledMessage = NodeMessage | Done | Failed;
 
 type Handler<Message> = (
   state: NodeState,
@@ -63,27 +70,29 @@ type Handler<Message> = (
 ) => void;
 
 const messages: {
-  readonly [Kind in Handled["kind"]]: Handler<Extract<Handled, { readonly kind: Kind }>>;
+  readonly [Kind in HandledMessage["kind"]]: Handler<
+    Extract<HandledMessage, { readonly kind: Kind }>
+  >;
 } = {
-  ask: onAsk,
+  ask: onClientRequest,
   write: onWrite,
-  written: onWrittenThere,
+  written: onWriteAck,
   count: onCount,
   "log-batch": onLogBatch,
   "batch-logged": onBatchLogged,
   "forget-batch": onForgetBatch,
-  done: onOwnAnswer,
-  failed: onOwnAnswer,
+  done: onInternalResponse,
+  failed: onInternalResponse,
   read: onRead,
   found: (state, ...of) => (state.paxos.has(of[1].call) ? onPaxosFound : onFound)(state, ...of),
   prepare(state, from, message, _at, effects) {
-    const refusal = prepare(state, from, message, effects);
-    if (refusal !== undefined) effects.send(from, refusal);
+    const rejection = prepare(state, from, message, effects);
+    if (rejection !== undefined) effects.send(from, rejection);
   },
   promise: onPromise,
   propose(state, from, message, _at, effects) {
-    const refusal = accept(state, from, message, effects);
-    if (refusal !== undefined) effects.send(from, refusal);
+    const rejection = accept(state, from, message, effects);
+    if (rejection !== undefined) effects.send(from, rejection);
   },
   accept: onAccept,
   search: onSearch,
@@ -101,7 +110,7 @@ const messages: {
   "take-over": onTakeOver,
   validate: onValidate,
   tree: onTree,
-  synchronise: onSynchronise,
+  synchronise: onSynchronize,
   leaves: onLeaves,
   ping: (_state, from, _message, _at, effects) => effects.send(from, { kind: "pong" }),
   pong: (state, from, _message, _at, effects) => noteAlive(state, from, effects),
@@ -119,27 +128,27 @@ const timers: Readonly<
   "search-time-out": onSearchTimeOut,
   paxos: onPaxosTimer,
   gossip(state, at, effects) {
-    noteSlowest(state);
+    updateSlowReadThreshold(state);
     gossip(state, at, effects);
-    repeat("gossip", state.setup.config.gossipEvery, effects);
+    scheduleTimer("gossip", state.setup.config.gossipEvery, effects);
   },
   hints(state, at, effects) {
     deliverHints(state, at, effects);
-    repeat("hints", state.setup.config.hintsEvery, effects);
+    scheduleTimer("hints", state.setup.config.hintsEvery, effects);
   },
   repair(state, at, effects) {
     startRepair(state, at, effects);
-    awaitRepair(state, effects);
+    scheduleRepair(state, effects);
   },
-  join,
-  leave,
+  join: joinRing,
+  leave: leaveRing,
   compact(state, at, effects) {
     compact(state, at, effects);
-    repeat("compact", state.setup.config.compactEvery, effects);
+    scheduleTimer("compact", state.setup.config.compactEvery, effects);
   },
 };
 
-const repeat = (timer: string, wait: Duration, effects: CassandraEffects): void =>
+const scheduleTimer = (timer: string, wait: Duration, effects: CassandraEffects): void =>
   effects.setTimer(timer, wait, wait);
 
 export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup> = {
@@ -148,7 +157,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
 
   start(self, setup, { records, restarted }, at, effects) {
     const { config } = setup;
-    const started = startAfter(records, at);
+    const started = computeStartTime(records, at);
     const state: NodeState = {
       self,
       setup,
@@ -162,7 +171,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       rows: new Map(),
       hints: new Map(),
       peers: new Map(),
-      clock: stampingClock(config, effects),
+      clock: createTimestampClock(config, effects),
       calls: config.bugs.includes("calls-counted-anew") ? 0 : started,
       received: createDuplicateFilter(),
       repairs: new Map(),
@@ -188,14 +197,14 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       lookedAt: at,
       pausedAt: undefined,
     };
-    noteStatus(state, self, statusOf(state, self));
-    for (const record of records) carryOut(state, record);
+    noteStatus(state, self, getRingStatus(state, self));
+    for (const record of records) applyRecord(state, record);
     effects.persist({ kind: "started", at: started });
     effects.setTimer("gossip", 1 as Duration, config.gossipEvery);
-    repeat("hints", config.hintsEvery, effects);
-    repeat("compact", config.compactEvery, effects);
-    awaitRepair(state, effects);
-    awaitChange(state, at, effects);
+    scheduleTimer("hints", config.hintsEvery, effects);
+    scheduleTimer("compact", config.compactEvery, effects);
+    scheduleRepair(state, effects);
+    scheduleRingChange(state, at, effects);
     watchBatches(state, at, effects);
     return state;
   },
@@ -205,7 +214,9 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     if (event.kind === "message") {
       const { from, message } = event;
       if (isDuplicateMessage(state, from, message, at)) return effects.mark("copy-ignored");
-      const handler = messages[message.kind as Handled["kind"]] as Handler<unknown> | undefined;
+      const handler = messages[message.kind as HandledMessage["kind"]] as
+        | Handler<unknown>
+        | undefined;
       handler?.(state, from, message, at, effects);
     } else if (event.kind === "timer") {
       timers[event.timer]?.(state, at, effects);
@@ -215,8 +226,11 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
   },
 };
 
-/** Later than before, be the clock as it may: calls are numbered from here, a million a second. */
-function startAfter(records: readonly CassandraRecord[], at: LocalTime): number {
+/**
+ * Returns a start time later than every earlier one, even if the clock went back. Call IDs start at
+ * this value, which allows a million per second.
+ */
+function computeStartTime(records: readonly CassandraRecord[], at: LocalTime): number {
   let started = Math.max(0, at);
   for (const record of records) {
     if (record.kind === "started") started = Math.max(started, record.at + seconds(1));
@@ -224,20 +238,21 @@ function startAfter(records: readonly CassandraRecord[], at: LocalTime): number 
   return started;
 }
 
-/** What is on disk may be seen, and whoever waits for it is told. */
+/** Applies a durable record to memory and notifies any node that is waiting for it. */
 function onPersisted(
   state: NodeState,
   record: CassandraRecord,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  carryOut(state, record);
+  applyRecord(state, record);
   if (record.kind === "kept" && record.call !== undefined) {
     return onHintKept(state, record.call, effects);
   }
   if (record.kind === "rows" && record.stream !== undefined) {
     const { from, stream } = record;
-    // Who takes over waits for its own disk, who hands over for the other's.
+    // A node that requested the rows waits for its own flush. A node that pushed them waits for the
+    // receiver's acknowledgment.
     if (stream.isTaken) return onStreamed(state, from, stream.number, effects);
     return effects.send(from, { kind: "streamed", stream: stream.number });
   }
@@ -246,38 +261,38 @@ function onPersisted(
     return effects.send(record.from, { kind: "batch-logged", call: record.call });
   }
   if (record.kind === "promised") {
-    const promise = promiseOf(state, record, at);
+    const promise = createPrepareResponse(state, record, at);
     const { to } = record.tell;
     if (to === state.self) return onPromise(state, to, promise, at, effects);
-    return effects.send(to, promise, promise.row === undefined ? 32 : bytesOf(promise.row));
+    return effects.send(to, promise, promise.row === undefined ? 32 : computeRowBytes(promise.row));
   }
   if (record.kind === "accepted") {
     const { to } = record.tell;
-    if (to === state.self) return onAccept(state, to, acceptOf(record), at, effects);
-    return effects.send(to, acceptOf(record));
+    if (to === state.self) return onAccept(state, to, createAcceptResponse(record), at, effects);
+    return effects.send(to, createAcceptResponse(record));
   }
   if (record.kind !== "row" || record.tell === undefined) return;
   const { key, row, tell } = record;
   const { to, call } = tell;
   if (call === undefined) return effects.send(to, { kind: "hinted", key, row });
   if (to !== state.self) return effects.send(to, { kind: "written", call });
-  onWrittenThere(state, to, { kind: "written", call }, at, effects);
+  onWriteAck(state, to, { kind: "written", call }, at, effects);
 }
 
-function onOwnAnswer(
+function onInternalResponse(
   state: NodeState,
   _from: Address,
-  answer: Done | Failed,
+  response: Done | Failed,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  if (!onPartWritten(state, answer, at, effects)) onCounted(state, answer, effects);
+  if (!onPartWritten(state, response, at, effects)) onCounted(state, response, effects);
 }
 
-function onWrittenThere(
+function onWriteAck(
   state: NodeState,
   from: Address,
-  written: Written,
+  written: WriteAck,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {

@@ -1,123 +1,142 @@
 /**
- * Who keeps a key: the first nodes clockwise on the ring, in each data centre on as many racks as there
- * are (`NetworkTopologyStrategy`).
+ * Replica placement (`NetworkTopologyStrategy`). A key is stored on the first nodes clockwise on
+ * the ring, spread over as many racks as possible in each data center.
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { placeOf } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/hash-ring.ts";
 import { majority } from "../../parts/quorum.ts";
-import { remembered } from "../../parts/recent-map.ts";
-import { layRing, ownersOf, type RingLayout, rangeEnd } from "../../parts/ring-layout.ts";
-import { type Need, needsOf, type WriteLevel } from "./levels.ts";
-import { buggy, type Cluster, type NodeState } from "./state.ts";
+import { memoizeRecent } from "../../parts/recent-map.ts";
+import {
+  createRingLayout,
+  listRangeOwners,
+  type RingLayout,
+  rangeEnd,
+} from "../../parts/ring-layout.ts";
+import { computeRequiredResponses, type RequiredResponses, type WriteLevel } from "./levels.ts";
+import { type Cluster, hasCassandraBug, type NodeState } from "./state.ts";
 
-/** What a node knows of the ring. */
+/** A node's view of the ring. */
 export type Ring = Pick<NodeState, "setup" | "ring">;
 
-interface LaidOut {
+interface CachedLayout {
   readonly layout: RingLayout;
   readonly members: readonly Address[];
-  /** By the last position of the range that a key is in. */
+  /** Cached replica lists, keyed by the last position of the range. */
   readonly replicas: Map<number, readonly Address[]>;
   readonly ofKey: (key: string) => readonly Address[];
 }
 
-/** By who is on it: nodes that know of the same ones share a ring. */
-const layouts = new WeakMap<Cluster, Map<string, LaidOut>>();
+/** Cached layouts, keyed by ring membership, so that nodes with the same view share one. */
+const layouts = new WeakMap<Cluster, Map<string, CachedLayout>>();
 
-function layoutOf({ setup, ring }: Ring): LaidOut {
+function getLayout({ setup, ring }: Ring): CachedLayout {
   const { cluster, config } = setup;
-  let known = layouts.get(cluster);
-  if (known === undefined) layouts.set(cluster, (known = new Map()));
-  let laidOut = known.get(ring);
-  if (laidOut === undefined) {
+  let cached = layouts.get(cluster);
+  if (cached === undefined) layouts.set(cluster, (cached = new Map()));
+  let entry = cached.get(ring);
+  if (entry === undefined) {
     const members = ring.split(" ") as Address[];
-    const layout = ringNamed(`${config.tokens} ${ring}`);
-    const ofKey = remembered(1 << 16, (key) => replicasAt({ setup, ring }, placeOf(key)));
-    known.set(ring, (laidOut = { layout, members, replicas: new Map(), ofKey }));
+    const layout = getRingLayoutByName(`${config.tokens} ${ring}`);
+    const ofKey = memoizeRecent(1 << 16, (key) =>
+      getReplicasAt({ setup, ring }, getCachedRingPosition(key)),
+    );
+    cached.set(ring, (entry = { layout, members, replicas: new Map(), ofKey }));
   }
-  return laidOut;
+  return entry;
 }
 
-/** By how many tokens each node has, and the nodes' names: runs share their rings, as tokens are drawn from names. */
-const ringNamed = remembered(256, (name) => {
+/**
+ * Cached ring layouts, keyed by token count and node names. Tokens are derived from the names, so
+ * runs can share layouts.
+ */
+const getRingLayoutByName = memoizeRecent(256, (name) => {
   const [tokens, ...names] = name.split(" ");
-  return layRing({ strategy: "random-tokens", tokens: Number(tokens), names });
+  return createRingLayout({ strategy: "random-tokens", tokens: Number(tokens), names });
 });
 
-/** All nodes that should have a copy of what lies there, in the order of the ring. */
-export function replicasAt(ring: Ring, position: number): readonly Address[] {
-  const { layout, members, replicas } = layoutOf(ring);
+/** Returns the replicas for a ring position, in ring order. */
+export function getReplicasAt(ring: Ring, position: number): readonly Address[] {
+  const { layout, members, replicas } = getLayout(ring);
   const end = rangeEnd(layout, position);
-  const known = replicas.get(end);
-  if (known !== undefined) return known;
-  const walk = ownersOf(layout, position).map((owner) => members[owner]!);
-  const found = chosen(walk, ring.setup.cluster, ring.setup.config.copies);
+  const cached = replicas.get(end);
+  if (cached !== undefined) return cached;
+  const walk = listRangeOwners(layout, position).map((owner) => members[owner]!);
+  const found = selectReplicas(walk, ring.setup.cluster, ring.setup.config.copies);
   replicas.set(end, found);
   return found;
 }
 
-/** All nodes that should have a copy of this key. */
-export const replicasOf = (ring: Ring, key: string): readonly Address[] =>
-  layoutOf(ring).ofKey(key);
+/** Returns the replicas for a key. */
+export const getReplicas = (ring: Ring, key: string): readonly Address[] =>
+  getLayout(ring).ofKey(key);
 
 /**
- * Replicas by their distance from this node: itself, its rack, its data centre, the others. Those that are as
- * near take turns.
+ * Sorts replicas by proximity: this node, its rack, its data center, then the rest. Ties rotate
+ * with `turn`.
  */
-export function nearestFirst(
+export function sortByProximity(
   state: NodeState,
   replicas: readonly Address[],
   turn: number,
 ): readonly Address[] {
-  let known = orders.get(replicas);
-  if (known === undefined) orders.set(replicas, (known = new Map()));
-  let ordered = known.get(state.self);
+  let cached = orders.get(replicas);
+  if (cached === undefined) orders.set(replicas, (cached = new Map()));
+  let ordered = cached.get(state.self);
   if (ordered === undefined) {
     ordered = replicas.map((_, first) =>
-      byDistance(state, [...replicas.slice(first), ...replicas.slice(0, first)]),
+      sortByDistance(state, [...replicas.slice(first), ...replicas.slice(0, first)]),
     );
-    known.set(state.self, ordered);
+    cached.set(state.self, ordered);
   }
   return ordered[turn % replicas.length]!;
 }
 
-/** By the replicas, as a layout has them, and the node that asks; an order for each turn. */
+/** Cached proximity orders, keyed by replica list and coordinator, with one order per rotation. */
 const orders = new WeakMap<readonly Address[], Map<Address, readonly (readonly Address[])[]>>();
 
-function byDistance({ self, setup }: NodeState, nodes: readonly Address[]): readonly Address[] {
+function sortByDistance({ self, setup }: NodeState, nodes: readonly Address[]): readonly Address[] {
   const { places } = setup.cluster;
-  const here = places[self]!;
+  const location = places[self]!;
   const distance = (node: Address): number => {
     if (node === self) return 0;
     const { dataCentre, rack } = places[node]!;
-    return dataCentre !== here.dataCentre ? 3 : rack === here.rack ? 1 : 2;
+    return dataCentre !== location.dataCentre ? 3 : rack === location.rack ? 1 : 2;
   };
   return [...nodes].sort((one, other) => distance(one) - distance(other));
 }
 
-/** Who will keep this key once the ring has changed, and does not yet. */
-export function heirsOf(state: NodeState, key: string): readonly Address[] {
-  if (buggy(state, "newcomer-misses-writes")) return [];
-  const now = replicasOf(state, key);
-  const then = replicasOf({ setup: state.setup, ring: state.nextRing }, key);
-  return then.filter((node) => !now.includes(node));
+/**
+ * Returns the pending replicas: nodes that will own this key after the ring change but do not yet.
+ */
+export function listPendingReplicas(state: NodeState, key: string): readonly Address[] {
+  if (hasCassandraBug(state, "newcomer-misses-writes")) return [];
+  const currentReplicas = getReplicas(state, key);
+  const nextReplicas = getReplicas({ setup: state.setup, ring: state.nextRing }, key);
+  return nextReplicas.filter((node) => !currentReplicas.includes(node));
 }
 
-/** The last positions of all ranges of the ring. */
-export const allRanges = (ring: Ring): Iterable<number> => layoutOf(ring).layout.ring.positions;
+/** Returns the last position of every range on the ring. */
+export const allRanges = (ring: Ring): Iterable<number> => getLayout(ring).layout.ring.positions;
 
-/** The last positions of all ranges of which this node has a copy. */
-export const rangesOf = (ring: Ring, node: Address): readonly number[] =>
-  [...new Set(layoutOf(ring).layout.ring.positions)].filter((end) =>
-    replicasAt(ring, end).includes(node),
+/** Returns the last position of every range that this node replicates. */
+export const listNodeRanges = (ring: Ring, node: Address): readonly number[] =>
+  [...new Set(getLayout(ring).layout.ring.positions)].filter((end) =>
+    getReplicasAt(ring, end).includes(node),
   );
 
-export const rangeOf = (ring: Ring, position: number): number =>
-  rangeEnd(layoutOf(ring).layout, position);
+export const findRangeEnd = (ring: Ring, position: number): number =>
+  rangeEnd(getLayout(ring).layout, position);
 
-/** A rack gets a second copy only where there are fewer racks than copies. */
-function chosen(walk: readonly Address[], { places }: Cluster, copies: number): readonly Address[] {
+/**
+ * Selects replicas in ring order. A rack gets a second replica only if there are fewer racks than
+ * replicas.
+ */
+function selectReplicas(
+  walk: readonly Address[],
+  { places }: Cluster,
+  copies: number,
+): readonly Address[] {
   const racks = new Map<string, Set<string>>();
   for (const node of walk) {
     const { dataCentre, rack } = places[node]!;
@@ -131,40 +150,47 @@ function chosen(walk: readonly Address[], { places }: Cluster, copies: number): 
     const count = counts.get(dataCentre) ?? 0;
     if (count >= copies) return false;
     const seen = taken.get(dataCentre) ?? new Set();
-    const left = repeats.get(dataCentre)!;
-    if (seen.has(rack) && left === 0) return false;
-    if (seen.has(rack)) repeats.set(dataCentre, left - 1);
+    const repeatsLeft = repeats.get(dataCentre)!;
+    if (seen.has(rack) && repeatsLeft === 0) return false;
+    if (seen.has(rack)) repeats.set(dataCentre, repeatsLeft - 1);
     taken.set(dataCentre, seen.add(rack));
     counts.set(dataCentre, count + 1);
     return true;
   });
 }
 
-export const dataCentreOf = ({ setup }: Ring, node: Address): string =>
+export const getDataCenter = ({ setup }: Ring, node: Address): string =>
   setup.cluster.places[node]!.dataCentre;
 
-/** What a request of this level, coordinated here, has to wait for. */
-export function needsHere(state: NodeState, level: WriteLevel): Need[] {
+/** Returns the responses that this coordinator must wait for at this consistency level. */
+export function getRequiredResponses(state: NodeState, level: WriteLevel): RequiredResponses[] {
   const { cluster, config } = state.setup;
-  const local = dataCentreOf(state, state.self);
-  if (level === "EACH_QUORUM" && buggy(state, "each-quorum-is-any")) {
+  const local = getDataCenter(state, state.self);
+  if (level === "EACH_QUORUM" && hasCassandraBug(state, "each-quorum-is-any")) {
     const count = cluster.dataCentres.length * majority(config.copies);
     return [{ dataCentre: undefined, count }];
   }
-  return needsOf(level, { copies: config.copies, dataCentres: cluster.dataCentres, local });
+  return computeRequiredResponses(level, {
+    copies: config.copies,
+    dataCentres: cluster.dataCentres,
+    local,
+  });
 }
 
-/** Whether so many of the answers that are needed may come from these nodes. */
-export const areEnough = (
+/** Returns true if these nodes can supply all required responses. */
+export const canSatisfyLevel = (
   state: NodeState,
-  needs: readonly Need[],
+  needs: readonly RequiredResponses[],
   nodes: readonly Address[],
 ): boolean =>
   needs.every(({ dataCentre, count }) => {
     if (dataCentre === undefined) return nodes.length >= count;
-    return nodes.filter((node) => isIn(state, node, dataCentre)).length >= count;
+    return nodes.filter((node) => isInDataCenter(state, node, dataCentre)).length >= count;
   });
 
-/** Undefined: anywhere. */
-export const isIn = (ring: Ring, node: Address, dataCentre: string | undefined): boolean =>
-  dataCentre === undefined || dataCentreOf(ring, node) === dataCentre;
+/** An undefined data center matches every node. */
+export const isInDataCenter = (
+  ring: Ring,
+  node: Address,
+  dataCentre: string | undefined,
+): boolean => dataCentre === undefined || getDataCenter(ring, node) === dataCentre;

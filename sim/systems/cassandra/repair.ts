@@ -1,37 +1,40 @@
 /**
- * Anti-entropy repair, as an operator runs it: the replicas of a range make Merkle trees of it, and each two
- * of them that differ exchange what lies under the leaves in question. It takes all replicas.
+ * Anti-entropy repair, as run by an operator. The replicas of a range build Merkle trees, and each
+ * pair that differs exchanges the rows under the differing leaves. All replicas must be alive.
  */
 
 import { fnv1a } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { placeOf } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/hash-ring.ts";
 import {
   compareHashes,
   emptyTree,
+  getLeafIndex,
   hashAt,
-  leafOf,
   type MerkleTree,
-  type PlacedHash,
+  type NodeHash,
   rehash,
-  rootPlace,
+  rootIndex,
 } from "../../parts/merkle-tree.ts";
-import type { CassandraEffects, Leaves, Synchronise, Tree, Validate } from "./messages.ts";
-import { rangeOf, rangesOf, replicasAt } from "./placement.ts";
-import { digestOf, type KeyedRow } from "./rows.ts";
-import { buggy, isDown, type NodeState } from "./state.ts";
-import { rowFor } from "./storage.ts";
-import { isNews, sendRows } from "./streaming.ts";
+import type { CassandraEffects, Leaves, Synchronize, Tree, Validate } from "./messages.ts";
+import { findRangeEnd, getReplicasAt, listNodeRanges } from "./placement.ts";
+import { computeDigest, type KeyedRow } from "./rows.ts";
+import { hasCassandraBug, isDown, type NodeState } from "./state.ts";
+import { readLocalRow } from "./storage.ts";
+import { addsNewData, sendRows } from "./streaming.ts";
 
-/** Levels of a tree: 1,024 leaves for the ranges that the same nodes keep. */
+/** The tree depth, which gives 1,024 leaves for each group of ranges with the same replicas. */
 const treeDepth = 10;
 
-/** Of the ranges of which this node is the first replica, those that the same nodes keep in one go. */
+/**
+ * Repairs the ranges for which this node is the primary replica. Ranges with the same replicas are
+ * repaired together.
+ */
 export function startRepair(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const groups = new Map<string, { readonly replicas: readonly Address[]; ranges: number[] }>();
-  for (const range of rangesOf(state, state.self)) {
-    const replicas = replicasAt(state, range);
+  for (const range of listNodeRanges(state, state.self)) {
+    const replicas = getReplicasAt(state, range);
     if (replicas[0] !== state.self) continue;
     const name = replicas.join(" ");
     const group = groups.get(name) ?? { replicas, ranges: [] };
@@ -50,11 +53,11 @@ export function startRepair(state: NodeState, at: LocalTime, effects: CassandraE
     for (const node of replicas) {
       if (node !== state.self) effects.send(node, { kind: "validate", call, ranges });
     }
-    noteTree(state, state.self, call, hashesOf(state, ranges, at), effects);
+    noteTree(state, state.self, call, computeTreeHashes(state, ranges, at), effects);
   }
 }
 
-export function awaitRepair({ setup }: NodeState, effects: CassandraEffects): void {
+export function scheduleRepair({ setup }: NodeState, effects: CassandraEffects): void {
   const { repairEvery } = setup.config;
   if (repairEvery === 0) return;
   effects.setTimer("repair", Math.floor(repairEvery / 2) as Duration, repairEvery);
@@ -67,25 +70,27 @@ export function onValidate(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const hashes = hashesOf(state, ranges, at);
+  const hashes = computeTreeHashes(state, ranges, at);
   effects.send(from, { kind: "tree", call, hashes }, 8 * hashes.length);
 }
 
-/** Deletes older than `gc_grace_seconds` are no part of a tree. */
-function hashesOf(
+/**
+ * Builds the Merkle tree for these ranges. Tombstones older than `gc_grace_seconds` are excluded.
+ */
+function computeTreeHashes(
   state: NodeState,
   ranges: readonly number[],
   at: LocalTime,
-): readonly PlacedHash[] {
+): readonly NodeHash[] {
   const tree = emptyTree(treeDepth);
   const wanted = new Set(ranges);
   for (const key of state.rows.keys()) {
-    const position = placeOf(key);
-    if (!wanted.has(rangeOf(state, position))) continue;
-    const row = rowFor(state, key, at);
-    const isLeftOut = buggy(state, "trees-without-deletes") && row.cells.length === 0;
-    const digest = isLeftOut ? "" : digestOf(row);
-    if (digest !== "") rehash(tree, leafOf(tree, position), 0, fnv1a(`${key} ${digest}`));
+    const position = getCachedRingPosition(key);
+    if (!wanted.has(findRangeEnd(state, position))) continue;
+    const row = readLocalRow(state, key, at);
+    const isLeftOut = hasCassandraBug(state, "trees-without-deletes") && row.cells.length === 0;
+    const digest = isLeftOut ? "" : computeDigest(row);
+    if (digest !== "") rehash(tree, getLeafIndex(tree, position), 0, fnv1a(`${key} ${digest}`));
   }
   return [...tree.hashes].map(([place, hash]) => ({ place, hash }));
 }
@@ -98,12 +103,15 @@ export const onTree = (
   effects: CassandraEffects,
 ): void => noteTree(state, from, call, hashes, effects);
 
-/** Once all trees are here, each two replicas that differ are told to synchronise. */
+/**
+ * Stores a replica's tree. Once all have arrived, each pair of replicas that differ is told to
+ * synchronize.
+ */
 function noteTree(
   state: NodeState,
   from: Address,
   call: number,
-  hashes: readonly PlacedHash[],
+  hashes: readonly NodeHash[],
   effects: CassandraEffects,
 ): void {
   const repair = state.repairs.get(call);
@@ -112,11 +120,11 @@ function noteTree(
   trees.set(from, hashes);
   if (trees.size < replicas.length) return;
   state.repairs.delete(call);
-  const grown = replicas.map((node) => grownTree(trees.get(node)!));
+  const builtTrees = replicas.map((node) => buildTree(trees.get(node)!));
   for (const [index, node] of replicas.entries()) {
     for (const [other, partner] of replicas.entries()) {
       if (other <= index) continue;
-      const leaves = differing(grown[index]!, grown[other]!);
+      const leaves = findDifferingLeaves(builtTrees[index]!, builtTrees[other]!);
       if (leaves.length === 0) continue;
       effects.mark("replicas-differ");
       effects.send(node, { kind: "synchronise", partner, ranges, leaves });
@@ -124,35 +132,35 @@ function noteTree(
   }
 }
 
-const grownTree = (hashes: readonly PlacedHash[]): MerkleTree => ({
+const buildTree = (hashes: readonly NodeHash[]): MerkleTree => ({
   depth: treeDepth,
   hashes: new Map(hashes.map(({ place, hash }) => [place, hash])),
 });
 
-/** From the root down, only where hashes differ. */
-function differing(one: MerkleTree, other: MerkleTree): readonly number[] {
+/** Finds the differing leaves by descending from the root only where hashes differ. */
+function findDifferingLeaves(one: MerkleTree, other: MerkleTree): readonly number[] {
   const found: number[] = [];
-  let asked: readonly PlacedHash[] = [{ place: rootPlace, hash: hashAt(other, rootPlace) }];
-  while (asked.length > 0) {
-    const { children, leaves } = compareHashes(one, asked);
+  let frontier: readonly NodeHash[] = [{ place: rootIndex, hash: hashAt(other, rootIndex) }];
+  while (frontier.length > 0) {
+    const { children, leaves } = compareHashes(one, frontier);
     found.push(...leaves);
-    asked = children.map(({ place }) => ({ place, hash: hashAt(other, place) }));
+    frontier = children.map(({ place }) => ({ place, hash: hashAt(other, place) }));
   }
   return found;
 }
 
-export function onSynchronise(
+export function onSynchronize(
   state: NodeState,
   _from: Address,
-  { partner, ranges, leaves }: Synchronise,
+  { partner, ranges, leaves }: Synchronize,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const rows = rowsUnder(state, ranges, leaves, at);
+  const rows = listRowsUnderLeaves(state, ranges, leaves, at);
   effects.send(partner, { kind: "leaves", ranges, leaves, rows }, 100 * rows.length);
 }
 
-/** Takes what is new, and sends back what the other one lacks. */
+/** Stores the newer rows and sends back the rows that the other replica lacks. */
 export function onLeaves(
   state: NodeState,
   from: Address,
@@ -161,15 +169,16 @@ export function onLeaves(
   effects: CassandraEffects,
 ): void {
   const theirs = new Map(rows.map(({ key, row }) => [key, row]));
-  const lacking = rowsUnder(state, ranges, leaves, at).filter(({ key, row }) =>
-    isNews(theirs.get(key), row),
+  const lacking = listRowsUnderLeaves(state, ranges, leaves, at).filter(({ key, row }) =>
+    addsNewData(theirs.get(key), row),
   );
-  const news = rows.filter(({ key, row }) => isNews(state.rows.get(key), row));
-  if (news.length > 0) effects.persist({ kind: "rows", rows: news, from, stream: undefined });
+  const newerRows = rows.filter(({ key, row }) => addsNewData(state.rows.get(key), row));
+  if (newerRows.length > 0)
+    effects.persist({ kind: "rows", rows: newerRows, from, stream: undefined });
   if (lacking.length > 0) sendRows(from, lacking, undefined, effects);
 }
 
-function rowsUnder(
+function listRowsUnderLeaves(
   state: NodeState,
   ranges: readonly number[],
   leaves: readonly number[],
@@ -180,10 +189,10 @@ function rowsUnder(
   const tree = { depth: treeDepth };
   const found: KeyedRow[] = [];
   for (const key of state.rows.keys()) {
-    const position = placeOf(key);
-    if (!wantedLeaves.has(leafOf(tree as MerkleTree, position))) continue;
-    if (wantedRanges.has(rangeOf(state, position)))
-      found.push({ key, row: rowFor(state, key, at) });
+    const position = getCachedRingPosition(key);
+    if (!wantedLeaves.has(getLeafIndex(tree as MerkleTree, position))) continue;
+    if (wantedRanges.has(findRangeEnd(state, position)))
+      found.push({ key, row: readLocalRow(state, key, at) });
   }
   return found;
 }

@@ -1,48 +1,48 @@
-/** A client's request: any node coordinates it. */
+/** Handles a client request. Any node can act as coordinator. */
 
 import type { Get, Request, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { coordinateBatch, isBatch } from "./batches.ts";
 import { coordinateCount } from "./counters.ts";
-import type { Refusal } from "./errors.ts";
+import type { CassandraRejectionReason } from "./errors.ts";
+import { coordinateSearch, type IndexQuery } from "./index-query.ts";
 import type { ReadLevel, SerialLevel, WriteLevel } from "./levels.ts";
-import type { Ask, CassandraEffects } from "./messages.ts";
+import type { CassandraEffects, CoordinatorRequest } from "./messages.ts";
 import { coordinatePaxos } from "./paxos/proposer.ts";
-import { coordinateRead } from "./reading.ts";
-import { coordinateSearch, type IndexQuery } from "./searching.ts";
+import { coordinateRead } from "./read-path.ts";
 import type { Config } from "./settings.ts";
 import type { NodeState } from "./state.ts";
-import { coordinateWrite } from "./writing.ts";
+import { coordinateWrite } from "./write-path.ts";
 
-export function onAsk(
+export function onClientRequest(
   state: NodeState,
   _from: Address,
-  { client, request, stamp }: Ask,
+  { client, request, stamp }: CoordinatorRequest,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const refuse = (reason: Refusal): void =>
+  const reject = (reason: CassandraRejectionReason): void =>
     effects.send(client, { kind: "rejected", request: request.request, reason });
   const { config } = state.setup;
-  if (isByIndex(request)) {
-    const level = readLevelOf(request, config);
-    if (isSerial(level)) return refuse("unsupported");
-    if (!coordinateSearch(state, { client, request, level }, at, effects)) refuse("unavailable");
+  if (isIndexQuery(request)) {
+    const level = getReadLevel(request, config);
+    if (isSerial(level)) return reject("unsupported");
+    if (!coordinateSearch(state, { client, request, level }, at, effects)) reject("unavailable");
     return;
   }
   if (request.kind === "transact-write" && isBatch(request)) {
-    const asked = { client, request, level: config.writes, stamp };
-    if (!coordinateBatch(state, asked, at, effects)) refuse("unavailable");
+    const batch = { client, request, level: config.writes, stamp };
+    if (!coordinateBatch(state, batch, at, effects)) reject("unavailable");
     return;
   }
-  if (!isSupported(request, config)) return refuse("unsupported");
-  const isTaken =
+  if (!isSupported(request, config)) return reject("unsupported");
+  const isAccepted =
     request.kind === "get"
       ? coordinateGet(state, client, request, at, effects)
       : coordinateChange(state, { client, request, stamp }, at, effects);
-  // Too few replicas are alive: nobody was asked.
-  if (!isTaken) refuse("unavailable");
+  // Too few replicas are alive, so none was contacted.
+  if (!isAccepted) reject("unavailable");
 }
 
 function coordinateGet(
@@ -52,8 +52,8 @@ function coordinateGet(
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
-  const level = readLevelOf(request, state.setup.config);
-  const key = keyOf(request);
+  const level = getReadLevel(request, state.setup.config);
+  const key = getStorageKey(request);
   return isSerial(level)
     ? coordinatePaxos(state, { client, request, key, serial: level, level: "ANY" }, at, effects)
     : coordinateRead(state, { client, request: request.request, key, level }, at, effects);
@@ -61,13 +61,17 @@ function coordinateGet(
 
 function coordinateChange(
   state: NodeState,
-  { client, request, stamp }: Pick<Ask, "client" | "stamp"> & { readonly request: Write },
+  {
+    client,
+    request,
+    stamp,
+  }: Pick<CoordinatorRequest, "client" | "stamp"> & { readonly request: Write },
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
   const { config } = state.setup;
-  const key = keyOf(request);
-  const level = writeLevelOf(request, config);
+  const key = getStorageKey(request);
+  const level = getWriteLevel(request, config);
   if (request.kind === "update") {
     return coordinateCount(state, { client, key, level, request }, at, effects);
   }
@@ -78,27 +82,28 @@ function coordinateChange(
   return coordinatePaxos(state, { client, key, level, request, serial }, at, effects);
 }
 
-/** Counters know neither conditions nor hints that stand for a copy. */
+/** Sort keys are unsupported, and counter updates support neither conditions nor level ANY. */
 function isSupported(request: Request, config: Config): request is Get | Write {
   if (request.sort !== undefined) return false;
   if (request.kind !== "update") {
     return request.kind === "get" || request.kind === "put" || request.kind === "delete";
   }
-  return request.condition === undefined && writeLevelOf(request, config) !== "ANY";
+  return request.condition === undefined && getWriteLevel(request, config) !== "ANY";
 }
 
-const writeLevelOf = ({ consistency }: Write, { writes }: Config): WriteLevel =>
+const getWriteLevel = ({ consistency }: Write, { writes }: Config): WriteLevel =>
   (consistency as WriteLevel | undefined) ?? writes;
 
-const isByIndex = (request: Request): request is IndexQuery =>
+const isIndexQuery = (request: Request): request is IndexQuery =>
   request.kind === "query" && request.index !== undefined;
 
 const isSerial = (level: ReadLevel | SerialLevel): level is SerialLevel =>
   level === "SERIAL" || level === "LOCAL_SERIAL";
 
-const keyOf = ({ table, key }: Request): string => (table === undefined ? key : `${table}/${key}`);
+const getStorageKey = ({ table, key }: Request): string =>
+  table === undefined ? key : `${table}/${key}`;
 
-function readLevelOf(
+function getReadLevel(
   { consistency }: Pick<Get, "consistency">,
   { strongReads, eventualReads }: Config,
 ): ReadLevel | SerialLevel {

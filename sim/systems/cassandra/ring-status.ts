@@ -1,17 +1,20 @@
-/** What each node is to the ring, as far as one of them has heard. */
+/** Returns a node's ring status as this node knows it. */
 
 import type { Address } from "../../kernel/role.ts";
 import type { NodeState, RingStatus } from "./state.ts";
 
-export const statusOf = ({ statuses, setup }: NodeState, node: Address): RingStatus =>
+export const getRingStatus = ({ statuses, setup }: NodeState, node: Address): RingStatus =>
   statuses.get(node) ?? (setup.cluster.joining.includes(node) ? "out" : "normal");
 
-/** Both rings anew: whom reads ask, and who gets writes besides. */
+/**
+ * Updates a node's status and recomputes the current ring, which serves reads, and the next ring,
+ * which also receives writes.
+ */
 export function noteStatus(state: NodeState, node: Address, status: RingStatus): void {
   state.statuses.set(node, status);
   const { members } = state.setup.cluster;
-  const having = (...wanted: readonly RingStatus[]): string =>
-    members.filter((each) => wanted.includes(statusOf(state, each))).join(" ");
-  state.ring = having("normal", "leaving");
-  state.nextRing = having("normal", "joining");
+  const joinNodesWithStatus = (...wanted: readonly RingStatus[]): string =>
+    members.filter((each) => wanted.includes(getRingStatus(state, each))).join(" ");
+  state.ring = joinNodesWithStatus("normal", "leaving");
+  state.nextRing = joinNodesWithStatus("normal", "joining");
 }

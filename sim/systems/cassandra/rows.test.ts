@@ -3,16 +3,19 @@ import test from "ava";
 import type { LocalTime } from "../../kernel/time.ts";
 import {
   type Cell,
+  computeDigest,
   counterCell,
-  digestOf,
+  emptyRow,
   itemValue,
-  merged,
-  noRow,
+  mergeRows,
   type Row,
   withoutExpired,
 } from "./rows.ts";
 
-/** "b@200", "-1@100" as a number, "z@100 ttl 10 until 900", "delete@100". */
+/**
+ * Parses a row from text such as "b@200", "-1@100" (a number), "z@100 ttl 10 until 900" or
+ * "delete@100".
+ */
 function row(text: string, column = ""): Row {
   const [, value = "", stamp, ttl, until] =
     /^(\S+)@(\d+)(?: ttl (\d+) until (\d+))?$/.exec(text) ?? [];
@@ -42,39 +45,39 @@ for (const [id, one, other, expected] of [
   ["CA-38", "delete@100", "late@100", undefined],
   ["CA-40", "tomorrow@86400000100", "delete@100", "tomorrow"],
 ] as const) {
-  test(`${id}: of ${one} and ${other} ${expected ?? "nothing"} is left, whichever came first`, (t) => {
-    t.is(itemValue(merged(row(one), row(other)), 500), expected);
-    t.is(itemValue(merged(row(other), row(one)), 500), expected);
+  test(`${id}: merging ${one} and ${other} leaves ${expected ?? "nothing"}, in either order`, (t) => {
+    t.is(itemValue(mergeRows(row(one), row(other)), 500), expected);
+    t.is(itemValue(mergeRows(row(other), row(one)), 500), expected);
   });
 }
 
-/** A counter to which x1 has added `one` so far, and x2 `two`, each in as many steps. */
+/** Creates a counter that x1 has incremented `one` times and x2 has incremented `two` times. */
 function counter(one: number, two: number, stamp = 100): Row {
   const shares = { x1: { clock: one, count: one }, x2: { clock: two, count: two } };
   return { tombstone: undefined, cells: [counterCell(shares, stamp, 1)] };
 }
 
-test("CA-41: a deleted counter stays deleted, whatever the timestamps say", (t) => {
+test("CA-41: a deleted counter stays deleted, regardless of timestamps", (t) => {
   for (const rows of [
     [row("delete@1"), counter(1, 0)],
     [counter(1, 0), row("delete@1")],
   ] as const) {
-    t.is(itemValue(merged(...rows), 500), undefined);
+    t.is(itemValue(mergeRows(...rows), 500), undefined);
   }
 });
 
-test("of a counter each replica's latest share counts, and none of them twice", (t) => {
-  const both = merged(counter(3, 1, 200), counter(2, 5));
+test("a counter sums each replica's latest share exactly once", (t) => {
+  const both = mergeRows(counter(3, 1, 200), counter(2, 5));
   t.is(itemValue(both, 500), 8);
-  t.is(merged(both, counter(2, 5)), both);
+  t.is(mergeRows(both, counter(2, 5)), both);
 });
 
-test("CA-39: two rows written at one instant become a row that nobody wrote", (t) => {
+test("CA-39: two writes with the same timestamp merge into a row that neither client wrote", (t) => {
   const written = (x: number, y: number): Row => ({
     tombstone: undefined,
     cells: [...row(`${x}@100`, "x").cells, ...row(`${y}@100`, "y").cells],
   });
-  const both = merged(written(1, 9), written(5, 2));
+  const both = mergeRows(written(1, 9), written(5, 2));
   t.deepEqual(
     both.cells.map(({ column, value }) => [column, value]),
     [
@@ -84,10 +87,10 @@ test("CA-39: two rows written at one instant become a row that nobody wrote", (t
   );
 });
 
-test("CA-49: a delete that may be forgotten does not count, though it has not been dropped yet", (t) => {
+test("CA-49: a tombstone past gc_grace_seconds is ignored even before it is purged", (t) => {
   const deleted = row("delete@100");
   t.is(withoutExpired(deleted, 0), deleted);
-  const shown = merged(withoutExpired(deleted, 1), row("old@50"));
+  const shown = mergeRows(withoutExpired(deleted, 1), row("old@50"));
   t.is(itemValue(shown, 500), "old");
 });
 
@@ -106,17 +109,17 @@ const rows = fc
     const each = written.map(
       (cell): Row => ({ tombstone: undefined, cells: [{ ...cell, bytes: 1 }] }),
     );
-    return each.reduce(merged, { tombstone, cells: [] });
+    return each.reduce(mergeRows, { tombstone, cells: [] });
   });
 
 testProp(
   "merging knows no order, and does nothing twice",
   [rows, rows, rows],
   (t, one, two, three) => {
-    const text = (...all: readonly Row[]): string => digestOf(all.reduce(merged, noRow));
+    const text = (...all: readonly Row[]): string => computeDigest(all.reduce(mergeRows, emptyRow));
     t.is(text(one, two, three), text(three, one, two));
     t.is(text(one, two, three), text(two, one, one, three, two));
-    const both = merged(one, two);
-    t.is(merged(both, two), both);
+    const both = mergeRows(one, two);
+    t.is(mergeRows(both, two), both);
   },
 );

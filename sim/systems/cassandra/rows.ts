@@ -1,6 +1,7 @@
 /**
- * Rows: columns, each with the timestamp of the write that made it. Copies are merged column by column,
- * and the larger timestamp wins, whoever wrote first (Cassandra's `Cells` and `Row`).
+ * Rows consist of cells, each with the timestamp of its write. Replicas are merged cell by cell,
+ * and the higher timestamp wins regardless of the actual order of the writes (Cassandra's `Cells`
+ * and `Row`).
  */
 
 import type { Address } from "../../kernel/role.ts";
@@ -8,38 +9,41 @@ import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
 
 export interface Cell {
-  /** Of the column; "" holds the item's value. */
+  /** The column name. The column "" holds the item's value. */
   readonly column: string;
-  /** Undefined: deleted. */
+  /** Undefined if the cell is deleted. */
   readonly value: Value | undefined;
-  /** µs, by the clock of whoever stamped the write: a client's driver, or the coordinator. */
+  /** The write timestamp in µs, from the clock of the client's driver or the coordinator. */
   readonly stamp: number;
   readonly bytes: number;
-  /** It expires: its time to live in seconds, and when that is over. Absent: it stays. */
+  /** For an expiring cell, its TTL in seconds and its expiration time. */
   readonly expiring?: { readonly ttl: number; readonly at: number };
-  /** It is a counter: its value is the sum of these. Absent: it is none. */
+  /** For a counter cell, the shares whose sum is its value. */
   readonly shares?: Shares;
 }
 
-/** What one replica has added to a counter: each increment that it leads raises the clock by one. */
+/**
+ * One replica's share (shard) of a counter. Each increment that the replica leads raises `clock` by
+ * one.
+ */
 export interface Share {
   readonly clock: number;
   readonly count: number;
 }
 
-/** By replica. */
+/** Counter shares by replica. */
 export type Shares = Readonly<Record<Address, Share>>;
 
-/** A delete of the whole row. */
+/** A deletion of the whole row. */
 export interface Tombstone {
   readonly stamp: number;
-  /** When it was written, by the coordinator's clock: `gc_grace_seconds` are counted from here. */
+  /** The coordinator's local time of the deletion, from which `gc_grace_seconds` is measured. */
   readonly since: LocalTime;
 }
 
 export interface Row {
   readonly tombstone: Tombstone | undefined;
-  /** In the order of their columns' names; none that the tombstone covers. */
+  /** Sorted by column name. Cells that the tombstone shadows are removed. */
   readonly cells: readonly Cell[];
 }
 
@@ -48,34 +52,38 @@ export interface KeyedRow {
   readonly row: Row;
 }
 
-export const noRow: Row = { tombstone: undefined, cells: [] };
+export const emptyRow: Row = { tombstone: undefined, cells: [] };
 
-/** What both copies together say. The same object as `one` if `other` adds nothing. */
-export function merged(one: Row, other: Row): Row {
+/** Merges two versions of a row. Returns `one` itself if `other` adds nothing. */
+export function mergeRows(one: Row, other: Row): Row {
   if (one === other) return one;
   if (isPlain(one) && isPlain(other)) {
     const [first, second] = [one.cells[0]!, other.cells[0]!];
-    // Most rows have one column, and no two writes one timestamp.
-    if (first.column === second.column) return winner(first, second) === first ? one : other;
+    // Fast path: most rows have one column, and timestamps rarely tie.
+    if (first.column === second.column)
+      return reconcileCells(first, second) === first ? one : other;
   }
   const tombstone = laterTombstone(one.tombstone, other.tombstone);
-  const cells = mergedCells(one.cells, other.cells);
+  const cells = mergeCells(one.cells, other.cells);
   const left = tombstone === undefined ? cells : cells.filter((cell) => outlives(cell, tombstone));
-  const isOne =
+  const isUnchanged =
     tombstone === one.tombstone &&
     left.length === one.cells.length &&
     left.every((cell, index) => cell === one.cells[index]);
-  return isOne ? one : { tombstone, cells: left };
+  return isUnchanged ? one : { tombstone, cells: left };
 }
 
 const isPlain = ({ tombstone, cells }: Row): boolean =>
   tombstone === undefined && cells.length === 1 && cells[0]!.shares === undefined;
 
-/** Timestamps do not count for counters: once deleted they stay so (CASSANDRA-7346). */
+/** Counters ignore timestamps: a deleted counter stays deleted (CASSANDRA-7346). */
 const outlives = ({ shares, stamp }: Cell, tombstone: Tombstone): boolean =>
   shares === undefined && stamp > tombstone.stamp;
 
-/** The one with the larger stamp; of two equal ones the first. */
+/**
+ * Returns the tombstone with the higher timestamp. Ties go to the later deletion time, then to
+ * `one`.
+ */
 function laterTombstone(
   one: Tombstone | undefined,
   other: Tombstone | undefined,
@@ -85,23 +93,23 @@ function laterTombstone(
   return one.since >= other.since ? one : other;
 }
 
-function mergedCells(one: readonly Cell[], other: readonly Cell[]): readonly Cell[] {
+function mergeCells(one: readonly Cell[], other: readonly Cell[]): readonly Cell[] {
   if (other.length === 0) return one;
   if (one.length === 0) return other;
   const columns = new Map(one.map((cell) => [cell.column, cell]));
   for (const cell of other) {
-    const has = columns.get(cell.column);
-    columns.set(cell.column, has === undefined ? cell : winner(has, cell));
+    const existing = columns.get(cell.column);
+    columns.set(cell.column, existing === undefined ? cell : reconcileCells(existing, cell));
   }
   return [...columns.values()].sort((left, right) => (left.column < right.column ? -1 : 1));
 }
 
 /**
- * Of two writes of one column: the larger timestamp; then a delete; then what expires, the later the
- * better, and of two that expire together the one with the shorter life; then the larger bytes.
+ * Resolves two writes of one column. In order of precedence, the winner has the higher timestamp,
+ * is a delete, has a TTL, expires later, has the shorter TTL, or has the greater value by bytes.
  */
-export function winner(one: Cell, other: Cell): Cell {
-  if (one.shares !== undefined && other.shares !== undefined) return added(one, other);
+export function reconcileCells(one: Cell, other: Cell): Cell {
+  if (one.shares !== undefined && other.shares !== undefined) return mergeCounterCells(one, other);
   if (one.stamp !== other.stamp) return one.stamp > other.stamp ? one : other;
   if ((one.value === undefined) !== (other.value === undefined)) {
     return one.value === undefined ? one : other;
@@ -117,16 +125,16 @@ export function winner(one: Cell, other: Cell): Cell {
   return compareBytes(one.value, other.value) >= 0 ? one : other;
 }
 
-/** Both counters in one; the same object as `one` if `other` adds nothing. */
-function added(one: Cell, other: Cell): Cell {
+/** Merges two counter cells. Returns `one` itself if `other` adds nothing. */
+function mergeCounterCells(one: Cell, other: Cell): Cell {
   const shares: Record<Address, Share> = { ...one.shares };
-  let isMore = other.stamp > one.stamp;
+  let hasChanged = other.stamp > one.stamp;
   for (const [node, share] of Object.entries(other.shares ?? {}) as [Address, Share][]) {
     if (share.clock <= (shares[node]?.clock ?? 0)) continue;
     shares[node] = share;
-    isMore = true;
+    hasChanged = true;
   }
-  return isMore ? counterCell(shares, Math.max(one.stamp, other.stamp), one.bytes) : one;
+  return hasChanged ? counterCell(shares, Math.max(one.stamp, other.stamp), one.bytes) : one;
 }
 
 export const counterCell = (shares: Shares, stamp: number, bytes: number): Cell => ({
@@ -137,7 +145,7 @@ export const counterCell = (shares: Shares, stamp: number, bytes: number): Cell 
   shares,
 });
 
-/** Numbers as 64-bit integers, highest byte first and without a sign: -1 is above 1. */
+/** Compares numbers as unsigned big-endian 64-bit integers, so -1 is greater than 1. */
 function compareBytes(one: Value | undefined, other: Value | undefined): number {
   if (one === other) return 0;
   if (typeof one === "number" && typeof other === "number") {
@@ -147,48 +155,51 @@ function compareBytes(one: Value | undefined, other: Value | undefined): number 
   return String(one) < String(other) ? -1 : 1;
 }
 
-/** The same columns, written at another time. */
-export const restamped = ({ tombstone, cells }: Row, stamp: number): Row => ({
+/** Returns the row with every timestamp replaced. */
+export const withTimestamp = ({ tombstone, cells }: Row, stamp: number): Row => ({
   tombstone: tombstone && { ...tombstone, stamp },
   cells: cells.map((cell) => ({ ...cell, stamp })),
 });
 
-/** What a client is shown of it at this moment. */
+/** Returns the value that a client sees at time `at`. */
 export function itemValue({ cells }: Row, at: number): Value | undefined {
   const [cell] = cells;
   if (cell === undefined || cell.column !== "") return undefined;
   return cell.expiring !== undefined && cell.expiring.at <= at ? undefined : cell.value;
 }
 
-/** The same of one column. */
-export function valueIn({ cells }: Row, column: string, at: number): Value | undefined {
+/** Returns the value of one column that a client sees at time `at`. */
+export function getColumnValue({ cells }: Row, column: string, at: number): Value | undefined {
   const cell = cells.find((each) => each.column === column);
   return cell?.expiring !== undefined && cell.expiring.at <= at ? undefined : cell?.value;
 }
 
-export const bytesOf = ({ cells }: Row): number => {
+export const computeRowBytes = ({ cells }: Row): number => {
   let bytes = 16;
   for (const cell of cells) bytes += cell.bytes;
   return bytes;
 };
 
-/** The same text for the same row and no other: stands for the hash that replicas send in its place. */
-export function digestOf({ tombstone, cells }: Row): string {
+/**
+ * Returns a string that uniquely identifies the row's contents. It stands in for the digest that
+ * real replicas send.
+ */
+export function computeDigest({ tombstone, cells }: Row): string {
   let text = tombstone === undefined ? "" : `x${tombstone.stamp}`;
   for (const { column, value, stamp, shares } of cells) {
     text += `${column}@${stamp}=${value}`;
-    if (shares !== undefined) text += clocksOf(shares);
+    if (shares !== undefined) text += formatShareClocks(shares);
   }
   return text;
 }
 
-const clocksOf = (shares: Shares): string =>
+const formatShareClocks = (shares: Shares): string =>
   Object.entries<Share>(shares)
     .map(([node, { clock }]) => `${node}${clock}`)
     .sort((one, other) => (one < other ? -1 : 1))
     .join();
 
-/** Without deletes, and what has expired, that nobody need remember any longer: reads leave them out. */
+/** Removes the tombstones and expired cells from before time `before`, which reads ignore. */
 export function withoutExpired(row: Row, before: number): Row {
   const { tombstone, cells } = row;
   if (tombstone === undefined && cells.length === 1 && cells[0]!.expiring === undefined) return row;

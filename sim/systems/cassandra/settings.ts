@@ -1,4 +1,7 @@
-/** Every knob of Cassandra: meaning, unit, default, source. Times are those of release 5.0. */
+/**
+ * Cassandra's settings, each with its description, unit, default and source. Default times are from
+ * release 5.0.
+ */
 
 import { ms, seconds } from "../../kernel/time.ts";
 import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
@@ -19,216 +22,227 @@ export const settings = {
   copies: count({
     default: 3,
     least: 1,
-    meaning: "Replication factor: how many nodes of each data centre keep a key.",
-    source: "NetworkTopologyStrategy; 3 is usual",
+    meaning: "Replication factor: the number of nodes in each data center that store a key.",
+    source: "NetworkTopologyStrategy; 3 is typical",
   }),
   writes: choice<WriteLevel>({
     default: "QUORUM",
     words: writeLevels,
-    meaning: "Consistency level of writes that name none.",
-    source: "assumption: what people choose who mind; drivers send LOCAL_ONE unless told",
+    meaning: "Consistency level for writes that do not specify one.",
+    source: "assumption: the usual choice when consistency matters; drivers default to LOCAL_ONE",
   }),
   strongReads: choice<ReadLevel | SerialLevel>({
     default: "QUORUM",
     words: [...readLevels, ...serialLevels],
-    meaning: "Consistency level of reads that ask for no more than a strong one.",
-    source: "assumption: with QUORUM writes it overlaps them",
+    meaning: "Consistency level used when the workload requests a strongly consistent read.",
+    source: "assumption: QUORUM reads overlap QUORUM writes",
   }),
   eventualReads: choice<ReadLevel>({
     default: "LOCAL_ONE",
     words: readLevels,
-    meaning: "Consistency level of reads that ask for no more than an eventual one.",
-    source: "default of the drivers",
+    meaning: "Consistency level used when the workload requests an eventually consistent read.",
+    source: "the drivers' default",
   }),
   serialWrites: choice<SerialLevel>({
     default: "SERIAL",
     words: serialLevels,
-    meaning: "Serial consistency level of writes with a condition: whose majority agrees on them.",
-    source: "default of the drivers",
+    meaning:
+      "Serial consistency level for conditional writes: a quorum across all data centers (SERIAL) or in the local one (LOCAL_SERIAL).",
+    source: "the drivers' default",
   }),
   paxosVariant: choice<"v1" | "v2">({
     default: "v1",
     words: ["v1", "v2"],
     meaning:
-      "paxos_variant: v2 reads the row with the first message, and agrees in fewer round trips.",
+      "paxos_variant: v2 reads the row during the prepare phase and needs fewer round trips.",
     source: "cassandra.yaml; v2 since 4.1",
   }),
   casContentionTimeout: duration({
     default: seconds(1),
     least: ms(1),
     meaning:
-      "cas_contention_timeout: for how long a coordinator tries to have a write with a condition agreed on.",
+      "cas_contention_timeout: how long a coordinator retries a conditional write under contention.",
     source: "cassandra.yaml of 4.1 and 5.0",
   }),
   casBackOff: duration({
     default: ms(100),
     least: ms(1),
-    meaning: "The longest wait of a coordinator that another one has overtaken.",
+    meaning:
+      "Maximum backoff before a coordinator retries Paxos after a higher ballot preempts it.",
     source: "StorageProxy.cas: a random time up to 100 ms",
   }),
   timestamps: choice<"client" | "coordinator">({
     default: "client",
     words: ["client", "coordinator"],
-    meaning: "Whose clock stamps a write, and so decides which of two writes is the later one.",
-    source: "default of the drivers; protocol version 3",
+    meaning: "Which clock assigns write timestamps, and so decides which of two writes wins.",
+    source: "the drivers' default since protocol version 3",
   }),
   clockError: duration({
     default: ms(10),
-    meaning: "By how much a clock that stamps writes may be wrong, either way.",
-    source: "assumption: NTP keeps clocks within some milliseconds of one another",
+    meaning: "Maximum error, in either direction, of a clock that assigns write timestamps.",
+    source: "assumption: NTP keeps clocks within a few milliseconds of each other",
   }),
   zonesAre: choice<"racks" | "data-centres" | "nothing">({
     default: "racks",
     words: ["racks", "data-centres", "nothing"],
-    meaning: "What a zone of the topology is to the ring, which spreads copies over racks.",
-    source: "a scenario's choice",
+    meaning:
+      "Whether each zone of the topology is a Cassandra rack, a data center, or neither. Replicas are spread across racks.",
+    source: "chosen by the scenario",
   }),
   tokens: count({
     default: 16,
     least: 1,
     most: 1_536,
-    meaning: "num_tokens: virtual nodes of each node, drawn at random.",
+    meaning: "num_tokens: the number of randomly placed virtual nodes per node.",
     source: "cassandra.yaml",
   }),
   readRepair: choice<"BLOCKING" | "NONE">({
     default: "BLOCKING",
     words: ["BLOCKING", "NONE"],
-    meaning: "Whether a read that finds replicas in disagreement mends them before it is answered.",
+    meaning: "Whether a read that finds inconsistent replicas repairs them before it returns.",
     source: "table option read_repair",
   }),
   speculativeRetry: onOff({
     default: true,
-    meaning: "Whether a read asks one replica more once it takes longer than 99 of 100 did.",
+    meaning: "Whether a read contacts one more replica once it exceeds the p99 read latency.",
     source: "table option speculative_retry, 99p",
   }),
   writeTimeout: duration({
     default: seconds(2),
     least: ms(1),
-    meaning: "write_request_timeout: how long a coordinator waits for replicas to write.",
+    meaning:
+      "write_request_timeout: how long a coordinator waits for replicas to acknowledge a write.",
     source: "cassandra.yaml",
   }),
   counterWriteTimeout: duration({
     default: seconds(5),
     least: ms(1),
-    meaning:
-      "counter_write_request_timeout: how long a coordinator waits for whoever adds to a counter.",
+    meaning: "counter_write_request_timeout: how long a coordinator waits for a counter write.",
     source: "cassandra.yaml of 4.0 to 5.0",
   }),
   readTimeout: duration({
     default: seconds(5),
     least: ms(1),
-    meaning: "read_request_timeout: how long a coordinator waits for replicas to answer a read.",
+    meaning:
+      "read_request_timeout: how long a coordinator waits for replicas to respond to a read.",
     source: "cassandra.yaml",
   }),
   rangeTimeout: duration({
     default: seconds(10),
     least: ms(1),
     meaning:
-      "range_request_timeout: how long a coordinator waits for all nodes that a query by index asks.",
+      "range_request_timeout: how long a coordinator waits for all nodes in a secondary index query.",
     source: "cassandra.yaml",
   }),
   hints: onOff({
     default: true,
-    meaning: "hinted_handoff_enabled: whether a coordinator keeps writes for nodes that miss them.",
+    meaning:
+      "hinted_handoff_enabled: whether a coordinator stores hints for nodes that miss writes.",
     source: "cassandra.yaml",
   }),
   hintWindow: duration({
     default: hours(3),
-    meaning: "max_hint_window: for how long of an outage writes are kept for a node.",
+    meaning:
+      "max_hint_window: how long a node can be down before hints are no longer stored for it.",
     source: "cassandra.yaml",
   }),
   hintWindowPersistent: onOff({
     default: true,
     meaning:
-      "Whether the window is counted from the oldest write kept, not from the latest outage.",
+      "Whether the hint window is measured from the oldest stored hint instead of from the start of the latest outage.",
     source: "cassandra.yaml, hint_window_persistent_enabled, since 4.1",
   }),
   hintsEvery: duration({
     default: seconds(10),
     least: ms(10),
-    meaning: "How often a node looks whether it can deliver what it keeps for others.",
+    meaning: "How often a node tries to deliver its stored hints.",
     source: "HintsDispatchTrigger: every 10 s",
   }),
   gossipEvery: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often a node tells another one, drawn at random, whom it has heard of.",
+    meaning: "How often a node gossips with a random peer.",
     source: "Gossiper: every second",
   }),
   phiConvictThreshold: count({
     default: 8,
     least: 1,
-    meaning: "phi_convict_threshold: how unlikely a silence must be, as a power of ten.",
+    meaning:
+      "phi_convict_threshold: the failure detector's suspicion level (phi) above which a silent node is marked down.",
     source: "cassandra.yaml",
   }),
   timeToLive: duration({
     default: seconds(0),
-    meaning: "default_time_to_live: how long after its write an item is gone; 0s: it stays.",
+    meaning:
+      "default_time_to_live: how long after a write the item expires; 0s disables expiration.",
     source: "table option, 0",
   }),
   gcGrace: duration({
     default: hours(240),
-    meaning: "gc_grace_seconds: for how long a delete is remembered.",
+    meaning: "gc_grace_seconds: how long tombstones are kept.",
     source: "table option, 864,000 s",
   }),
   repairEvery: duration({
     default: seconds(0),
     least: ms(100),
     orNever: true,
-    meaning: "How often an operator has each node repair its ranges; 0s: never.",
-    source: "an operator's choice; the manual advises once in gc_grace_seconds",
+    meaning: "How often each node runs an anti-entropy repair of its ranges; 0s disables repair.",
+    source: "chosen by the operator; the manual recommends at least once per gc_grace_seconds",
   }),
   joining: count({
     default: 0,
-    meaning: "How many nodes, the last ones, are not on the ring from the start.",
-    source: "a scenario's choice",
+    meaning:
+      "Number of nodes, taken from the end of the list, that start outside the ring and join later.",
+    source: "chosen by the scenario",
   }),
   joinAfter: duration({
     default: seconds(5),
-    meaning: "When an operator adds them.",
-    source: "a scenario's choice",
+    meaning: "Time at which the operator adds the joining nodes to the ring.",
+    source: "chosen by the scenario",
   }),
   bootstrap: onOff({
     default: true,
-    meaning: "auto_bootstrap: whether a node that is added copies its data before it serves.",
+    meaning: "auto_bootstrap: whether a new node streams its data before it serves requests.",
     source: "cassandra.yaml",
   }),
   leaveAfter: duration({
     default: seconds(0),
-    meaning: "When an operator begins to remove them again, one after the other; 0s: never.",
-    source: "a scenario's choice",
+    meaning:
+      "Time at which the operator starts removing the added nodes, one at a time; 0s means never.",
+    source: "chosen by the scenario",
   }),
   leaveEvery: duration({
     default: seconds(10),
-    meaning: "How much later each next one goes.",
-    source: "a scenario's choice",
+    meaning: "Interval between node removals.",
+    source: "chosen by the scenario",
   }),
   decommission: onOff({
     default: true,
-    meaning: "Whether a node that is removed hands its data over first.",
-    source: "nodetool decommission; nodetool assassinate does not",
+    meaning: "Whether a node streams its data to the new owners before it is removed.",
+    source: "nodetool decommission streams the data; nodetool assassinate does not",
   }),
   ringDelay: duration({
     default: seconds(30),
     least: ms(1),
-    meaning: "How long a node that is added or removed waits until all have heard of it.",
+    meaning: "How long a joining or leaving node waits for gossip to spread the change.",
     source: "StorageService.RING_DELAY: 30 s",
   }),
   tombstoneFailureThreshold: count({
     default: 100_000,
     least: 1,
-    meaning: "tombstone_failure_threshold: a query that comes by more of them on a node fails.",
+    meaning:
+      "tombstone_failure_threshold: a query fails if it scans more than this many tombstones on one node.",
     source: "cassandra.yaml",
   }),
   compactEvery: duration({
     default: seconds(10),
     least: ms(10),
-    meaning: "How often a node drops deletes that need not be remembered any longer.",
-    source: "assumption; the real one does so when it merges files",
+    meaning: "How often a node purges tombstones that are older than gc_grace_seconds.",
+    source: "assumption; Cassandra purges them during compaction",
   }),
 } as const;
 
-/** The settings in force, and the injected bugs that are switched on. */
+/** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
 export const configure = (changes: Partial<Config> = {}): Config => ({

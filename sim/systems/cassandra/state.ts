@@ -1,29 +1,29 @@
-/** What a node of Cassandra knows. All nodes are alike. */
+/** The state of a Cassandra node. All nodes are peers. */
 
 import type { Delete, Get, Put, Query, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
-import type { PlacedHash } from "../../parts/merkle-tree.ts";
+import type { NodeHash } from "../../parts/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
-import type { Need, ReadLevel, SerialLevel, WriteLevel } from "./levels.ts";
-import type { Ballot, Known, Proposal } from "./paxos/proposal.ts";
+import type { ReadLevel, RequiredResponses, SerialLevel, WriteLevel } from "./levels.ts";
+import type { Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row, Share } from "./rows.ts";
 import type { Config } from "./settings.ts";
-import type { StampingClock } from "./timestamps.ts";
+import type { TimestampClock } from "./timestamps.ts";
 
-/** Where a node stands. */
-export interface NodePlace {
+/** A node's location in the topology. */
+export interface NodeLocation {
   readonly dataCentre: string;
   readonly rack: string;
 }
 
-/** What never changes of a cluster. One object for all of its nodes. */
+/** The static cluster configuration. All nodes share one object. */
 export interface Cluster {
-  readonly places: Readonly<Record<Address, NodePlace>>;
+  readonly places: Readonly<Record<Address, NodeLocation>>;
   readonly dataCentres: readonly string[];
   readonly members: readonly Address[];
-  /** Those of them that are not on the ring from the start. */
+  /** The members that start outside the ring. */
   readonly joining: readonly Address[];
 }
 
@@ -32,226 +32,244 @@ export interface NodeSetup {
   readonly config: Config;
 }
 
-/** Of a request that this node coordinates. */
-interface Coordinated {
+/** The fields common to requests that this node coordinates. */
+interface CoordinatedRequest {
   readonly client: Address;
   readonly request: RequestId;
   readonly key: string;
   readonly since: LocalTime;
-  /** Answers that the client still has to wait for. */
-  needs: Need[];
+  /** The replica responses still required before the client gets a response. */
+  needs: RequiredResponses[];
 }
 
-export interface WriteCall extends Coordinated {
+export interface WriteCall extends CoordinatedRequest {
   readonly row: Row;
   readonly level: WriteLevel;
-  /** Whether a hint is as good as a copy. */
+  /** True at level ANY, where a hint counts as a replica. */
   readonly isAny: boolean;
-  /** The client has its answer; replicas that have not are waited for all the same. */
+  /**
+   * True once the client has its response. The coordinator still waits for the remaining replicas.
+   */
   isAnswered: boolean;
-  /** Replicas that have not answered. */
+  /** The replicas that have not responded. */
   waiting: Address[];
 }
 
-export interface ReadCall extends Coordinated {
+export interface ReadCall extends CoordinatedRequest {
   readonly call: number;
   readonly level: ReadLevel;
-  /** Digests first; full rows if these differ; then the replicas that lack something are written to. */
+  /**
+   * A read compares digests, requests full rows if they differ, and then repairs stale replicas.
+   */
   stage: "digests" | "rows" | "repair";
-  /** Who has been asked in this stage. */
+  /** The replicas contacted in this stage. */
   asked: readonly Address[];
-  found: Answer[];
-  /** What the rows say together, once they have been merged. */
+  found: ReplicaReadResult[];
+  /** The merged row, once reconciliation is done. */
   merged: Row | undefined;
-  /** One replica more is asked from then on. Undefined: that has been done, or there is none. */
+  /** The time of the speculative retry. Undefined if it has been sent or no replica is left. */
   slowAt: LocalTime | undefined;
 }
 
-export interface Answer {
+export interface ReplicaReadResult {
   readonly from: Address;
   readonly digest: string;
   readonly row: Row | undefined;
 }
 
-/** What a replica remembers of the lightweight transactions of one key. */
+/** A replica's Paxos state for one key. */
 export interface Acceptor {
-  /** It obeys no lower ballot. */
+  /** The highest promised ballot. Lower ballots are rejected. */
   readonly promised: Ballot;
-  /** The latest one of a write. */
+  /** The highest ballot promised to a write. */
   readonly promisedWrite: Ballot;
-  /** Undefined: none since the latest that was committed. */
+  /** Undefined if nothing has been accepted since the latest commit. */
   readonly accepted: Proposal | undefined;
   readonly committed: Proposal | undefined;
 }
 
-/** A lightweight transaction, or a read as consistent as one, that this node coordinates. */
+/** A lightweight transaction or serial read that this node coordinates. */
 export interface PaxosCall {
   readonly client: Address;
   readonly request: Get | Put | Delete;
   readonly key: string;
   readonly serial: SerialLevel;
-  /** How many copies of what was agreed on the client waits for. */
+  /** The consistency level of the commit phase. */
   readonly level: WriteLevel;
   readonly since: LocalTime;
-  /** What this round's messages name; each round has a ballot of its own. */
+  /** The call ID in this round's messages. Each round has its own ID and ballot. */
   call: number;
   ballot: Ballot;
   /**
-   * "repair": replicas get what was committed before, or what another coordinator has left half-done.
-   * "waiting": another ballot has overtaken this one.
+   * "repair": the coordinator sends replicas an earlier commit, or completes another coordinator's
+   * proposal. "waiting": a higher ballot preempted this one, and the coordinator is backing off.
    */
   stage: "prepare" | "repair" | "read" | "propose" | "waiting";
-  /** Who has a vote in this round, and how many of them must agree: the same throughout, whoever joins meanwhile. */
+  /**
+   * The voters in this round and the quorum size (`needed`). Both stay fixed even if a node joins
+   * during the round.
+   */
   voters: readonly Address[];
   needed: number;
-  /** Those that were asked in this stage. */
+  /** The replicas contacted in this stage. */
   asked: readonly Address[];
-  /** Who has answered in this stage. */
+  /** The replicas that have responded in this stage. */
   heard: readonly Address[];
-  promises: readonly Known[];
-  /** How many have accepted the proposal. */
+  promises: readonly ReportedPaxosState[];
+  /** The number of replicas that have accepted the proposal. */
   accepts: number;
-  /** Undefined: none yet, or nothing is to be written. */
+  /** Undefined if there is no proposal yet or the proposal is empty. */
   proposal: Row | undefined;
-  /** Whether the round only finishes what another coordinator began. */
+  /** True if this round only completes another coordinator's proposal. */
   isOthers: boolean;
-  /** What was read. */
+  /** The row that was read. */
   row: Row | undefined;
-  /** The latest ballot that it has heard of. */
+  /** The highest ballot seen. */
   highest: Ballot;
-  /** Of a waiting one: when it tries again. */
+  /** In the "waiting" stage, the time of the retry. */
   triesAt: LocalTime;
 }
 
-/** A logged batch that this node writes. */
+/** A logged batch that this node coordinates. */
 export interface BatchCall {
   readonly client: Address;
   readonly request: RequestId;
   readonly level: WriteLevel;
   readonly since: LocalTime;
   readonly writes: readonly KeyedRow[];
-  /** Who keeps it, and who of them has not said so yet. */
+  /** The batch log nodes. `waiting` lists those that have not acknowledged yet. */
   readonly log: readonly Address[];
   waiting: readonly Address[];
-  /** Its writes that are not done, each as a request of this node to itself. */
+  /** The IDs of the unfinished writes. Each is a request from this node to itself. */
   parts: readonly RequestId[];
-  /** It is another coordinator's, from this node's log: under this name. */
+  /** Set when replaying another coordinator's batch: its key in this node's batch log. */
   readonly replays?: string;
 }
 
-/** A query by a secondary index, that this node coordinates. */
+/** A secondary index query that this node coordinates. */
 export interface SearchCall {
   readonly client: Address;
   readonly request: Query & { readonly index: string };
   readonly level: ReadLevel;
   readonly since: LocalTime;
   /**
-   * First nodes name the rows that match. Then those replicas of a row that have not named it say what they have, for
-   * it may be newer. Then all that lack something get it.
+   * In "search", nodes return their matching rows. In "compare", replicas that did not return a
+   * matched row send their version, which may be newer. In "repair", stale replicas are updated.
    */
   stage: "search" | "compare" | "repair";
   /** The ring that defines the ranges, even if it changes during the query. */
   readonly ring: string;
-  /** Which replicas are asked about each range, named by its last position. */
+  /** The replicas contacted for each range, keyed by the range's last position. */
   readonly asked: ReadonlyMap<number, readonly Address[]>;
-  /** Nodes that have not answered in this stage. */
+  /** The nodes that have not responded in this stage. */
   waiting: readonly Address[];
-  /** By key, then by node. */
+  /** The rows received, by key and then by node. */
   readonly found: Map<string, Map<Address, Row>>;
 }
 
-/** "out": it has not been added yet. */
+/** "out" means that the node has not been added to the ring yet. */
 export type RingStatus = "out" | "joining" | "normal" | "leaving" | "left";
 
 export interface Repair {
   readonly ranges: readonly number[];
   readonly replicas: readonly Address[];
-  readonly trees: Map<Address, readonly PlacedHash[]>;
+  readonly trees: Map<Address, readonly NodeHash[]>;
 }
 
-/** A write kept for another node. */
-export interface KeptHint {
+/** A write stored for another node. */
+export interface StoredHint {
   readonly row: Row;
-  /** When the first of its parts was kept. */
+  /** The time at which the first write merged into this hint was stored. */
   readonly since: LocalTime;
 }
 
-/** What a node has heard of another one. */
+/** The gossip and failure detector state for another node. */
 export interface Peer {
   started: number;
   count: number;
   /** The status that came with this heartbeat. The ring adopts it only once it is flushed. */
   status?: RingStatus;
   heardAt: LocalTime;
-  /** Times between signs of life: how many, and their sum. */
+  /** The number of sampled heartbeat intervals. `total` is their sum. */
   intervals: number;
   total: number;
-  /** Since when it is taken for dead; undefined: it is alive. */
+  /** The time at which the node was marked down, or undefined if it is up. */
   downSince: LocalTime | undefined;
 }
 
 export interface NodeState {
   readonly self: Address;
   readonly setup: NodeSetup;
-  /** Where it is not what it was at the start. */
+  /** Ring statuses that override the initial ones. */
   readonly statuses: Map<Address, RingStatus>;
-  /** Nodes on the ring, as far as this one has heard: their names in order. */
+  /** The space-separated names of the nodes on the ring, as this node knows it. */
   ring: string;
-  /** The same once those that are joining and leaving are done. */
+  /** The ring after pending joins and departures complete. */
   nextRing: string;
-  /** Rows in bulk, from or to these nodes, that a change of the ring waits for. */
+  /** The current streaming operation of a ring change, and the nodes that it is waiting for. */
   streams: { readonly number: number; waiting: readonly Address[] } | undefined;
-  /** When it started: later than all of its starts before. Gossip raises it if a lost disk hid a later one. */
+  /**
+   * The gossip generation: a start time later than every earlier one. Gossip raises it if a later
+   * start was lost with the disk.
+   */
   started: number;
-  /** Names this node's counter shares. It changes on restart, because other replicas may have shares that this disk lacks. */
+  /**
+   * Identifies this node's counter shares. It changes on restart, because other replicas may have
+   * shares that this disk lacks.
+   */
   readonly counterId: Address;
   heartbeats: number;
   readonly rows: Map<string, Row>;
-  /** By column and value, then by key: the timestamp of what took its place. Absent: no row has left any value yet. */
+  /**
+   * The timestamps of index tombstones, by column and value and then by key. Created when an
+   * indexed value first changes.
+   */
   indexTombstones?: Map<string, Map<string, number>>;
-  /** By the node that missed them, then by key. */
-  readonly hints: Map<Address, Map<string, KeptHint>>;
+  /** Hints by target node, then by key. */
+  readonly hints: Map<Address, Map<string, StoredHint>>;
   readonly peers: Map<Address, Peer>;
-  /** For writes that no driver has stamped. */
-  readonly clock: StampingClock;
+  /** The clock for writes that have no client timestamp. */
+  readonly clock: TimestampClock;
   readonly received: DuplicateFilter;
   calls: number;
-  /** In the order in which they began, and so in that of their time-outs. */
+  /** In start order, which is also timeout order. */
   readonly writes: Map<number, WriteCall>;
   readonly reads: Map<number, ReadCall>;
-  /** Increments that this node coordinates, by the client's request. */
+  /** The counter increments that this node coordinates, by client request ID. */
   readonly counts: Map<RequestId, { readonly client: Address; readonly since: LocalTime }>;
   isWatchingCounts: boolean;
-  /** What this node has added to each counter, on its way to disk. */
+  /** This node's share of each counter, including increments that are not yet durable. */
   readonly shares: Map<string, Share>;
   readonly batches: Map<number, BatchCall>;
   isWatchingBatches: boolean;
-  /** Batches kept for others, by coordinator and call. */
+  /** The batches stored for other coordinators, by coordinator and call ID. */
   readonly batchLog: Map<string, { readonly writes: readonly KeyedRow[]; readonly at: LocalTime }>;
   isReplaying: boolean;
   readonly searches: Map<number, SearchCall>;
   isWatchingSearches: boolean;
-  /** By key. */
+  /** Paxos state by key. */
   readonly acceptors: Map<string, Acceptor>;
   readonly paxos: Map<number, PaxosCall>;
-  /** When it looks after these again; infinity: never. */
+  /** The deadline of the Paxos timer, or Infinity if it is not set. */
   paxosAt: number;
-  /** Repairs that wait for trees. */
+  /** The repairs that are waiting for Merkle trees. */
   readonly repairs: Map<number, Repair>;
   isWatchingWrites: boolean;
   isWatchingReads: boolean;
-  /** µs that the latest reads took. */
+  /** Recent read latencies in µs. */
   latencies: number[];
-  /** 99 of 100 reads take less. */
+  /** The p99 read latency, which is the threshold for speculative retry. */
   slowRead: Duration;
-  /** When it looks for slow reads; infinity: never. */
+  /** The deadline of the speculative retry timer, or Infinity if it is not set. */
   looksAgainAt: number;
-  /** When it last looked who is alive, and when it last found that it had been paused itself. */
+  /**
+   * The time of the last failure detector run. `pausedAt` is when it last detected a local pause.
+   */
   lookedAt: LocalTime;
   pausedAt: LocalTime | undefined;
 }
 
-export const buggy = ({ setup }: NodeState, bug: Bug): boolean =>
+export const hasCassandraBug = ({ setup }: NodeState, bug: Bug): boolean =>
   setup.config.bugs.length > 0 && setup.config.bugs.includes(bug);
 
 export const isDown = ({ peers }: NodeState, node: Address): boolean =>

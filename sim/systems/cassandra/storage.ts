@@ -1,40 +1,48 @@
-/** What a node keeps, on disk and in memory: its own rows, and writes that others missed. */
+/** A node's storage, on disk and in memory: its own rows, and hints for other nodes. */
 
 import type { LocalTime } from "../../kernel/time.ts";
 import { noteIndexed } from "./index-tombstones.ts";
-import type { CassandraEffects, CassandraRecord, Told } from "./messages.ts";
+import type { AckTarget, CassandraEffects, CassandraRecord } from "./messages.ts";
+import { noteAccepted, noteCommitted, notePromise, noteTakenOver } from "./paxos/acceptor-state.ts";
 import type { Ballot } from "./paxos/proposal.ts";
-import { noteAccepted, noteCommitted, notePromise, noteTakenOver } from "./paxos/remembered.ts";
 import { noteStatus } from "./ring-status.ts";
-import { bytesOf, merged, noRow, type Row, withoutExpired } from "./rows.ts";
-import { buggy, type KeptHint, type NodeState } from "./state.ts";
-
-/** What this node answers to a read: deletes older than `gc_grace_seconds` do not count. */
-export const rowFor = ({ rows, setup }: NodeState, key: string, at: LocalTime): Row =>
-  withoutExpired(rows.get(key) ?? noRow, at - setup.config.gcGrace);
+import { computeRowBytes, emptyRow, mergeRows, type Row, withoutExpired } from "./rows.ts";
+import { hasCassandraBug, type NodeState, type StoredHint } from "./state.ts";
 
 /**
- * Writes a row to disk, and then tells somebody. True: all of it is there already, and nobody is told. With the
- * `ballot` that it was agreed under, it is written in any case.
+ * Returns this node's version of a row for a read. Tombstones older than `gc_grace_seconds` are
+ * ignored.
  */
-export function keep(
+export const readLocalRow = ({ rows, setup }: NodeState, key: string, at: LocalTime): Row =>
+  withoutExpired(rows.get(key) ?? emptyRow, at - setup.config.gcGrace);
+
+/**
+ * Persists a row and notifies `ackTarget` once it is durable. Returns true, without writing or
+ * notifying, if the node already has all of the row. A Paxos commit, which has a `ballot`, is
+ * always written.
+ */
+export function storeRow(
   state: NodeState,
   key: string,
   row: Row,
   effects: CassandraEffects,
-  tell?: Told,
+  ackTarget?: AckTarget,
   ballot?: Ballot,
 ): boolean {
-  const has = state.rows.get(key);
-  const isOld = ballot === undefined && has !== undefined && merged(has, row) === has;
-  if (isOld && !buggy(state, "last-come-wins")) return true;
-  const record = { kind: "row", key, row, tell } as const;
-  effects.persist(ballot === undefined ? record : { ...record, ballot }, key.length + bytesOf(row));
+  const existing = state.rows.get(key);
+  const isOld =
+    ballot === undefined && existing !== undefined && mergeRows(existing, row) === existing;
+  if (isOld && !hasCassandraBug(state, "last-come-wins")) return true;
+  const record = { kind: "row", key, row, tell: ackTarget } as const;
+  effects.persist(
+    ballot === undefined ? record : { ...record, ballot },
+    key.length + computeRowBytes(row),
+  );
   return false;
 }
 
-/** What a record on disk means for the node's memory, now or after a restart. */
-export function carryOut(state: NodeState, record: CassandraRecord): void {
+/** Applies a durable record to the in-memory state, after a flush or during replay. */
+export function applyRecord(state: NodeState, record: CassandraRecord): void {
   const { rows } = state;
   switch (record.kind) {
     case "row": {
@@ -43,13 +51,13 @@ export function carryOut(state: NodeState, record: CassandraRecord): void {
       return noteRow(state, key, row);
     }
     case "promised":
-      if (buggy(state, "promise-forgotten-in-a-crash")) return;
+      if (hasCassandraBug(state, "promise-forgotten-in-a-crash")) return;
       return notePromise(state, record.key, record.ballot, record.isWrite);
     case "accepted":
       return noteAccepted(state, record.key, record.proposal);
     case "rows":
       for (const { key, row } of record.rows) {
-        rows.set(key, merged(rows.get(key) ?? noRow, row));
+        rows.set(key, mergeRows(rows.get(key) ?? emptyRow, row));
       }
       for (const { key, acceptor } of record.acceptors ?? []) noteTakenOver(state, key, acceptor);
       return;
@@ -66,24 +74,30 @@ export function carryOut(state: NodeState, record: CassandraRecord): void {
       state.batchLog.delete(record.batch);
       return;
     case "compacted":
-      return forget(state, record.keys, record.before);
+      return purgeTombstones(state, record.keys, record.before);
   }
 }
 
 function noteRow(state: NodeState, key: string, row: Row): void {
   const { rows } = state;
-  const has = rows.get(key);
-  if (buggy(state, "deletes-leave-nothing") && row.tombstone !== undefined) rows.delete(key);
-  else if (has === undefined || buggy(state, "last-come-wins")) rows.set(key, row);
-  else if (buggy(state, "first-of-two-wins") && timestampOf(has) === timestampOf(row)) return;
+  const existing = rows.get(key);
+  if (hasCassandraBug(state, "deletes-leave-nothing") && row.tombstone !== undefined)
+    rows.delete(key);
+  else if (existing === undefined || hasCassandraBug(state, "last-come-wins")) rows.set(key, row);
+  else if (
+    hasCassandraBug(state, "first-of-two-wins") &&
+    getFirstCellTimestamp(existing) === getFirstCellTimestamp(row)
+  )
+    return;
   else {
-    const now = merged(has, row);
-    rows.set(key, now);
-    if (has.cells.length > 1 || row.cells.length > 1) noteIndexed(state, key, has, now);
+    const mergedRow = mergeRows(existing, row);
+    rows.set(key, mergedRow);
+    if (existing.cells.length > 1 || row.cells.length > 1)
+      noteIndexed(state, key, existing, mergedRow);
   }
 }
 
-const timestampOf = ({ cells }: Row): number | undefined => cells[0]?.stamp;
+const getFirstCellTimestamp = ({ cells }: Row): number | undefined => cells[0]?.stamp;
 
 export function compact(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const before = at - state.setup.config.gcGrace;
@@ -94,11 +108,11 @@ export function compact(state: NodeState, at: LocalTime, effects: CassandraEffec
   effects.persist({ kind: "compacted", before, keys });
 }
 
-function forget({ rows }: NodeState, keys: readonly string[], before: number): void {
+function purgeTombstones({ rows }: NodeState, keys: readonly string[], before: number): void {
   for (const key of keys) {
-    const left = withoutExpired(rows.get(key) ?? noRow, before);
-    if (left.tombstone === undefined && left.cells.length === 0) rows.delete(key);
-    else rows.set(key, left);
+    const remaining = withoutExpired(rows.get(key) ?? emptyRow, before);
+    if (remaining.tombstone === undefined && remaining.cells.length === 0) rows.delete(key);
+    else rows.set(key, remaining);
   }
 }
 
@@ -106,20 +120,25 @@ function noteHint(
   { hints }: NodeState,
   { to, key, row, at }: Extract<CassandraRecord, { kind: "kept" }>,
 ): void {
-  const kept = hints.get(to) ?? new Map<string, KeptHint>();
-  const has = kept.get(key);
-  kept.set(key, has === undefined ? { row, since: at } : { ...has, row: merged(has.row, row) });
+  const kept = hints.get(to) ?? new Map<string, StoredHint>();
+  const existing = kept.get(key);
+  kept.set(
+    key,
+    existing === undefined
+      ? { row, since: at }
+      : { ...existing, row: mergeRows(existing.row, row) },
+  );
   hints.set(to, kept);
 }
 
-/** What has come for the same row since then stays. */
+/** Removes a delivered hint, unless newer writes have been merged into it since it was sent. */
 function forgetHint(
   { hints }: NodeState,
   { to, key, row }: Extract<CassandraRecord, { kind: "delivered" }>,
 ): void {
   const kept = hints.get(to);
-  const has = kept?.get(key);
-  if (kept === undefined || has === undefined || merged(row, has.row) !== row) return;
+  const existing = kept?.get(key);
+  if (kept === undefined || existing === undefined || mergeRows(row, existing.row) !== row) return;
   kept.delete(key);
   if (kept.size === 0) hints.delete(to);
 }

@@ -1,9 +1,9 @@
-/** Rows that go from node to node in bulk: for a repair, or because the ring has changed. */
+/** Bulk transfer of rows between nodes, for repairs and ring changes. */
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { CassandraEffects, KeyedAcceptor, Rows, Stream } from "./messages.ts";
-import { bytesOf, type KeyedRow, merged, type Row } from "./rows.ts";
+import { computeRowBytes, type KeyedRow, mergeRows, type Row } from "./rows.ts";
 import type { NodeState } from "./state.ts";
 
 export function sendRows(
@@ -14,12 +14,12 @@ export function sendRows(
   acceptors: readonly KeyedAcceptor[] = [],
 ): void {
   const message = { kind: "rows", rows, stream } as const;
-  const bytes = sizeOf(rows) + 32 * acceptors.length;
+  const bytes = sumRowBytes(rows) + 32 * acceptors.length;
   effects.send(to, acceptors.length === 0 ? message : { ...message, acceptors }, bytes);
 }
 
-const sizeOf = (rows: readonly KeyedRow[]): number =>
-  rows.reduce((sum, { key, row }) => sum + key.length + bytesOf(row), 0);
+const sumRowBytes = (rows: readonly KeyedRow[]): number =>
+  rows.reduce((sum, { key, row }) => sum + key.length + computeRowBytes(row), 0);
 
 export function onRows(
   state: NodeState,
@@ -28,12 +28,15 @@ export function onRows(
   _at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const news = rows.filter(({ key, row }) => isNews(state.rows.get(key), row));
-  const record = { kind: "rows", rows: news, from, stream } as const;
-  effects.persist(acceptors === undefined ? record : { ...record, acceptors }, sizeOf(news));
+  const newerRows = rows.filter(({ key, row }) => addsNewData(state.rows.get(key), row));
+  const record = { kind: "rows", rows: newerRows, from, stream } as const;
+  effects.persist(
+    acceptors === undefined ? record : { ...record, acceptors },
+    sumRowBytes(newerRows),
+  );
 }
 
-export const isNews = (has: Row | undefined, row: Row): boolean =>
-  has === undefined
+export const addsNewData = (existing: Row | undefined, row: Row): boolean =>
+  existing === undefined
     ? row.tombstone !== undefined || row.cells.length > 0
-    : merged(has, row) !== has;
+    : mergeRows(existing, row) !== existing;

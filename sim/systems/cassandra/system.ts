@@ -1,4 +1,4 @@
-/** Cassandra, laid out: nodes that are all alike, and a driver for the clients of each zone. */
+/** The Cassandra deployment: identical peer nodes, and one client driver per zone. */
 
 import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -10,11 +10,11 @@ import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
 import { node } from "./node.ts";
 import { type Config, configure, settings } from "./settings.ts";
-import type { Cluster, NodePlace } from "./state.ts";
+import type { Cluster, NodeLocation } from "./state.ts";
 
 const { shown, changed } = settingTexts<Config>(settings, bugs);
 
-/** Assumption: a flushed append to a disk with power-loss protection. */
+/** Assumption: the latency of a flushed append on a disk with power-loss protection. */
 const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 export function cassandra(changes: Partial<Config> = {}): System {
@@ -35,17 +35,19 @@ function deploy({ zones }: Plan, config: Config): Deployment {
       flush,
     })),
   );
-  const places = Object.fromEntries(storage.map(({ name, zone }) => [name, placeIn(zone, config)]));
+  const places = Object.fromEntries(
+    storage.map(({ name, zone }) => [name, getZoneLocation(zone, config)]),
+  );
   const dataCentres = [...new Set(Object.values(places).map(({ dataCentre }) => dataCentre))];
-  const nodesOf = (dataCentre: string): Address[] =>
+  const listNodes = (dataCentre: string): Address[] =>
     storage.map(({ name }) => name).filter((name) => places[name]!.dataCentre === dataCentre);
   const members = storage.map(({ name }) => name);
   const joining = members.slice(Math.max(0, members.length - config.joining));
   for (const dataCentre of dataCentres) {
-    const { length } = nodesOf(dataCentre).filter((name) => !joining.includes(name));
+    const { length } = listNodes(dataCentre).filter((name) => !joining.includes(name));
     if (length < config.copies) {
       throw new RangeError(
-        `expected at least ${config.copies} storage machines on the ring of each data centre, got ${length}`,
+        `expected at least ${config.copies} storage machines (the replication factor) on the ring in each data center, got ${length}`,
       );
     }
   }
@@ -58,7 +60,7 @@ function deploy({ zones }: Plan, config: Config): Deployment {
         place({ address, machine: address, role: node, setup: { cluster, config } }),
       ),
       ...drivers.map(({ name: address, zone }) => {
-        const nodes = nodesOf(placeIn(zone, config).dataCentre);
+        const nodes = listNodes(getZoneLocation(zone, config).dataCentre);
         return place({ address, machine: address, role: clientDriver, setup: { nodes, config } });
       }),
     ],
@@ -66,7 +68,7 @@ function deploy({ zones }: Plan, config: Config): Deployment {
   };
 }
 
-const placeIn = (zone: string, { zonesAre }: Config): NodePlace => ({
+const getZoneLocation = (zone: string, { zonesAre }: Config): NodeLocation => ({
   dataCentre: zonesAre === "data-centres" ? zone : "all",
   rack: zonesAre === "racks" ? zone : "all",
 });

@@ -1,26 +1,26 @@
-/** Timestamps of writes, by a clock that is as good as clocks are kept over a network. */
+/** A source of write timestamps, with the skew typical of network-synchronized clocks. */
 
 import type { Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Config } from "./settings.ts";
 
-export interface StampingClock {
-  /** µs by which it is wrong. */
+export interface TimestampClock {
+  /** The clock's error in µs. */
   readonly error: number;
-  /** The latest stamp: no two are the same. */
+  /** The last timestamp issued, which keeps timestamps unique. */
   last: number;
 }
 
-export const stampingClock = (
+export const createTimestampClock = (
   { clockError }: Pick<Config, "clockError">,
   effects: Pick<Effects<never, never>, "pick">,
-): StampingClock => ({
+): TimestampClock => ({
   error: clockError === 0 ? 0 : effects.pick(2 * clockError + 1) - clockError,
   last: Number.NEGATIVE_INFINITY,
 });
 
-/** Rises with every write, whatever the clock does. */
-export function nextStamp(clock: StampingClock, at: LocalTime): number {
+/** Returns a strictly increasing timestamp, even if the clock goes back. */
+export function nextTimestamp(clock: TimestampClock, at: LocalTime): number {
   clock.last = Math.max(at + clock.error, clock.last + 1);
   return clock.last;
 }

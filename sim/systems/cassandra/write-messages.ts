@@ -1,13 +1,13 @@
-/** What nodes say to one another of counters and logged batches. */
+/** Internode messages for counters and logged batches. */
 
 import type { RequestId } from "../../client/operation.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { KeyedRow } from "./rows.ts";
 
-/** Add this to a counter, and have other replicas write the sum. */
+/** Asks a replica to lead a counter increment and replicate the result. */
 export interface Count {
   readonly kind: "count";
-  /** The client's request. */
+  /** The client's request ID. */
   readonly increment: RequestId;
   readonly key: string;
   readonly add: number;
@@ -15,7 +15,9 @@ export interface Count {
   readonly level: WriteLevel;
 }
 
-/** Keep these writes until I say that they are done. */
+/**
+ * Asks a node to store these writes in its batch log until the coordinator reports them complete.
+ */
 export interface LogBatch {
   readonly kind: "log-batch";
   readonly call: number;

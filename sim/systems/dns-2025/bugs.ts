@@ -2,20 +2,22 @@
 export const bugs = {
   "expects-whatever-is-there": {
     mistake:
-      "An enactor whose change was refused expects what it was told and tries again, without asking whether that is newer than its own plan.",
+      "After a failed compare-and-set, a DNS enactor retries against the current plan without checking whether that plan is newer than its own.",
     caughtBy: "dns-records-never-go-back",
   },
   "age-from-the-newest-plan": {
-    mistake: "Clean-up counts a plan's age from the newest plan, not from the one just applied.",
+    mistake:
+      "Cleanup measures a DNS plan's age from the newest plan instead of the one just applied.",
     caughtBy: "active-plan-exists",
   },
   "references-read-too-early": {
     mistake:
-      "Clean-up that keeps what is referenced looks at references when it lists the plans, not when it deletes.",
+      "Cleanup checks which DNS plans are still referenced when it lists them instead of when it deletes them.",
     caughtBy: "active-plan-exists",
   },
   "empty-answer-kept-for-ever": {
-    mistake: "A connection pool keeps an empty answer and never looks the endpoint up again.",
+    mistake:
+      "A connection pool caches an empty DNS response forever and never resolves the endpoint again.",
     caughtBy: "dns-clients-return",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -12,8 +12,8 @@ const [dns, client, balancer] = ["dns", "client", "balancer-a-1"] as Address[] a
   Address,
 ];
 
-/** A pool alone, with a clock that a test sets; connections live 15 s, always. */
-function alone(changes: Parameters<typeof configure>[0] = {}) {
+/** Creates an isolated pool with a test-controlled clock. Every connection lasts exactly 15 s. */
+function createPool(changes: Parameters<typeof configure>[0] = {}) {
   const sent: (DnsMessage & { readonly to: Address })[] = [];
   const effects: Effects<DnsMessage, never> = {
     send: (to, message) => void sent.push({ ...message, to }),
@@ -62,15 +62,15 @@ const forwarded = `forward to ${balancer}`;
 const refused = `rejected to ${client}`;
 const lookedUp = `look-up to ${dns}`;
 
-test("the first request waits for a look-up, the next one has a connection", (t) => {
-  const pool = alone();
+test("the first request waits for a DNS lookup, and the next one has a connection", (t) => {
+  const pool = createPool();
   t.deepEqual(pool.ask(1), [lookedUp]);
   t.deepEqual(pool.answer(1.1, balancer), [forwarded]);
   t.deepEqual(pool.ask(2), [forwarded]);
 });
 
-test("an open connection works on without an address, until it closes", (t) => {
-  const pool = alone();
+test("an open connection keeps working without a DNS record until it closes", (t) => {
+  const pool = createPool();
   pool.ask(1);
   pool.answer(1, balancer);
   t.deepEqual(pool.ask(15.9), [forwarded]);
@@ -79,16 +79,16 @@ test("an open connection works on without an address, until it closes", (t) => {
   t.is(pool.state.failed, 1);
 });
 
-test("addresses open connections for five seconds, then are looked up anew", (t) => {
-  const pool = alone({ connectionLife: seconds(2) });
+test("addresses are cached for five seconds and then resolved again", (t) => {
+  const pool = createPool({ connectionLife: seconds(2) });
   pool.ask(1);
   pool.answer(1, balancer);
   t.deepEqual(pool.ask(5), [forwarded]);
   t.deepEqual(pool.ask(7.5), [lookedUp]);
 });
 
-test("an empty answer is believed for six seconds, and nobody is asked meanwhile", (t) => {
-  const pool = alone();
+test("an empty DNS response is cached for six seconds, with no lookups in between", (t) => {
+  const pool = createPool();
   pool.ask(1);
   t.deepEqual(pool.answer(1), [refused]);
   t.deepEqual(pool.ask(6.9), [refused]);
@@ -97,8 +97,8 @@ test("an empty answer is believed for six seconds, and nobody is asked meanwhile
   t.is(pool.state.lastRefusal, seconds(6.9) as number as LocalTime);
 });
 
-test("a look-up that is not answered in time has failed, and is not remembered", (t) => {
-  const pool = alone();
+test("a lookup that times out counts as failed and is not cached", (t) => {
+  const pool = createPool();
   pool.ask(1);
   t.deepEqual(pool.ask(1.5), [], "waits for the same look-up");
   t.deepEqual(pool.timeOut(2), [refused, refused]);

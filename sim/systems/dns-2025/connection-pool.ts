@@ -1,15 +1,14 @@
 /**
- * The clients' side of the endpoint, one in each zone: open connections, and a cache of where the
- * endpoint is. A new connection needs an address, from the cache or by a look-up; one that is open
- * needs none and works on until it is closed. So an endpoint without addresses takes the connections
- * away one by one.
+ * The client-side connection pool of one zone, with its DNS cache. A new connection needs an
+ * address from the cache or a DNS lookup, but an open connection works until it closes. When the
+ * endpoint has no addresses, the pool therefore loses its connections one by one.
  */
 
 import type { Request } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
-import type { DnsEffects, DnsMessage, LookedUp } from "./messages.ts";
+import type { DnsEffects, DnsMessage, LookUpResponse } from "./messages.ts";
 import type { Config } from "./settings.ts";
 
 export interface PoolSetup {
@@ -22,7 +21,7 @@ interface Connection {
   readonly closes: LocalTime;
 }
 
-interface Waiting {
+interface PendingRequest {
   readonly client: Address;
   readonly request: Request;
 }
@@ -31,14 +30,17 @@ export interface PoolState {
   readonly self: Address;
   readonly setup: PoolSetup;
   connections: Connection[];
-  /** The last answer, and until when it may be used. */
+  /** The last DNS response and its expiration time. */
   cached: { readonly addresses: readonly Address[]; readonly until: LocalTime } | undefined;
-  /** Look-ups so far, and the number of the one that is under way. */
+  /** The number of lookups so far. `pending` is the ID of the one in progress. */
   lookUps: number;
   pending: number | undefined;
-  /** Requests that came while there was no connection and a look-up was under way. */
-  waiting: Waiting[];
-  /** Its log: look-ups without an address or an answer, requests refused for want of one. */
+  /** The requests that arrived during a lookup while no connection was open. */
+  waiting: PendingRequest[];
+  /**
+   * Statistics: lookups that were empty or timed out (`failed`), and requests rejected for lack of
+   * a connection (`refused`).
+   */
   failed: number;
   refused: number;
   firstRefusal: LocalTime | undefined;
@@ -65,25 +67,31 @@ export const connectionPool: Role<PoolState, DnsMessage, never, PoolSetup> = {
 
   handle(state, event, effects) {
     const { at } = event;
-    if (event.kind === "timer") return onAnswer(state, undefined, at, effects);
+    if (event.kind === "timer") return onLookupResult(state, undefined, at, effects);
     if (event.kind !== "message") return;
     const { message, from } = event;
     if (message.kind === "reply") effects.send(message.client, message.response);
     else if (message.kind === "looked-up") {
-      if (message.number === state.pending) onAnswer(state, message, at, effects);
+      if (message.number === state.pending) onLookupResult(state, message, at, effects);
     } else if ("key" in message) onRequest(state, { client: from, request: message }, at, effects);
   },
 };
 
-function onRequest(state: PoolState, asked: Waiting, at: LocalTime, effects: DnsEffects): void {
+function onRequest(
+  state: PoolState,
+  pendingRequest: PendingRequest,
+  at: LocalTime,
+  effects: DnsEffects,
+): void {
   state.connections = state.connections.filter(({ closes }) => closes > at);
-  if (state.connections.length < state.setup.config.connections) openOne(state, at, effects);
-  if (state.connections.length === 0 && state.pending !== undefined) state.waiting.push(asked);
-  else forward(state, asked, at, effects);
+  if (state.connections.length < state.setup.config.connections) openConnection(state, at, effects);
+  if (state.connections.length === 0 && state.pending !== undefined)
+    state.waiting.push(pendingRequest);
+  else forward(state, pendingRequest, at, effects);
 }
 
-/** With an address from the cache, if there is one; else it finds out, and the next will open one. */
-function openOne(state: PoolState, at: LocalTime, effects: DnsEffects): void {
+/** Opens a connection to a cached address, or starts a DNS lookup if the cache has expired. */
+function openConnection(state: PoolState, at: LocalTime, effects: DnsEffects): void {
   const { setup, cached } = state;
   if (cached !== undefined && cached.until > at) {
     if (cached.addresses.length > 0) connect(state, cached.addresses, at, effects);
@@ -104,20 +112,20 @@ function connect(
 ): void {
   const { connectionLife, connectionSpread } = setup.config;
   const spread = Math.round(connectionLife * connectionSpread);
-  const life = (connectionLife - spread + effects.pick(2 * spread + 1)) as Duration;
+  const lifetime = (connectionLife - spread + effects.pick(2 * spread + 1)) as Duration;
   const to = addresses[effects.pick(addresses.length)]!;
-  connections.push({ to, closes: after(at, life) });
+  connections.push({ to, closes: after(at, lifetime) });
 }
 
-/** The answer to the look-up under way; undefined: none came in time. */
-function onAnswer(
+/** Handles the response to the pending lookup. `response` is undefined after a timeout. */
+function onLookupResult(
   state: PoolState,
-  answer: LookedUp | undefined,
+  response: LookUpResponse | undefined,
   at: LocalTime,
   effects: DnsEffects,
 ): void {
   const { ttl, emptyTtl, bugs } = state.setup.config;
-  const addresses = answer?.addresses ?? [];
+  const addresses = response?.addresses ?? [];
   const isEmpty = addresses.length === 0;
   state.pending = undefined;
   effects.cancelTimer("limit");
@@ -125,20 +133,23 @@ function onAnswer(
     state.failed += 1;
     effects.mark("look-up-failed");
   } else connect(state, addresses, at, effects);
-  const forEver = isEmpty && bugs.includes("empty-answer-kept-for-ever");
-  const until = forEver ? never : after(at, isEmpty ? emptyTtl : ttl);
-  state.cached = answer === undefined ? undefined : { addresses, until };
+  const neverExpires = isEmpty && bugs.includes("empty-answer-kept-for-ever");
+  const until = neverExpires ? never : after(at, isEmpty ? emptyTtl : ttl);
+  state.cached = response === undefined ? undefined : { addresses, until };
   const { waiting } = state;
   state.waiting = [];
-  for (const asked of waiting) forward(state, asked, at, effects);
+  for (const pendingRequest of waiting) forward(state, pendingRequest, at, effects);
 }
 
 const never = Number.MAX_SAFE_INTEGER as LocalTime;
 
-/** Over one of the open connections; without any it is refused: nothing happened, nobody was asked. */
+/**
+ * Forwards a request over an open connection. If there is none, the request is rejected without
+ * being sent.
+ */
 function forward(
   state: PoolState,
-  { client, request }: Waiting,
+  { client, request }: PendingRequest,
   at: LocalTime,
   effects: DnsEffects,
 ): void {

@@ -1,18 +1,21 @@
 import { describeOperation, describeRequest, describeResponse } from "../../client/describe.ts";
 import { counted } from "../../parts/counted.ts";
-import type { DnsMessage, Logged, OwnMessage } from "./messages.ts";
+import type { DnsInternalMessage, DnsLogRecord, DnsMessage } from "./messages.ts";
 
-/** Messages and records in words, for traces: "point endpoint 10 at plan 202, question 14". */
-export function describe(message: DnsMessage | Logged): string {
+/** Formats messages and records for traces, such as "point endpoint 10 at plan 202". */
+export function describe(message: DnsMessage | DnsLogRecord): string {
   if (message.kind === "logged") return describe(message.change);
-  return isOwn(message) ? describeOwn(message) : describeOperation(message);
+  return isInternalMessage(message) ? describeInternalMessage(message) : describeOperation(message);
 }
 
-/** Requests and responses carry their number as "request", and so does what passes a request on. */
-const isOwn = (message: DnsMessage): message is OwnMessage =>
+/**
+ * Client requests and responses have a `request` field. So does "forward", which is an internal
+ * message.
+ */
+const isInternalMessage = (message: DnsMessage): message is DnsInternalMessage =>
   !("request" in message) || message.kind === "forward";
 
-function describeOwn(message: OwnMessage): string {
+function describeInternalMessage(message: DnsInternalMessage): string {
   switch (message.kind) {
     case "store":
       return `store plan ${message.generation}: ${counted(message.addresses.length, "address", "addresses")}`;
@@ -22,8 +25,8 @@ function describeOwn(message: OwnMessage): string {
       return `newest plan ${message.newest}, applied ${message.applied[0]}`;
     case "point": {
       const { endpoint, generation, expected } = message;
-      const demand = expected === undefined ? "" : ` if it is at ${expected}`;
-      return `point endpoint ${endpoint} at plan ${generation}${demand}`;
+      const conditionText = expected === undefined ? "" : ` if it is at ${expected}`;
+      return `point endpoint ${endpoint} at plan ${generation}${conditionText}`;
     }
     case "pointed":
       return `${message.outcome}, at plan ${message.current}`;

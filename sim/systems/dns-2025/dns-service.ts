@@ -1,34 +1,44 @@
 /**
- * The DNS service: keeps the zone (`hosted-zone.ts`), answers look-ups, and makes changes one after
- * the other, each once it is on disk. It is sound: what goes wrong is what it is asked for.
+ * The DNS service. It stores the hosted zone (`hosted-zone.ts`), serves lookups, and applies
+ * changes in order once each is durable. The service itself is correct; the outage comes from the
+ * changes that it is asked to make.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
 import {
-  addressesOf,
+  createHostedZone,
+  deletePlans,
   type HostedZone,
-  newZone,
-  point,
-  remove,
-  restore,
-  store,
+  pointRecordAtPlan,
+  resolveEndpoint,
+  restoreRecords,
+  storePlan,
 } from "./hosted-zone.ts";
-import type { Change, DnsMessage, Logged, Outcome, Point } from "./messages.ts";
-import { type Config, regionalOf } from "./settings.ts";
+import type {
+  Change,
+  DnsLogRecord,
+  DnsMessage,
+  PointRecord,
+  RecordChangeOutcome,
+} from "./messages.ts";
+import { type Config, getRegionalEndpointIndex } from "./settings.ts";
 
 export interface DnsSetup {
-  /** Addresses of plan 0. */
+  /** The addresses in plan 0. */
   readonly balancers: readonly Address[];
   readonly config: Config;
 }
 
-/** An act of an enactor whose plan was older than the one in place: made, or refused as overtaken. */
-export interface LateAct {
+/**
+ * An enactor's attempt to replace a plan with an older one. It was either applied or rejected by
+ * compare-and-set.
+ */
+export interface StalePlanWrite {
   readonly at: LocalTime;
   readonly by: Address;
-  /** When this enactor asked which plan is applied: its one check. */
+  /** The time of the enactor's one-time check of the applied plan. */
   readonly checkedAt: LocalTime;
   readonly endpoint: number;
   readonly generation: number;
@@ -36,8 +46,11 @@ export interface LateAct {
   readonly isMade: boolean;
 }
 
-/** An interval in which the regional record had no address; `until` is undefined while it lasts. */
-export interface EmptySpell {
+/**
+ * An interval in which the regional record had no addresses. `until` is undefined while it is
+ * ongoing.
+ */
+export interface EmptyRecordInterval {
   readonly from: LocalTime;
   /** The plan that was deleted while the record referred to it. */
   readonly generation: number;
@@ -47,25 +60,28 @@ export interface EmptySpell {
 export interface DnsState {
   readonly setup: DnsSetup;
   readonly zone: HostedZone;
-  /** By enactor: its last question for what is applied, and when that came. */
+  /** The ID and arrival time of each enactor's latest check of the applied plan. */
   readonly checks: Map<Address, { readonly number: number; readonly at: LocalTime }>;
-  /** Its log since it was started, for those who look into the matter afterwards. */
+  /**
+   * Statistics since startup, for the incident report. `acts` is the number of attempted record
+   * changes.
+   */
   acts: number;
-  readonly late: LateAct[];
-  readonly empty: EmptySpell[];
-  /** Acts refused because the plan in place was gone. */
+  readonly late: StalePlanWrite[];
+  readonly empty: EmptyRecordInterval[];
+  /** The number of changes rejected because the record's current plan had been deleted. */
   inconsistent: number;
 }
 
-type ServiceEffects = Effects<DnsMessage, Logged>;
+type ServiceEffects = Effects<DnsMessage, DnsLogRecord>;
 
-export const dnsService: Role<DnsState, DnsMessage, Logged, DnsSetup> = {
+export const dnsService: Role<DnsState, DnsMessage, DnsLogRecord, DnsSetup> = {
   name: "dns-service",
   describe,
 
   start(_self, setup, disk) {
-    const zone = newZone(setup.config.endpoints, setup.balancers);
-    for (const { change } of disk.records) carryOut(zone, change, setup.config);
+    const zone = createHostedZone(setup.config.endpoints, setup.balancers);
+    for (const { change } of disk.records) applyChange(zone, change, setup.config);
     const log = { acts: 0, late: [], empty: [], inconsistent: 0 };
     return { setup, zone, checks: new Map(), ...log };
   },
@@ -75,7 +91,7 @@ export const dnsService: Role<DnsState, DnsMessage, Logged, DnsSetup> = {
     if (event.kind !== "message") return;
     const { message, from, at } = event;
     if (isChange(message)) effects.persist({ kind: "logged", by: from, change: message });
-    else answer(state, message, from, at, effects);
+    else handleQuery(state, message, from, at, effects);
   },
 };
 
@@ -85,7 +101,7 @@ const isChange = (message: DnsMessage): message is Change =>
   message.kind === "delete-plans" ||
   message.kind === "restore";
 
-function answer(
+function handleQuery(
   { setup, zone, checks }: DnsState,
   message: DnsMessage,
   from: Address,
@@ -94,7 +110,7 @@ function answer(
 ): void {
   const { newest, records } = zone;
   if (message.kind === "look-up") {
-    const addresses = addressesOf(zone, regionalOf(setup.config));
+    const addresses = resolveEndpoint(zone, getRegionalEndpointIndex(setup.config));
     effects.send(from, { kind: "looked-up", number: message.number, addresses });
   } else if (message.kind === "fetch") {
     const { number } = message;
@@ -107,48 +123,48 @@ function answer(
   }
 }
 
-function carryOut(zone: HostedZone, change: Change, config: Config): Outcome {
-  if (change.kind === "point") return point(zone, change);
-  if (change.kind === "store") store(zone, change);
+function applyChange(zone: HostedZone, change: Change, config: Config): RecordChangeOutcome {
+  if (change.kind === "point") return pointRecordAtPlan(zone, change);
+  if (change.kind === "store") storePlan(zone, change);
   else if (change.kind === "delete-plans")
-    remove(zone, change.generations, looksAtReferences(config));
-  else restore(zone);
+    deletePlans(zone, change.generations, keepsReferencedPlans(config));
+  else restoreRecords(zone);
   return "done";
 }
 
-const looksAtReferences = ({ cleanUp, bugs }: Config): boolean =>
+const keepsReferencedPlans = ({ cleanUp, bugs }: Config): boolean =>
   cleanUp === "keeps-referenced" && !bugs.includes("references-read-too-early");
 
 function onDurable(
   state: DnsState,
-  { by, change }: Logged,
+  { by, change }: DnsLogRecord,
   at: LocalTime,
   effects: ServiceEffects,
 ): void {
   const { zone, setup } = state;
   const before = change.kind === "point" ? zone.records[change.endpoint]! : 0;
-  const outcome = carryOut(zone, change, setup.config);
+  const outcome = applyChange(zone, change, setup.config);
   if (change.kind === "store") effects.send(by, { kind: "stored", newest: zone.newest });
   if (change.kind === "delete-plans") effects.send(by, { kind: "deleted", number: change.number });
   if (change.kind === "point") {
     const current = zone.records[change.endpoint]!;
     effects.send(by, { kind: "pointed", number: change.number, outcome, current });
-    noteAct(state, { by, change, before, outcome }, at, effects);
+    logRecordChange(state, { by, change, before, outcome }, at, effects);
   }
   if (change.kind === "restore") effects.mark("restored-by-hand");
-  noteEmptiness(state, at, effects);
+  trackEmptyRecord(state, at, effects);
 }
 
-interface Act {
+interface RecordChange {
   readonly by: Address;
-  readonly change: Point;
+  readonly change: PointRecord;
   readonly before: number;
-  readonly outcome: Outcome;
+  readonly outcome: RecordChangeOutcome;
 }
 
-function noteAct(
+function logRecordChange(
   state: DnsState,
-  { by, change, before: over, outcome }: Act,
+  { by, change, before: over, outcome }: RecordChange,
   at: LocalTime,
   effects: ServiceEffects,
 ): void {
@@ -165,15 +181,15 @@ function noteAct(
   effects.mark("older-plan-came");
 }
 
-function noteEmptiness(
+function trackEmptyRecord(
   { setup, zone, empty }: DnsState,
   at: LocalTime,
   effects: ServiceEffects,
 ): void {
-  const regional = regionalOf(setup.config);
+  const regional = getRegionalEndpointIndex(setup.config);
   const last = empty.at(-1);
   const wasEmpty = last !== undefined && last.until === undefined;
-  const isEmpty = addressesOf(zone, regional).length === 0;
+  const isEmpty = resolveEndpoint(zone, regional).length === 0;
   if (isEmpty === wasEmpty) return;
   effects.mark(isEmpty ? "regional-record-empty" : "regional-record-back");
   if (wasEmpty) last.until = at;

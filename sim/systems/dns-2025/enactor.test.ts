@@ -1,4 +1,4 @@
-/** Planner, enactors and clean-up at work in a whole world, and what the operator does about it. */
+/** End-to-end tests of the planner, the enactors, cleanup and the operator's manual repair. */
 
 import test from "ava";
 import { crash } from "../../faults/crash.ts";
@@ -7,32 +7,32 @@ import type { Address } from "../../kernel/role.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import { dnsService } from "./dns-service.ts";
 import { enactor } from "./enactor.ts";
-import { marked, runDns, slowEnactor, type WorldOptions } from "./world.test-helper.ts";
+import { countMark, runDns, slowEnactor, type WorldOptions } from "./world.test-helper.ts";
 
 const stateOf = (simulation: ReturnType<typeof runDns>) =>
   simulation.world.playing(dnsService)[0]!.state;
 
-/** Enactor a asks at 43.3 s, and comes to the regional record at 54.1 s. */
+/** Enactor a makes its check at 43.3 s and reaches the regional record at 54.1 s. */
 const held: WorldOptions = { faults: [slowEnactor("a", 41, 57, ms(380))] };
 
-test("in good order each turn applies a newer plan to every record, and nobody comes late", (t) => {
+test("without faults, each run applies a newer plan to every record and no stale plan is written", (t) => {
   const simulation = runDns(seconds(40), { mode: "check" });
-  // Turns at 3.3, 6.7, ... 33.3 s, each over after 6 s: ten of them by 39.3 s.
-  t.is(marked(simulation, "plan-applied"), 10);
+  // Runs start at 3.3, 6.7, ... 33.3 s and take 6 s each, so ten have finished by 39.3 s.
+  t.is(countMark(simulation, "plan-applied"), 10);
   const { late, empty, zone, acts } = stateOf(simulation);
   t.deepEqual([late, empty], [[], []]);
   t.true(acts > 300);
   t.true(zone.records.every((generation) => generation >= 150));
 });
 
-test("clean-up leaves the plans of the last twenty generations before the one applied", (t) => {
+test("cleanup keeps the 20 generations before the applied plan", (t) => {
   const { zone } = stateOf(runDns(seconds(37)));
   const oldest = Math.min(...zone.plans.keys());
-  // The last clean-up, at about 36 s, goes by the plan of 30 s: number 149.
+  // The last cleanup, at about 36 s, is based on plan 149, from 30 s.
   t.true(oldest >= 128 && oldest <= 130, `${oldest}`);
 });
 
-test("an enactor held up between check and act puts its plan over a newer one, and it is deleted", (t) => {
+test("an enactor delayed after its check overwrites a newer plan, and its plan is then deleted", (t) => {
   const { late, empty, zone, inconsistent } = stateOf(runDns(seconds(70), held));
   const cause = late.find(({ endpoint }) => endpoint === 10)!;
   t.is(cause.by, "enactor-a" as Address);
@@ -44,59 +44,59 @@ test("an enactor held up between check and act puts its plan over a newer one, a
   t.true(inconsistent > 0, "later plans cannot be applied");
 });
 
-test("a delay before the check is harmless: what is late has not been looked at yet", (t) => {
-  // The question itself takes the 8 s; the acts behind it take none.
+test("a delay before the check is harmless", (t) => {
+  // The check request takes the 8 s, and the updates after it are not delayed.
   const before = { faults: [slowEnactor("a", 43, 44, seconds(8))] };
   const { late, empty } = stateOf(runDns(seconds(70), before));
   t.deepEqual([late, empty], [[], []]);
 });
 
-test("with compare-and-set who has been overtaken gives up, and the newer plan stays", (t) => {
+test("with compare-and-set, an overtaken enactor stops and the newer plan stays", (t) => {
   const config = { remedy: "compare-and-set" } as const;
   const simulation = runDns(seconds(70), { ...held, config });
   const { late, empty } = stateOf(simulation);
   t.true(late.length > 0);
   t.true(late.every(({ isMade }) => !isMade));
   t.deepEqual(empty, []);
-  t.true(marked(simulation, "gave-up-overtaken") > 0);
+  t.true(countMark(simulation, "gave-up-overtaken") > 0);
 });
 
-test("with compare-and-set who finds an older plan than expected tries again and goes on", (t) => {
+test("with compare-and-set, an enactor that finds an unexpected older plan retries and continues", (t) => {
   const config = { remedy: "compare-and-set" } as const;
   const simulation = runDns(seconds(40), { config });
-  // Each enactor follows another one through the records, whose acts it had not seen at its check.
-  t.is(marked(simulation, "plan-applied"), 10);
-  t.is(marked(simulation, "gave-up-overtaken"), 0);
+  // Each enactor trails another through the records, whose updates it did not see at its check.
+  t.is(countMark(simulation, "plan-applied"), 10);
+  t.is(countMark(simulation, "gave-up-overtaken"), 0);
 });
 
-test("clean-up that keeps what is referenced leaves the older plan alone", (t) => {
+test("cleanup that keeps referenced plans does not delete the older plan", (t) => {
   const config = { cleanUp: "keeps-referenced" } as const;
   const { late, empty } = stateOf(runDns(seconds(70), { ...held, config }));
   t.true(late.some(({ endpoint, isMade }) => endpoint === 10 && isMade));
   t.deepEqual(empty, []);
 });
 
-test("an answer that does not come is asked for again, until the cut is over", (t) => {
+test("an unanswered request is retried until the network partition ends", (t) => {
   const faults = [cut({ groups: [["enactor-a"], ["dns"]], from: seconds(4), until: seconds(6) })];
   const simulation = runDns(seconds(12), { faults });
   const [a] = simulation.world.playing(enactor);
   t.is(a!.state.application, undefined, "over before its next turn");
-  t.is(marked(simulation, "plan-applied"), 1);
+  t.is(countMark(simulation, "plan-applied"), 1);
 });
 
-test("after a minute the record is restored by hand, and automation does nothing more", (t) => {
+test("after a minute, the operator restores the record and the automation stays halted", (t) => {
   const simulation = runDns(seconds(150), held);
   const { empty, zone, acts } = stateOf(simulation);
   const [spell] = empty;
   const lasted = spell!.until! - spell!.from;
-  // The operator looks every second.
+  // The operator checks once per second.
   t.true(lasted > seconds(60) && lasted < seconds(63), `${lasted} µs`);
   t.is(new Set(zone.records).size, 1);
-  t.is(marked(simulation, "automation-halted"), 3);
+  t.is(countMark(simulation, "automation-halted"), 3);
   t.is(acts, stateOf(runDns(seconds(120), held)).acts);
 });
 
-test("plans name the load balancers that are healthy", (t) => {
+test("plans list only healthy load balancers", (t) => {
   const faults = [crash({ machine: "balancer-b-2", from: seconds(5), until: seconds(30) })];
   const { zone } = stateOf(runDns(seconds(29), { faults }));
   const addresses = zone.plans.get(zone.newest)!;
@@ -111,7 +111,7 @@ test("plans name the load balancers that are healthy", (t) => {
   t.is(after.plans.get(after.newest)!.length, 6);
 });
 
-test("a DNS service that restarts has every record and every plan again", (t) => {
+test("the DNS service recovers all records and plans after a restart", (t) => {
   const faults = [crash({ machine: "dns", from: seconds(20), until: seconds(20.5) })];
   const before = stateOf(runDns(seconds(19.9), { faults })).zone;
   const { zone } = stateOf(runDns(seconds(20.6), { faults }));

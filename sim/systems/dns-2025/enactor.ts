@@ -12,8 +12,20 @@
 import type { Role } from "../../kernel/role.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
-import type { DnsEffects, DnsMessage, Fetched, Listed, Pointed } from "./messages.ts";
-import { ask, type EnactorSetup, type EnactorState, nextNumber, sendAgain } from "./questions.ts";
+import {
+  type EnactorSetup,
+  type EnactorState,
+  nextEnactorRequestId,
+  sendEnactorRequest,
+  sendPendingRequest,
+} from "./enactor-requests.ts";
+import type {
+  DnsEffects,
+  DnsMessage,
+  FetchResponse,
+  ListResponse,
+  PointRecordResponse,
+} from "./messages.ts";
 
 export const enactor: Role<EnactorState, DnsMessage, never, EnactorSetup> = {
   name: "enactor",
@@ -34,7 +46,7 @@ export const enactor: Role<EnactorState, DnsMessage, never, EnactorSetup> = {
       state.isHalted = true;
       return effects.mark("automation-halted");
     }
-    // Answers to earlier questions, or once more to this one.
+    // Ignore stale and duplicate responses.
     if (!("number" in message) || message.number !== state.asked?.number) return;
     state.asked = undefined;
     effects.cancelTimer("limit");
@@ -49,39 +61,50 @@ function onTimer(state: EnactorState, timer: string, effects: DnsEffects): void 
   const { turn } = state.setup.config;
   if (timer === "turn") effects.setTimer("turn", turn, turn);
   if (state.isHalted) return;
-  if (timer === "limit") sendAgain(state, effects);
-  else if (timer === "pace") act(state, effects);
+  if (timer === "limit") sendPendingRequest(state, effects);
+  else if (timer === "pace") updateNextRecord(state, effects);
   else if (state.asked === undefined && state.application === undefined) {
-    ask(state, { kind: "fetch", number: nextNumber(state) }, effects);
+    sendEnactorRequest(state, { kind: "fetch", number: nextEnactorRequestId(state) }, effects);
   }
 }
 
-/** The one check: is there a plan newer than what is applied? The first record stands for all. */
-function onFetched(state: EnactorState, { newest, applied }: Fetched, effects: DnsEffects): void {
+/**
+ * The one-time check that the newest plan is newer than the applied one. It looks only at the first
+ * record.
+ */
+function onFetched(
+  state: EnactorState,
+  { newest, applied }: FetchResponse,
+  effects: DnsEffects,
+): void {
   if (newest <= applied[0]!) return effects.mark("nothing-newer");
   state.application = { generation: newest, seen: [...applied], endpoint: 0 };
-  act(state, effects);
+  updateNextRecord(state, effects);
 }
 
-function act(state: EnactorState, effects: DnsEffects): void {
+function updateNextRecord(state: EnactorState, effects: DnsEffects): void {
   const { application, setup } = state;
   if (application === undefined) return;
   const { generation, seen, endpoint } = application;
   const expected = setup.config.remedy === "compare-and-set" ? seen[endpoint] : undefined;
-  const number = nextNumber(state);
-  ask(state, { kind: "point", number, endpoint, generation, expected }, effects);
+  const number = nextEnactorRequestId(state);
+  sendEnactorRequest(state, { kind: "point", number, endpoint, generation, expected }, effects);
 }
 
-function onPointed(state: EnactorState, { outcome, current }: Pointed, effects: DnsEffects): void {
+function onPointed(
+  state: EnactorState,
+  { outcome, current }: PointRecordResponse,
+  effects: DnsEffects,
+): void {
   const application = state.application!;
   const { config } = state.setup;
   if (outcome === "overtaken") {
-    const isMine = application.generation > current;
-    if (!isMine && !config.bugs.includes("expects-whatever-is-there")) {
+    const isOwnPlanNewer = application.generation > current;
+    if (!isOwnPlanNewer && !config.bugs.includes("expects-whatever-is-there")) {
       return giveUp(state, "overtaken", effects);
     }
     application.seen[application.endpoint] = current;
-    return act(state, effects);
+    return updateNextRecord(state, effects);
   }
   if (outcome !== "done") return giveUp(state, outcome, effects);
   application.endpoint += 1;
@@ -89,35 +112,41 @@ function onPointed(state: EnactorState, { outcome, current }: Pointed, effects: 
   else effects.setTimer("pace", config.pace, config.pace);
 }
 
-/** Until its next turn, when it looks anew. */
-function giveUp(state: EnactorState, why: string, effects: DnsEffects): void {
+/** Abandons the current plan until the enactor's next run. */
+function giveUp(state: EnactorState, reason: string, effects: DnsEffects): void {
   state.application = undefined;
-  effects.mark(`gave-up-${why}`);
+  effects.mark(`gave-up-${reason}`);
 }
 
 /**
- * Clean-up: an enactor that has applied a plan deletes those that are many generations older. As in
- * 2025 it takes for granted that nobody uses what is that old (PES25).
+ * Plan cleanup. After an enactor applies a plan, it deletes the plans that are many generations
+ * older. As in the 2025 incident, it assumes that such old plans are no longer in use (PES25, AWS's
+ * post-event summary).
  */
 
 export function beginCleanUp(state: EnactorState, effects: DnsEffects): void {
   effects.mark("plan-applied");
-  ask(state, { kind: "list", number: nextNumber(state) }, effects);
+  sendEnactorRequest(state, { kind: "list", number: nextEnactorRequestId(state) }, effects);
 }
 
 export function onListed(
   state: EnactorState,
-  { stored, referenced }: Listed,
+  { stored, referenced }: ListResponse,
   effects: DnsEffects,
 ): void {
   const { bugs, keptGenerations } = state.setup.config;
   const applied = state.application!.generation;
-  const newest = stored.reduce((most, each) => Math.max(most, each), 0);
+  const newest = stored.reduce((max, each) => Math.max(max, each), 0);
   const base = bugs.includes("age-from-the-newest-plan") ? newest : applied;
   const spared = bugs.includes("references-read-too-early") ? referenced : [];
   const generations = stored.filter(
     (each) => each < base - keptGenerations && !spared.includes(each),
   );
   if (generations.length === 0) state.application = undefined;
-  else ask(state, { kind: "delete-plans", number: nextNumber(state), generations }, effects);
+  else
+    sendEnactorRequest(
+      state,
+      { kind: "delete-plans", number: nextEnactorRequestId(state), generations },
+      effects,
+    );
 }

@@ -1,11 +1,11 @@
 /**
- * What the DNS service keeps: plans by generation, and for each endpoint the generation of the plan
- * that its record refers to. A record whose plan is gone has no addresses. Changes come one after
- * the other and are decided here, so that whoever replays them arrives at the same zone.
+ * The DNS service's data: plans by generation, and the generation that each endpoint's record
+ * refers to. A record whose plan was deleted has no addresses. Changes are applied in order and
+ * deterministically, so replaying them rebuilds the same zone.
  */
 
 import type { Address } from "../../kernel/role.ts";
-import type { Outcome, Point, Store } from "./messages.ts";
+import type { PointRecord, RecordChangeOutcome, Store } from "./messages.ts";
 
 export interface HostedZone {
   readonly plans: Map<number, readonly Address[]>;
@@ -13,25 +13,28 @@ export interface HostedZone {
   newest: number;
 }
 
-/** Every endpoint begins with plan 0. */
-export const newZone = (endpoints: number, addresses: readonly Address[]): HostedZone => ({
+/** Creates a zone in which every endpoint refers to plan 0. */
+export const createHostedZone = (endpoints: number, addresses: readonly Address[]): HostedZone => ({
   plans: new Map([[0, addresses]]),
   records: Array.from({ length: endpoints }, () => 0),
   newest: 0,
 });
 
-/** Plans come in the order of their generations: one that is late is not wanted any more. */
-export function store(zone: HostedZone, { generation, addresses }: Store): void {
+/** Stores a plan, unless the same or a newer generation is already stored. */
+export function storePlan(zone: HostedZone, { generation, addresses }: Store): void {
   if (generation <= zone.newest) return;
   zone.plans.set(generation, addresses);
   zone.newest = generation;
 }
 
 /**
- * As a whole or not at all: the addresses of the plan before are taken away, those of the new one
- * put there. Nothing can be taken away where that plan is gone.
+ * Atomically replaces the addresses of a record's current plan with those of the new plan. It fails
+ * if the current plan has been deleted, because its addresses cannot be removed.
  */
-export function point(zone: HostedZone, { endpoint, generation, expected }: Point): Outcome {
+export function pointRecordAtPlan(
+  zone: HostedZone,
+  { endpoint, generation, expected }: PointRecord,
+): RecordChangeOutcome {
   const current = zone.records[endpoint]!;
   if (!zone.plans.has(generation)) return "no-such-plan";
   if (current === generation) return "done";
@@ -41,8 +44,11 @@ export function point(zone: HostedZone, { endpoint, generation, expected }: Poin
   return "done";
 }
 
-/** Deletes plans, but for the newest, and those that records refer to if `keepsReferenced`. */
-export function remove(
+/**
+ * Deletes plans. It always keeps the newest one, and keeps referenced ones if `keepsReferenced` is
+ * set.
+ */
+export function deletePlans(
   zone: HostedZone,
   generations: readonly number[],
   keepsReferenced: boolean,
@@ -53,10 +59,12 @@ export function remove(
   }
 }
 
-/** By hand: asks nothing, and lets every record refer to the newest plan. */
-export function restore(zone: HostedZone): void {
+/** The manual repair: unconditionally points every record at the newest plan. */
+export function restoreRecords(zone: HostedZone): void {
   zone.records.fill(zone.newest);
 }
 
-export const addressesOf = ({ plans, records }: HostedZone, endpoint: number): readonly Address[] =>
-  plans.get(records[endpoint]!) ?? [];
+export const resolveEndpoint = (
+  { plans, records }: HostedZone,
+  endpoint: number,
+): readonly Address[] => plans.get(records[endpoint]!) ?? [];

@@ -1,4 +1,7 @@
-/** A load balancer: what an address of the endpoint leads to. Brings requests to the table and back. */
+/**
+ * A load balancer, which is what the endpoint's DNS record points to. It relays requests to the
+ * table and responses back.
+ */
 
 import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration } from "../../kernel/time.ts";

@@ -1,78 +1,81 @@
-/** What planner, enactors, DNS service, operator, pools and load balancers say to one another. */
+/**
+ * The messages between the planner, enactors, DNS service, operator, connection pools and load
+ * balancers.
+ */
 
 import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 
 /**
- * What became of a change of one record:
- * - `overtaken`: compare-and-set, and the record refers to another plan than was expected;
- * - `no-such-plan`: the plan to be applied has been deleted;
- * - `inconsistent`: the plan to be replaced has been deleted, and its addresses cannot be taken away.
+ * The result of changing one record:
+ * - `overtaken`: compare-and-set found a different plan than expected;
+ * - `no-such-plan`: the plan to apply has been deleted;
+ * - `inconsistent`: the plan to replace has been deleted, so its addresses cannot be removed.
  */
-export type Outcome = "done" | "overtaken" | "no-such-plan" | "inconsistent";
+export type RecordChangeOutcome = "done" | "overtaken" | "no-such-plan" | "inconsistent";
 
-/** Load balancer to planner: healthy. */
+/** Load balancer to planner: a heartbeat. */
 export interface Beat {
   readonly kind: "beat";
 }
 
-/** Planner to DNS service: a plan, which becomes one more in store. */
+/** Planner to DNS service: stores a new plan. */
 export interface Store {
   readonly kind: "store";
   readonly generation: number;
   readonly addresses: readonly Address[];
 }
 
-/** DNS service to planner: the newest generation in store. */
+/** DNS service to planner: the newest stored generation. */
 export interface Stored {
   readonly kind: "stored";
   readonly newest: number;
 }
 
-/** Enactor to DNS service: what is the newest plan, and which ones are applied? */
+/** Enactor to DNS service: requests the newest generation and the applied generations. */
 export interface Fetch {
   readonly kind: "fetch";
-  /** The enactor's own count of questions: attempts at one share it, and so do their answers. */
+  /** The enactor's request ID. Retries and their responses share it. */
   readonly number: number;
 }
 
-export interface Fetched {
+export interface FetchResponse {
   readonly kind: "fetched";
   readonly number: number;
   readonly newest: number;
-  /** Generation that each endpoint's record refers to. */
+  /** The generation that each endpoint's record refers to. */
   readonly applied: readonly number[];
 }
 
-/** Enactor to DNS service: let this endpoint's record refer to that plan. */
-export interface Point {
+/** Enactor to DNS service: points an endpoint's record at a plan. */
+export interface PointRecord {
   readonly kind: "point";
   readonly number: number;
   readonly endpoint: number;
   readonly generation: number;
-  /** Compare-and-set: the generation that is to be replaced. Undefined: whatever is there. */
+  /** For compare-and-set, the generation to replace. Undefined makes the update unconditional. */
   readonly expected: number | undefined;
 }
 
-export interface Pointed {
+export interface PointRecordResponse {
   readonly kind: "pointed";
   readonly number: number;
-  readonly outcome: Outcome;
-  /** What the record refers to now. */
+  readonly outcome: RecordChangeOutcome;
+  /** The generation that the record refers to after the request. */
   readonly current: number;
 }
 
-/** Clean-up, in an enactor: which plans are there? */
+/** Enactor to DNS service: lists the stored plans, for cleanup. */
 export interface List {
   readonly kind: "list";
   readonly number: number;
 }
 
-export interface Listed {
+export interface ListResponse {
   readonly kind: "listed";
   readonly number: number;
   readonly stored: readonly number[];
-  /** Those among them that records refer to. */
+  /** The stored plans that records refer to. */
   readonly referenced: readonly number[];
 }
 
@@ -87,30 +90,30 @@ export interface Deleted {
   readonly number: number;
 }
 
-/** Pool or operator to DNS service: where is the regional endpoint? */
+/** Pool or operator to DNS service: resolves the regional endpoint. */
 export interface LookUp {
   readonly kind: "look-up";
   readonly number: number;
 }
 
-export interface LookedUp {
+export interface LookUpResponse {
   readonly kind: "looked-up";
   readonly number: number;
-  /** None: the name is there and has no address. */
+  /** Empty if the name exists but has no addresses. */
   readonly addresses: readonly Address[];
 }
 
-/** Operator to DNS service: by hand, every record to the newest plan. */
+/** Operator to DNS service: points every record at the newest plan. */
 export interface Restore {
   readonly kind: "restore";
 }
 
-/** Operator to planner and enactors: do nothing more. */
+/** Operator to planner and enactors: disables the automation. */
 export interface Halt {
   readonly kind: "halt";
 }
 
-/** Pool to load balancer to table, with the client and the pool that wait for the answer. */
+/** A request on its way from a pool through a load balancer to the table, with its return path. */
 export interface Forward {
   readonly kind: "forward";
   readonly client: Address;
@@ -118,7 +121,7 @@ export interface Forward {
   readonly request: Request;
 }
 
-/** The same way back. */
+/** A response on its way back along the same path. */
 export interface Reply {
   readonly kind: "reply";
   readonly client: Address;
@@ -126,33 +129,36 @@ export interface Reply {
   readonly response: Response;
 }
 
-/** What changes the DNS service's store: one after the other, each durable before it counts. */
-export type Change = Store | Point | DeletePlans | Restore;
+/**
+ * The messages that modify the DNS service's data. They are applied in order, each after it is
+ * durable.
+ */
+export type Change = Store | PointRecord | DeletePlans | Restore;
 
-export type OwnMessage =
+export type DnsInternalMessage =
   | Beat
   | Change
   | Stored
   | Fetch
-  | Fetched
-  | Pointed
+  | FetchResponse
+  | PointRecordResponse
   | List
-  | Listed
+  | ListResponse
   | Deleted
   | LookUp
-  | LookedUp
+  | LookUpResponse
   | Halt
   | Forward
   | Reply;
 
-export type DnsMessage = OwnMessage | Request | Response;
+export type DnsMessage = DnsInternalMessage | Request | Response;
 
-/** Record of the DNS service's log: who asked for what change. */
-export interface Logged {
+/** A record in the DNS service's log: a change and its requester. */
+export interface DnsLogRecord {
   readonly kind: "logged";
   readonly by: Address;
   readonly change: Change;
 }
 
-/** Of everybody but the DNS service, who alone has a disk. */
+/** The effects of every role except the DNS service, which is the only one with a disk. */
 export type DnsEffects = Effects<DnsMessage, never>;

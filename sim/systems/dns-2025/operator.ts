@@ -1,6 +1,6 @@
 /**
- * The people in charge: they look whether the regional endpoint resolves, need their time to
- * understand why it does not, then stop the automation and restore the records by hand.
+ * The human operators. They monitor whether the regional endpoint resolves and, after a diagnosis
+ * delay, halt the automation and restore the records manually.
  */
 
 import type { Address, Role } from "../../kernel/role.ts";
@@ -11,7 +11,7 @@ import type { Config } from "./settings.ts";
 
 export interface OperatorSetup {
   readonly dns: Address;
-  /** Planner and enactors. */
+  /** The planner and the enactors. */
   readonly automation: readonly Address[];
   readonly config: Config;
 }
@@ -19,7 +19,7 @@ export interface OperatorSetup {
 export interface OperatorState {
   readonly setup: OperatorSetup;
   looks: number;
-  /** When the record was first seen empty; undefined while it is not. */
+  /** The time at which the record was first seen empty, or undefined if it has addresses. */
   emptySince: LocalTime | undefined;
 }
 
@@ -33,7 +33,7 @@ export const operator: Role<OperatorState, DnsMessage, never, OperatorSetup> = {
   },
 
   handle(state, event, effects) {
-    if (event.kind === "timer") return look(state, effects);
+    if (event.kind === "timer") return checkEndpoint(state, effects);
     if (event.kind !== "message" || event.message.kind !== "looked-up") return;
     if (event.message.number !== state.looks) return;
     if (event.message.addresses.length > 0) state.emptySince = undefined;
@@ -41,7 +41,7 @@ export const operator: Role<OperatorState, DnsMessage, never, OperatorSetup> = {
   },
 };
 
-function look(state: OperatorState, effects: DnsEffects): void {
+function checkEndpoint(state: OperatorState, effects: DnsEffects): void {
   const { dns, config } = state.setup;
   state.looks += 1;
   effects.send(dns, { kind: "look-up", number: state.looks });

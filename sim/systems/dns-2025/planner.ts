@@ -1,6 +1,6 @@
 /**
- * The planner: hears which load balancers are healthy, and makes a plan of them at every interval,
- * one generation newer than any before. It changes no record.
+ * The DNS planner. It tracks which load balancers are healthy and periodically creates a plan with
+ * the next generation number. It does not change records.
  */
 
 import type { Address, Role } from "../../kernel/role.ts";
@@ -18,7 +18,7 @@ export interface PlannerSetup {
 export interface PlannerState {
   readonly setup: PlannerSetup;
   readonly heard: Map<Address, LocalTime>;
-  /** The newest generation that it knows of, its own or in store. */
+  /** The newest generation that the planner has created or knows to be stored. */
   generation: number;
   isHalted: boolean;
 }
@@ -39,14 +39,17 @@ export const planner: Role<PlannerState, DnsMessage, never, PlannerSetup> = {
     if (event.kind !== "message") return;
     const { message, from } = event;
     if (message.kind === "beat") state.heard.set(from, event.at);
-    // Whoever starts anew does not know its last generation; the store does.
+    // A restarted planner has lost its last generation and relearns it from the DNS service.
     else if (message.kind === "stored") {
       state.generation = Math.max(state.generation, message.newest);
     } else if (message.kind === "halt") state.isHalted = true;
   },
 };
 
-/** A plan without addresses is never made: who hears nobody is more likely deaf than right. */
+/**
+ * Never creates an empty plan. If no heartbeats arrive, the planner is more likely isolated than
+ * all load balancers are down.
+ */
 function makePlan(state: PlannerState, at: LocalTime, effects: DnsEffects): void {
   const { dns, balancers, config } = state.setup;
   if (state.isHalted) return;

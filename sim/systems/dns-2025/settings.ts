@@ -1,7 +1,8 @@
 /**
- * Every knob of the DNS automation and of those who depend on it: meaning, unit, default, source. The
- * public account names the parts and the order of events and gives hardly a figure, so most sources
- * say "assumption". Hours are made minutes: what took 2 h 37 min takes 60 s here.
+ * The settings of the DNS automation and its clients, each with its description, unit, default and
+ * source. AWS's post-event summary (PES25) names the components and the order of events but gives
+ * few numbers, so most sources say "assumption". Time is compressed: the 2 h 37 min outage takes 60
+ * s here.
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
@@ -13,65 +14,70 @@ export const settings = {
     words: ["none", "compare-and-set"],
     default: "none",
     meaning:
-      "Whether each change of a record names the generation that it replaces, and fails if another is there.",
-    source: "none as in 2025 (PES25: one check, at the start); the remedy: claim O4",
+      "With compare-and-set, each DNS record update names the generation that it replaces and fails if the record has another.",
+    source:
+      "none matches the 2025 incident (PES25: a single check at the start); the fix is claim O4",
   }),
   cleanUp: choice({
     words: ["by-age", "keeps-referenced"],
     default: "by-age",
-    meaning: "Whether clean-up deletes whatever is old, or never a plan that a record refers to.",
-    source: "by-age as in 2025 (PES25); the remedy: claim O4",
+    meaning:
+      "Whether cleanup deletes every old DNS plan (by-age) or keeps plans that a record still refers to (keeps-referenced).",
+    source: "by-age matches the 2025 incident (PES25); the fix is claim O4",
   }),
   beat: duration({
     default: ms(200),
     least: ms(10),
-    meaning: "How often a load balancer tells the planner that it is healthy.",
+    meaning: "How often a load balancer sends a heartbeat to the DNS planner.",
     source: "assumption",
   }),
   silence: duration({
     default: seconds(1),
-    meaning: "Silence after which the planner leaves a load balancer out of its plans.",
-    source: "assumption: five beats",
+    meaning:
+      "Time without a heartbeat after which the planner omits a load balancer from its plans.",
+    source: "assumption: five heartbeats",
   }),
   planInterval: duration({
     default: ms(200),
     least: ms(10),
-    meaning: "How often the planner makes a plan, whether anything has changed or not.",
-    source: "assumption; that it makes new ones all the time: PES25",
+    meaning: "How often the planner creates a DNS plan, even if nothing has changed.",
+    source: "assumption; PES25 says that new plans are created continually",
   }),
   endpoints: count({
     default: 30,
     least: 1,
     most: 10_000,
-    meaning: "Names that one plan covers: the regional endpoint and its siblings.",
-    source: "assumption; that enactors work through many: PES25",
+    meaning: "Number of DNS names that one plan covers, including the regional endpoint.",
+    source: "assumption; PES25 says that enactors update many endpoints",
   }),
   endpointsBefore: count({
     default: 10,
-    meaning: "How many of them an enactor changes before the regional one.",
+    meaning: "Number of endpoints that an enactor updates before the regional one.",
     source: "assumption",
   }),
   turn: duration({
     default: seconds(10),
     least: ms(10),
-    meaning: "From one turn of an enactor to its next; zones have their turns one after the other.",
-    source: "assumption: one that takes six seconds is over before its next turn",
+    meaning:
+      "Interval between the runs of one DNS enactor. The enactors of different zones are staggered.",
+    source: "assumption: a six-second run finishes before the next one starts",
   }),
   pace: duration({
     default: ms(200),
-    meaning: "Wait of an enactor between one record and the next.",
-    source: "assumption: five changes a second, the quota of one account for Route 53's API",
+    meaning: "Delay between an enactor's consecutive record updates.",
+    source: "assumption: five changes per second, the per-account quota of the Route 53 API",
   }),
   answerLimit: duration({
     default: ms(500),
     least: ms(10),
-    meaning: "How long an enactor waits for an answer before it asks the same again.",
-    source: "assumption; that a slow enactor retried each endpoint: PES25",
+    meaning: "How long an enactor waits for a response before it retries the request.",
+    source: "assumption; PES25 says that the slow enactor retried each endpoint",
   }),
   keptGenerations: count({
     default: 20,
-    meaning: "Clean-up deletes plans that are more generations older than the one just applied.",
-    source: "assumption: four seconds of planning; 'many generations' in PES25",
+    meaning:
+      "Cleanup deletes DNS plans that are more than this many generations older than the one just applied.",
+    source: "assumption: four seconds of plans; PES25 says 'many generations'",
   }),
   changeTime: duration({
     default: ms(5),
@@ -81,58 +87,59 @@ export const settings = {
   watchInterval: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often the operator looks whether the regional endpoint resolves.",
+    meaning: "How often the operator checks whether the regional endpoint resolves.",
     source: "assumption",
   }),
   repairAfter: duration({
     default: seconds(60),
-    meaning: "From when the operator first sees the record empty until it is restored by hand.",
-    source: "assumption: a minute for the 2 h 37 min from 23:48 to 02:25 PDT (PES25)",
+    meaning:
+      "Time from when the operator first sees the empty DNS record until it is restored manually.",
+    source: "assumption: one minute represents the 2 h 37 min from 23:48 to 02:25 PDT (PES25)",
   }),
   ttl: duration({
     default: seconds(5),
-    meaning: "How long a pool uses the addresses of an answer for new connections.",
-    source: "assumption: short, so that a load balancer that fails is soon out of use",
+    meaning: "DNS TTL: how long a connection pool caches addresses for new connections.",
+    source: "assumption: short, so that a failed load balancer is quickly taken out of use",
   }),
   emptyTtl: duration({
     default: seconds(6),
-    meaning: "How long a pool believes an answer without addresses.",
-    source: "assumption: to 60 s as the 15 min from 02:25 to 02:40 are to 2 h 37 min (PES25)",
+    meaning: "Negative TTL: how long a connection pool caches a DNS response with no addresses.",
+    source: "assumption: the 15 min from 02:25 to 02:40, scaled as 2 h 37 min is to 60 s (PES25)",
   }),
   lookUpLimit: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How long a pool waits for an answer to a look-up before it takes it for failed.",
+    meaning: "How long a connection pool waits for a DNS lookup before it times out.",
     source: "assumption",
   }),
   connections: count({
     default: 20,
     most: 10_000,
-    meaning: "Open connections that a pool wants to have.",
+    meaning: "Target number of open connections per pool.",
     source: "assumption",
   }),
   connectionLife: duration({
     default: seconds(15),
-    meaning: "How long a connection stays open, on average.",
-    source: "assumption; that open ones kept working: PES25",
+    meaning: "Mean lifetime of a connection.",
+    source: "assumption; PES25 says that open connections kept working",
   }),
   connectionSpread: share({
     default: 0.3,
-    meaning: "By how much of itself that life is drawn longer or shorter.",
+    meaning: "Jitter of the connection lifetime, as a fraction.",
     source: "assumption",
   }),
 } as const;
 
-/** The settings in force, and the mistakes that are switched on. */
+/** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
-/** The defaults of the table, changed where `changes` says so. */
+/** Returns the default settings with `changes` applied. */
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),
   bugs: [],
   ...changes,
 });
 
-/** The regional endpoint, as an index into the records. */
-export const regionalOf = ({ endpoints, endpointsBefore }: Config): number =>
+/** Returns the index of the regional endpoint's record. */
+export const getRegionalEndpointIndex = ({ endpoints, endpointsBefore }: Config): number =>
   Math.min(endpointsBefore, endpoints - 1);

@@ -1,7 +1,7 @@
 import test from "ava";
 import { dns2025 } from "./system.ts";
 
-test("settings and mistakes can be given as texts, and wrong ones are refused in a sentence", (t) => {
+test("settings and bugs are parsed from strings, and invalid ones are rejected with a message", (t) => {
   const system = dns2025({ ttl: 1_000_000 as never }).with({
     remedy: "compare-and-set",
     cleanUp: "keeps-referenced",
@@ -18,7 +18,7 @@ test("settings and mistakes can be given as texts, and wrong ones are refused in
   });
 });
 
-test("each zone has its enactor, its pool and its load balancers, the rest stands in the first", (t) => {
+test("each zone has an enactor, a pool and load balancers, and the other roles are in the first zone", (t) => {
   const zones = [
     { name: "a", machines: 2 },
     { name: "b", machines: 1 },

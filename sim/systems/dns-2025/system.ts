@@ -1,11 +1,14 @@
-/** The incident's parts, laid out: load balancers and a pool in each zone, an enactor in each. */
+/**
+ * The deployment for the 2025 DynamoDB DNS incident. Each zone has load balancers, a connection
+ * pool and an enactor.
+ */
 
 import { constant } from "../../kernel/random/distribution.ts";
 import type { Address, AnyRole, Role } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
 import { emptyStore, type ItemStore } from "../../parts/item-store.ts";
-import { meteredAnswer } from "../../parts/metered-answer.ts";
+import { executeMeteredRequest } from "../../parts/metered-request.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { connectionPool } from "./connection-pool.ts";
@@ -18,7 +21,10 @@ import { operator } from "./operator.ts";
 import { planner } from "./planner.ts";
 import { type Config, configure, settings } from "./settings.ts";
 
-/** The table behind the load balancers: one copy, and sound. The incident was about finding it. */
+/**
+ * The table behind the load balancers. It is a single correct replica, because the incident
+ * affected only DNS resolution.
+ */
 
 export const table: Role<ItemStore, DnsMessage, never, object> = {
   name: "table",
@@ -27,31 +33,34 @@ export const table: Role<ItemStore, DnsMessage, never, object> = {
   handle(state, event, effects) {
     if (event.kind !== "message" || event.message.kind !== "forward") return;
     const { client, pool, request } = event.message;
-    const response = meteredAnswer(state, request);
+    const response = executeMeteredRequest(state, request);
     effects.send(event.from, { kind: "reply", client, pool, response });
   },
 };
 
-/** The settings as texts. */
-export const { shown, changed } = settingTexts<Config>(settings, bugs);
+/** Formats and parses the settings of the DNS system. */
+export const { shown: listDnsSettings, changed: parseDnsSettings } = settingTexts<Config>(
+  settings,
+  bugs,
+);
 
-/** The machine of the DNS service, for faults; it stands in the first zone. */
+/** The name of the DNS service's machine, for use in faults. It is in the first zone. */
 export const dnsMachine = "dns";
 
-/** The machine of a zone's enactor, for faults. */
+/** Returns the name of a zone's enactor machine, for use in faults. */
 export const enactorMachine = (zone: string): string => `enactor-${zone}`;
 
 export function dns2025(changes: Partial<Config> = {}): System {
   const config = configure(changes);
   return {
     name: "dns-2025",
-    settings: shown(config),
+    settings: listDnsSettings(config),
     deploy: (plan) => deploy(plan, config),
-    with: (texts) => dns2025({ ...changes, ...changed(config, texts) }),
+    with: (texts) => dns2025({ ...changes, ...parseDnsSettings(config, texts) }),
   };
 }
 
-/** `machines` of a zone is how many load balancers it has. */
+/** A zone's `machines` is its number of load balancers. */
 function deploy({ zones }: Plan, config: Config): Deployment {
   const first = zones[0]!.name;
   const dns = dnsMachine as Address;
@@ -63,30 +72,41 @@ function deploy({ zones }: Plan, config: Config): Deployment {
   }));
   const balancers = sites.flatMap((site) => site.balancers);
   const enactors = sites.map((site) => site.enactor);
-  const [planning, items] = ["planner", "table"] as Address[] as [Address, Address];
-  const alone = <Setup extends object>(address: Address, role: AnyRole, setup: Setup): Placement =>
-    place({ address, machine: address, role, setup });
+  const [plannerAddress, tableAddress] = ["planner", "table"] as Address[] as [Address, Address];
+  const placeOnOwnMachine = <Setup extends object>(
+    address: Address,
+    role: AnyRole,
+    setup: Setup,
+  ): Placement => place({ address, machine: address, role, setup });
   const placements = [
-    alone(dns, dnsService, { balancers, config }),
-    alone(planning, planner, { dns, balancers, config }),
-    alone("operator" as Address, operator, { dns, automation: [planning, ...enactors], config }),
-    alone(items, table, {}),
+    placeOnOwnMachine(dns, dnsService, { balancers, config }),
+    placeOnOwnMachine(plannerAddress, planner, { dns, balancers, config }),
+    placeOnOwnMachine("operator" as Address, operator, {
+      dns,
+      automation: [plannerAddress, ...enactors],
+      config,
+    }),
+    placeOnOwnMachine(tableAddress, table, {}),
     ...enactors.map((address, index) =>
-      alone(address, enactor, { index, enactors: enactors.length, dns, config }),
+      placeOnOwnMachine(address, enactor, { index, enactors: enactors.length, dns, config }),
     ),
     ...balancers.map((address) =>
-      alone(address, loadBalancer, { planner: planning, table: items, config }),
+      placeOnOwnMachine(address, loadBalancer, {
+        planner: plannerAddress,
+        table: tableAddress,
+        config,
+      }),
     ),
-    ...sites.map(({ pool }) => alone(pool, connectionPool, { dns, config })),
+    ...sites.map(({ pool }) => placeOnOwnMachine(pool, connectionPool, { dns, config })),
   ];
-  const zoneOf = new Map(
+  const zoneByAddress = new Map(
     sites.flatMap((site) =>
       [site.enactor, site.pool, ...site.balancers].map((each) => [each, site.zone]),
     ),
   );
   const machines = placements.map(({ machine }): MachineSpec => {
     const flush = machine === dnsMachine ? { flush: constant(config.changeTime) } : {};
-    return { name: machine, zone: zoneOf.get(machine as Address) ?? first, ...flush };
+    return { name: machine, zone: zoneByAddress.get(machine as Address) ?? first, ...flush };
   });
   const entry = Object.fromEntries(sites.map(({ zone, pool }) => [zone, pool]));
   return { machines, placements, entry };

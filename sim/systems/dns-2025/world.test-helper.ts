@@ -1,6 +1,8 @@
-/** For tests: three zones with two load balancers each, faults, and nobody who asks for items. */
+/**
+ * A test deployment with three zones, two load balancers per zone, optional faults and no clients.
+ */
 
-import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
+import { createFault, type FaultSpec } from "../../faults/schedule.ts";
 import { slowLink } from "../../faults/slow-link.ts";
 import type { Observer } from "../../kernel/observer.ts";
 import { constant } from "../../kernel/random/distribution.ts";
@@ -16,7 +18,7 @@ export interface WorldOptions {
   readonly mode?: "fast" | "check";
 }
 
-/** Messages are 1 ms under way. */
+/** Runs the simulation with a message latency of 1 ms. */
 export function runDns(until: Duration, options: WorldOptions = {}): Simulation {
   const { config = {}, faults = [], observers = [], mode = "fast" } = options;
   const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
@@ -27,14 +29,17 @@ export function runDns(until: Duration, options: WorldOptions = {}): Simulation 
     machines,
     placements,
     network: { withinZone: constant(ms(1)), acrossZones: constant(ms(1)) },
-    faults: faults.map(faultOf),
+    faults: faults.map(createFault),
     observers: [...observers],
   });
   simulation.runUntil(at(until));
   return simulation;
 }
 
-/** The fault of the incident: what enactor a and the DNS service say takes `delay` each way. */
+/**
+ * The fault from the incident: messages between an enactor and the DNS service are delayed by
+ * `delay` each way.
+ */
 export const slowEnactor = (zone: string, from: number, until: number, delay: Duration) =>
   slowLink({
     between: [[`enactor-${zone}`], ["dns"]],
@@ -44,5 +49,5 @@ export const slowEnactor = (zone: string, from: number, until: number, delay: Du
     until: seconds(until),
   });
 
-/** How often a mark was left. */
-export const marked = ({ marks }: Simulation, name: string): number => marks.get(name) ?? 0;
+/** Returns the number of times a coverage mark was reached. */
+export const countMark = ({ marks }: Simulation, name: string): number => marks.get(name) ?? 0;

@@ -1,82 +1,86 @@
 /**
- * Anti-entropy: two machines compare the Merkle trees of the ranges that both keep, and exchange what
- * is under the leaves that differ (SOSP '07, §4.7).
+ * Anti-entropy: two nodes compare the Merkle trees of the ranges that both store, and exchange the
+ * items under the leaves that differ (SOSP '07, §4.7).
  */
 
 import type { Address } from "../../kernel/role.ts";
 import {
   compareHashes,
   emptyTree,
+  getLeafIndex,
   hashAt,
-  leafOf,
   type MerkleTree,
-  rootPlace,
+  rootIndex,
 } from "../../parts/merkle-tree.ts";
 import type { Compare, DynamoEffects, Item, Leaves, Repair } from "./messages.ts";
-import { homesOf, rangeOf } from "./preference-list.ts";
-import { buggy, type NodeState } from "./state.ts";
-import { keep, treeDepth } from "./storage.ts";
-import { isSame, together, type Versions } from "./versions.ts";
+import { findRangeEnd, getHomeReplicas } from "./preference-list.ts";
+import { hasDynamoBug, type NodeState } from "./state.ts";
+import { storeVersions, treeDepth } from "./storage.ts";
+import { areSameVersions, mergeVersions, type Versions } from "./versions.ts";
 
-/** Sends the roots of what both keep to a machine drawn at random. */
-export function compareWithOne(state: NodeState, effects: DynamoEffects): void {
+/** Sends the root hashes of the shared ranges to a random peer. */
+export function startAntiEntropy(state: NodeState, effects: DynamoEffects): void {
   const { self, setup, failed, trees } = state;
   const others = setup.machines.filter((node) => node !== self && !failed.has(node));
   const to = others[effects.pick(Math.max(1, others.length))];
   if (to === undefined) return;
-  const shared = [...trees].filter(([range]) => homesOf(state, range).includes(to));
+  const shared = [...trees].filter(([range]) => getHomeReplicas(state, range).includes(to));
   if (shared.length === 0) return;
   effects.send(to, {
     kind: "compare",
     trees: shared.map(([range, tree]) => ({
       range,
-      hashes: [{ place: rootPlace, hash: hashAt(tree, rootPlace) }],
+      hashes: [{ place: rootIndex, hash: hashAt(tree, rootIndex) }],
     })),
   });
 }
 
-const nothing = emptyTree(treeDepth);
+const blankTree = emptyTree(treeDepth);
 
-const treeOf = ({ trees }: NodeState, range: number): MerkleTree => trees.get(range) ?? nothing;
+const getRangeTree = ({ trees }: NodeState, range: number): MerkleTree =>
+  trees.get(range) ?? blankTree;
 
-/** Goes one level down where hashes differ, and exchanges keys at the lowest. */
+/** Descends one level where hashes differ, and exchanges items at the leaves. */
 export function onCompare(
   state: NodeState,
   from: Address,
   { trees }: Compare,
   effects: DynamoEffects,
 ): void {
-  const found = trees.map(({ range, hashes }) => ({
+  const comparisons = trees.map(({ range, hashes }) => ({
     range,
-    ...compareHashes(treeOf(state, range), hashes),
+    ...compareHashes(getRangeTree(state, range), hashes),
   }));
-  if (buggy(state, "half-of-the-tree")) {
-    for (const each of found) each.children = each.children.filter(({ place }) => place % 2 === 0);
+  if (hasDynamoBug(state, "half-of-the-tree")) {
+    for (const each of comparisons)
+      each.children = each.children.filter(({ place }) => place % 2 === 0);
   }
-  const below = found.filter(({ children }) => children.length > 0);
+  const below = comparisons.filter(({ children }) => children.length > 0);
   if (below.length > 0) {
     effects.send(from, {
       kind: "compare",
       trees: below.map(({ range, children }) => ({ range, hashes: children })),
     });
   }
-  const leaves = found.flatMap(({ range, leaves }) => leaves.map((leaf) => ({ range, leaf })));
+  const leaves = comparisons.flatMap(({ range, leaves }) =>
+    leaves.map((leaf) => ({ range, leaf })),
+  );
   if (leaves.length === 0) return;
   effects.mark("replicas-differ");
-  sendItems(from, { kind: "leaves", leaves, items: itemsIn(state, leaves) }, effects);
+  sendItems(from, { kind: "leaves", leaves, items: listItemsInLeaves(state, leaves) }, effects);
 }
 
-/** Every key under these leaves, with what this machine has of it. */
-function itemsIn(state: NodeState, leaves: Leaves["leaves"]): Item[] {
+/** Returns this node's items under these leaves. */
+function listItemsInLeaves(state: NodeState, leaves: Leaves["leaves"]): Item[] {
   const wanted = new Set(leaves.map(({ range, leaf }) => `${range} ${leaf}`));
   return [...state.keys]
     .filter(([, { position }]) =>
-      wanted.has(`${rangeOf(state, position)} ${leafOf(nothing, position)}`),
+      wanted.has(`${findRangeEnd(state, position)} ${getLeafIndex(blankTree, position)}`),
     )
     .map(([key, { versions }]) => ({ key, versions }));
 }
 
-/** Takes what is new, and sends back what the other one lacks. */
+/** Stores the newer versions and sends back the ones that the peer lacks. */
 export function onLeaves(
   state: NodeState,
   from: Address,
@@ -84,16 +88,19 @@ export function onLeaves(
   effects: DynamoEffects,
 ): void {
   const theirs = new Map(items.map(({ key, versions }) => [key, versions]));
-  const lacking = itemsIn(state, leaves).filter(({ key, versions }) => {
-    const has: Versions = theirs.get(key) ?? [];
-    return !isSame(has, together(has, versions, state.setup.config));
+  const lacking = listItemsInLeaves(state, leaves).filter(({ key, versions }) => {
+    const peerVersions: Versions = theirs.get(key) ?? [];
+    return !areSameVersions(
+      peerVersions,
+      mergeVersions(peerVersions, versions, state.setup.config),
+    );
   });
   onRepair(state, items, effects);
   if (lacking.length > 0) sendItems(from, { kind: "repair", items: lacking }, effects);
 }
 
 export function onRepair(state: NodeState, items: readonly Item[], effects: DynamoEffects): void {
-  for (const { key, versions } of items) keep(state, key, versions, effects);
+  for (const { key, versions } of items) storeVersions(state, key, versions, effects);
 }
 
 function sendItems(to: Address, message: Leaves | Repair, effects: DynamoEffects): void {

@@ -1,62 +1,63 @@
 /** Injected bugs, all off by default. Each names the check that must catch it. */
 export const bugs = {
   "answer-before-the-copies": {
-    mistake: "A write is answered when the coordinator alone has it on disk.",
+    mistake: "A write is acknowledged when it is durable only on the coordinator.",
     caughtBy: "dynamo-writes-reach-w-disks",
   },
   "ancestors-kept": {
-    mistake: "Versions stay beside those that descend from them.",
+    mistake: "Ancestor versions are kept as siblings of their descendants.",
     caughtBy: "dynamo-siblings-are-concurrent",
   },
   "hint-forgotten-when-sent": {
-    mistake: "A copy kept for another machine is deleted when it is sent, not when it has arrived.",
+    mistake: "A hinted replica is deleted when it is sent instead of when it is acknowledged.",
     caughtBy: "dynamo-keeps-acknowledged",
   },
   "old-name-after-a-wipe": {
     mistake:
-      "A machine that has lost its disk counts its versions from 1 again, under its old name.",
+      "A node that lost its disk restarts its version counter at 1 under its old vector clock name.",
     caughtBy: "acknowledged-writes-survive",
   },
   "stored-before-the-disk": {
-    mistake: "A machine says that it has stored a version before its disk has it.",
+    mistake: "A node acknowledges a version before it is durable.",
     caughtBy: "dynamo-writes-reach-w-disks",
   },
   "count-starts-again": {
-    mistake: "A machine that comes back after a crash counts its versions from 1 again.",
+    mistake: "A node restarts its version counter at 1 after a crash.",
     caughtBy: "dynamo-names-versions-once",
   },
   "context-ignored": {
-    mistake: "A new version descends from nothing, whatever its client had read.",
+    mistake:
+      "A new version ignores the client's read context, so it descends from no earlier version.",
     caughtBy: "dynamo-writes-descend-from-what-was-read",
   },
   "context-widened": {
     mistake:
-      "A new version descends from all that its coordinator has, also from what its client never read.",
+      "A new version descends from all of the coordinator's versions, including those that the client never read.",
     caughtBy: "dynamo-writes-descend-from-what-was-read",
   },
   "latest-sibling-kept": {
     mistake:
-      "Of versions written side by side only the latest stays, though the client is to reconcile them.",
+      "Only the latest of several concurrent versions is kept, although the client should reconcile them.",
     caughtBy: "dynamo-keeps-acknowledged",
   },
   "deletes-leave-nothing": {
-    mistake: "A deleted key is forgotten at once, with the version that says so.",
+    mistake: "A delete removes the key immediately without leaving a tombstone version.",
     caughtBy: "acknowledged-writes-survive",
   },
   "hints-forgotten-in-a-crash": {
-    mistake: "A machine that comes back after a crash does not look for what it kept for others.",
+    mistake: "A node does not recover its hinted replicas after a crash.",
     caughtBy: "dynamo-keeps-acknowledged",
   },
   "one-answer-is-enough": {
-    mistake: "A read is answered with what the first machine has, whatever R is.",
+    mistake: "A read returns after the first response, regardless of R.",
     caughtBy: "no-stale-reads",
   },
   "half-of-the-tree": {
-    mistake: "Where two Merkle trees differ, only the left branch is followed.",
+    mistake: "Anti-entropy follows only the left branch where two Merkle trees differ.",
     caughtBy: "dynamo-replicas-converge",
   },
   "gossip-taken-as-told": {
-    mistake: "Gossip takes the place of what a machine knew of the ring, instead of adding to it.",
+    mistake: "Gossip replaces a node's view of the ring instead of being merged into it.",
     caughtBy: "dynamo-ring-is-known",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

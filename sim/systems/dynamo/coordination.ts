@@ -1,25 +1,31 @@
-/** What reads and writes have in common: the machines that a coordinator asks, and who comes next. */
+/**
+ * Coordinator logic shared by reads and writes: tracking the contacted nodes and choosing
+ * substitutes.
+ */
 
 import type { Request } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
-import { noteSilence } from "./detection.ts";
+import { markPeerFailed } from "./detection.ts";
 import type { DynamoEffects, Read, Store } from "./messages.ts";
 import { preferenceList } from "./preference-list.ts";
-import type { Asked, Coordinated, NodeState, Target } from "./state.ts";
+import type { ContactedNode, CoordinatedRequest, NodeState, Target } from "./state.ts";
 import type { Versions } from "./versions.ts";
 
-interface Begun {
+interface CallParameters {
   readonly client: Address;
   readonly request: Request;
   readonly key: string;
   readonly targets: readonly Target[];
 }
 
-/** Notes a request that this machine coordinates, and returns its number. `written`: what a write leaves. */
+/**
+ * Registers a request that this node coordinates and returns its call ID. For a write, `written`
+ * holds the new version.
+ */
 export function beginCall(
   state: NodeState,
-  { client, request, key, targets }: Begun,
+  { client, request, key, targets }: CallParameters,
   written: Versions | undefined,
   at: LocalTime,
 ): number {
@@ -29,7 +35,9 @@ export function beginCall(
     request: request.request,
     key,
     since: at,
-    asked: targets.map(({ node, standsFor }): Asked => ({ node, standsFor, status: "asked" })),
+    asked: targets.map(
+      ({ node, standsFor }): ContactedNode => ({ node, standsFor, status: "asked" }),
+    ),
     written,
     found: [],
     isAnswered: false,
@@ -37,8 +45,8 @@ export function beginCall(
   return call;
 }
 
-/** Asks machines, and looks again once their time is over. */
-export function askAll(
+/** Sends the request to these nodes and sets a timeout. */
+export function sendToTargets(
   state: NodeState,
   call: number,
   targets: readonly Target[],
@@ -46,14 +54,18 @@ export function askAll(
 ): void {
   const coordinated = state.coordinated.get(call)!;
   for (const { node, standsFor } of targets) {
-    effects.send(node, questionOf(coordinated, call, standsFor), bytesOf(coordinated));
+    effects.send(
+      node,
+      createReplicaRequest(coordinated, call, standsFor),
+      computeRequestBytes(coordinated),
+    );
   }
   const { patience } = state.setup.config;
-  effects.setTimer(timerOf(call), patience, patience);
+  effects.setTimer(getCallTimerName(call), patience, patience);
 }
 
-const questionOf = (
-  { key, written }: Coordinated,
+const createReplicaRequest = (
+  { key, written }: CoordinatedRequest,
   call: number,
   standsFor: Address | undefined,
 ): Read | Store =>
@@ -61,12 +73,20 @@ const questionOf = (
     ? { kind: "read", call, key }
     : { kind: "store", call, key, versions: written, standsFor };
 
-const bytesOf = ({ key, written }: Coordinated): number => written?.[0]?.bytes ?? key.length;
+const computeRequestBytes = ({ key, written }: CoordinatedRequest): number =>
+  written?.[0]?.bytes ?? key.length;
 
-export const timerOf = (call: number): string => `call-${call}`;
+export const getCallTimerName = (call: number): string => `call-${call}`;
 
-/** Notes who answered; undefined if the request is over, or did not ask this machine. */
-export function answeredBy(state: NodeState, call: number, node: Address): Coordinated | undefined {
+/**
+ * Records a node's response. Returns undefined if the request has finished, the node was not
+ * contacted, or the response is a duplicate.
+ */
+export function recordReplicaResponse(
+  state: NodeState,
+  call: number,
+  node: Address,
+): CoordinatedRequest | undefined {
   const coordinated = state.coordinated.get(call);
   const asked = coordinated?.asked.find((each) => each.node === node);
   if (asked === undefined || asked.status === "answered") return undefined;
@@ -74,23 +94,23 @@ export function answeredBy(state: NodeState, call: number, node: Address): Coord
   return coordinated;
 }
 
-export function answersOf({ asked }: Coordinated): number {
+export function countResponses({ asked }: CoordinatedRequest): number {
   let count = 0;
   for (const { status } of asked) if (status === "answered") count += 1;
   return count;
 }
 
-export function isOpen({ asked }: Coordinated): boolean {
+export function hasPendingResponses({ asked }: CoordinatedRequest): boolean {
   for (const { status } of asked) if (status === "asked") return true;
   return false;
 }
 
 /**
- * Those who were asked and did not answer have failed: the next machines of the preference list stand
- * in for them. Where there is none they are asked again, as a message may have been lost. False: the
- * request has taken too long.
+ * Marks unresponsive nodes as failed and sends the request to the next nodes in the preference
+ * list. If none is left, it retries the same nodes, in case a message was lost. Returns false if
+ * the request has exceeded its time limit.
  */
-export function askOthers(
+export function retryWithSubstitutes(
   state: NodeState,
   call: number,
   at: LocalTime,
@@ -101,27 +121,31 @@ export function askOthers(
   const coordinated = state.coordinated.get(call)!;
   const { key, asked, since } = coordinated;
   const silent = asked.filter(({ status }) => status === "asked");
-  for (const { node } of silent) noteSilence(state, node, effects);
+  for (const { node } of silent) markPeerFailed(state, node, effects);
   if (between(since, at) >= requestLimit) return false;
-  const free = sloppyQuorum
+  const substitutes = sloppyQuorum
     ? preferenceList(state, key).filter(
         (node) => !failed.has(node) && !asked.some((each) => each.node === node),
       )
     : [];
   const next = silent.map((each): Target => {
-    const node = free.shift();
+    const node = substitutes.shift();
     if (node === undefined) return each;
     each.status = "given-up";
-    const other: Asked = { node, standsFor: each.standsFor ?? each.node, status: "asked" };
-    asked.push(other);
-    return other;
+    const substitute: ContactedNode = {
+      node,
+      standsFor: each.standsFor ?? each.node,
+      status: "asked",
+    };
+    asked.push(substitute);
+    return substitute;
   });
-  askAll(state, call, next, effects);
+  sendToTargets(state, call, next, effects);
   return true;
 }
 
-/** Forgets the request. */
+/** Discards the request and cancels its timer. */
 export function endCall(state: NodeState, call: number, effects: DynamoEffects): void {
   state.coordinated.delete(call);
-  effects.cancelTimer(timerOf(call));
+  effects.cancelTimer(getCallTimerName(call));
 }

@@ -1,9 +1,9 @@
 import { describeOperation, describeRequest } from "../../client/describe.ts";
 import { counted } from "../../parts/counted.ts";
 import type { DynamoMessage, DynamoRecord, Item } from "./messages.ts";
-import { nameOf, type Versions } from "./versions.ts";
+import { formatVersionId, type Versions } from "./versions.ts";
 
-/** Messages and records in words, for traces: "store key-1=42 (storage-a-1:7)". */
+/** Formats messages and records for traces, such as "store key-1=42 (storage-a-1:7)". */
 export function describe(message: DynamoMessage | DynamoRecord): string {
   switch (message.kind) {
     case "forward":
@@ -12,22 +12,22 @@ export function describe(message: DynamoMessage | DynamoRecord): string {
       return `taken r${message.request}`;
     case "store":
     case "keep": {
-      const stand = message.standsFor === undefined ? "" : ` for ${message.standsFor}`;
-      return `${message.kind} ${itemText(message)}${stand}`;
+      const hintText = message.standsFor === undefined ? "" : ` for ${message.standsFor}`;
+      return `${message.kind} ${formatItem(message)}${hintText}`;
     }
     case "read":
       return `read ${message.key}`;
     case "found":
-      return `found ${versionsText(message.versions)}`;
+      return `found ${formatVersions(message.versions)}`;
     case "repair":
-      return `repair ${message.items.map(itemText).join(", ")}`;
+      return `repair ${message.items.map(formatItem).join(", ")}`;
     case "leaves":
       return `leaves with ${counted(message.items.length, "key")}`;
     case "hand-off":
     case "handed-off":
-      return `${message.kind} ${itemText(message)}`;
+      return `${message.kind} ${formatItem(message)}`;
     case "delivered":
-      return `delivered to ${message.to} ${itemText(message)}`;
+      return `delivered to ${message.to} ${formatItem(message)}`;
     case "compare":
       return `compare ${counted(message.trees.length, "tree")}`;
     case "gossip":
@@ -45,9 +45,11 @@ export function describe(message: DynamoMessage | DynamoRecord): string {
   }
 }
 
-const itemText = ({ key, versions }: Item): string => `${key}=${versionsText(versions)}`;
+const formatItem = ({ key, versions }: Item): string => `${key}=${formatVersions(versions)}`;
 
-const versionsText = (versions: Versions): string =>
+const formatVersions = (versions: Versions): string =>
   versions.length === 0
     ? "nothing"
-    : versions.map((each) => `${each.value ?? "deleted"} (${nameOf(each)})`).join(" beside ");
+    : versions
+        .map((each) => `${each.value ?? "deleted"} (${formatVersionId(each)})`)
+        .join(" beside ");

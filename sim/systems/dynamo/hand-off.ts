@@ -1,9 +1,12 @@
-/** Hinted hand-off: copies kept for machines that did not answer go to them once they do (§4.6). */
+/**
+ * Hinted handoff: delivers the replicas stored for unavailable nodes once those nodes respond again
+ * (SOSP '07, §4.6).
+ */
 
 import type { Address } from "../../kernel/role.ts";
-import type { DynamoEffects, HandedOff, HandOff } from "./messages.ts";
-import { buggy, type NodeState } from "./state.ts";
-import { forget, keep } from "./storage.ts";
+import type { DynamoEffects, HandOff, HandOffAck } from "./messages.ts";
+import { hasDynamoBug, type NodeState } from "./state.ts";
+import { removeHint, storeVersions } from "./storage.ts";
 
 export function handOff(state: NodeState, effects: DynamoEffects): void {
   for (const [to, kept] of state.hints) {
@@ -11,7 +14,7 @@ export function handOff(state: NodeState, effects: DynamoEffects): void {
     for (const [key, versions] of kept) {
       const bytes = versions.reduce((sum, version) => sum + version.bytes, 0);
       effects.send(to, { kind: "hand-off", key, versions }, bytes);
-      if (buggy(state, "hint-forgotten-when-sent")) forget(state, to, key, versions);
+      if (hasDynamoBug(state, "hint-forgotten-when-sent")) removeHint(state, to, key, versions);
     }
   }
 }
@@ -24,9 +27,9 @@ export function onHandOff(
 ): void {
   effects.mark("hand-off");
   const message = { kind: "handed-off", key, versions } as const;
-  keep(state, key, versions, effects, undefined, { to: from, message });
+  storeVersions(state, key, versions, effects, undefined, { to: from, message });
 }
 
-export function onHandedOff(to: Address, { key, versions }: HandedOff, effects: DynamoEffects) {
+export function onHandedOff(to: Address, { key, versions }: HandOffAck, effects: DynamoEffects) {
   effects.persist({ kind: "delivered", to, key, versions }, key.length);
 }

@@ -1,6 +1,6 @@
 /**
- * What stands between clients and Dynamo: passes each request to a machine drawn at random among those
- * that answer its health checks (SOSP '07, §4.5: a generic load balancer). It is no part of Dynamo.
+ * A generic load balancer in front of Dynamo, and not part of it (SOSP '07, §4.5). It forwards each
+ * request to a random node that passes its health checks.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
@@ -20,12 +20,12 @@ interface BalancerSetup {
 interface BalancerState {
   readonly setup: BalancerSetup;
   healthy: readonly Address[];
-  /** Since the last health check. */
+  /** The nodes that have responded since the last health check. */
   readonly heard: Set<Address>;
   readonly received: DuplicateFilter;
 }
 
-/** Assumption: as quick as load balancers can be set. */
+/** Assumption: the shortest health check interval that load balancers allow. */
 const checkEvery = ms(500);
 
 export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSetup> = {
@@ -33,7 +33,7 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
   describe,
 
   start(_self, setup, _disk, _at, effects) {
-    check(setup, effects);
+    sendHealthChecks(setup, effects);
     return { setup, healthy: setup.machines, heard: new Set(), received: createDuplicateFilter() };
   },
 
@@ -41,7 +41,7 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
     if (event.kind === "timer") {
       state.healthy = state.setup.machines.filter((machine) => state.heard.has(machine));
       state.heard.clear();
-      return check(state.setup, effects);
+      return sendHealthChecks(state.setup, effects);
     }
     if (event.kind !== "message") return;
     const { from, message } = event;
@@ -61,7 +61,10 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
   },
 };
 
-function check({ machines }: BalancerSetup, effects: Effects<DynamoMessage, never>): void {
+function sendHealthChecks(
+  { machines }: BalancerSetup,
+  effects: Effects<DynamoMessage, never>,
+): void {
   for (const machine of machines) effects.send(machine, { kind: "ping" });
   effects.setTimer("check", checkEvery, checkEvery);
 }

@@ -1,4 +1,7 @@
-/** Machines of Dynamo without a kernel: messages arrive at once and in order, timers when a test says so. */
+/**
+ * Dynamo nodes for tests, without the kernel. Messages arrive immediately and in order, and the
+ * test fires timers.
+ */
 
 import type { Put, RequestId } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
@@ -24,7 +27,7 @@ export function machines(changes: Partial<Config> = {}) {
   ];
   const states = new Map<Address, NodeState>();
   const down = new Set<Address>();
-  /** Messages that never arrive, by kind and receiver. */
+  /** The messages to drop, by kind and receiver. */
   const lost = new Set<string>();
   const answers: DynamoMessage[] = [];
   const queue: (() => void)[] = [];
@@ -74,13 +77,13 @@ export function machines(changes: Partial<Config> = {}) {
     names: { A, C, B, D, E },
     down,
     lost,
-    /** What the client was told, all of it. */
+    /** All responses that the client has received. */
     answers,
     fire(self: Address, timer: string): void {
       tell(self, { kind: "timer", timer });
       settle();
     },
-    /** Everybody takes these for failed, as after some silence. */
+    /** Makes every node consider these nodes failed, as after a timeout. */
     fail(...failed: Address[]): void {
       for (const one of failed) down.add(one);
       for (const state of states.values()) for (const one of failed) state.failed.add(one);
@@ -105,10 +108,10 @@ export function machines(changes: Partial<Config> = {}) {
       settle();
       return answers[before];
     },
-    /** What a machine keeps as its own copy. */
+    /** Returns the values in a node's own replica. */
     valuesAt: (self: Address) =>
       (states.get(self)!.keys.get(key)?.versions ?? []).map(({ value }) => value),
-    /** Whose copies it keeps beside that. */
+    /** Returns the nodes for which this node holds hints. */
     standsFor: (self: Address): Address[] => [...states.get(self)!.hints.keys()],
   };
 }

@@ -1,14 +1,14 @@
 /**
- * Who is on the ring. A machine joins when an administrator says so; each second every machine tells
- * another one, drawn at random, who has joined (SOSP '07, §4.8.1).
+ * Ring membership. An administrator adds a node, and every second each node gossips the membership
+ * to a random peer (SOSP '07, §4.8.1).
  */
 
 import type { Address } from "../../kernel/role.ts";
 import type { DynamoEffects } from "./messages.ts";
-import { buggy, type NodeState } from "./state.ts";
+import { hasDynamoBug, type NodeState } from "./state.ts";
 
-/** The administrator's command. */
-export function join(state: NodeState, effects: DynamoEffects): void {
+/** Handles the administrator's command to join the ring. */
+export function joinRing(state: NodeState, effects: DynamoEffects): void {
   if (state.joined.split(" ").includes(state.self)) return;
   effects.mark("ring-joined");
   effects.persist({ kind: "joined", machines: mergeMembers(state.joined, state.self) });
@@ -20,7 +20,7 @@ export function gossip({ self, setup, joined }: NodeState, effects: DynamoEffect
   if (to !== undefined) effects.send(to, { kind: "gossip", joined });
 }
 
-/** Both know afterwards what either knew. */
+/** Merges the two membership lists and updates whichever side lacks members. */
 export function onGossip(
   state: NodeState,
   from: Address,
@@ -28,12 +28,12 @@ export function onGossip(
   effects: DynamoEffects,
 ): void {
   const { joined } = state;
-  const all = buggy(state, "gossip-taken-as-told") ? theirs : mergeMembers(joined, theirs);
+  const all = hasDynamoBug(state, "gossip-taken-as-told") ? theirs : mergeMembers(joined, theirs);
   if (all !== joined) effects.persist({ kind: "joined", machines: all });
   if (all !== theirs) effects.send(from, { kind: "gossip", joined: all });
 }
 
-/** In the order of their names, so that whoever knows the same machines has the same ring. */
+/** Sorts the names, so that nodes that know the same members compute the same ring. */
 export const mergeMembers = (one: string, other: string): string =>
   [...new Set(`${one} ${other}`.split(" "))]
     .filter((name) => name !== "")

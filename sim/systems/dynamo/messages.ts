@@ -1,39 +1,39 @@
-/** What machines of Dynamo say to one another, and what they write to disk. */
+/** Dynamo's internode messages and disk records. */
 
 import type { Request, RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
-import type { PlacedHash } from "../../parts/merkle-tree.ts";
+import type { NodeHash } from "../../parts/merkle-tree.ts";
 import type { Versions } from "./versions.ts";
 
-/** A client's request on its way to its coordinator. */
+/** A client request that is being forwarded to its coordinator. */
 export interface Forward {
   readonly kind: "forward";
   readonly client: Address;
   readonly request: Request;
-  /** How many machines have passed it on. */
+  /** The number of nodes that have forwarded it. */
   readonly hops: number;
-  /** Another machine was asked before, and did not answer: it may have written the value. */
+  /** Set if an earlier coordinator did not respond and may already have written the value. */
   readonly mayBeTaken?: true;
 }
 
-/** To whoever passed a request on: it is in good hands. */
-export interface Taken {
+/** Acknowledges a forwarded request to the node that forwarded it. */
+export interface ForwardAck {
   readonly kind: "taken";
   readonly request: RequestId;
 }
 
-/** Keep this version of the key, for `standsFor` if that one does not answer. */
+/** Asks a node to store versions of a key. If `standsFor` is set, they are a hint for that node. */
 export interface Store {
   readonly kind: "store";
-  /** Of the coordinator. */
+  /** The coordinator's call ID. */
   readonly call: number;
   readonly key: string;
   readonly versions: Versions;
   readonly standsFor: Address | undefined;
 }
 
-/** It is on disk. */
-export interface Stored {
+/** Acknowledges that the versions are durable. */
+export interface StoreAck {
   readonly kind: "stored";
   readonly call: number;
 }
@@ -44,13 +44,13 @@ export interface Read {
   readonly key: string;
 }
 
-export interface Found {
+export interface ReadResponse {
   readonly kind: "found";
   readonly call: number;
   readonly versions: Versions;
 }
 
-/** Versions that the receiver may lack: from a read that saw it, or from comparing trees. */
+/** Versions that the receiver may lack, from read repair or anti-entropy. */
 export interface Repair {
   readonly kind: "repair";
   readonly items: readonly Item[];
@@ -61,34 +61,37 @@ export interface Item {
   readonly versions: Versions;
 }
 
-/** What was kept for the receiver while it did not answer. */
+/** Hinted versions that were stored for the receiver while it was unavailable. */
 export interface HandOff extends Item {
   readonly kind: "hand-off";
 }
 
-export interface HandedOff extends Item {
+export interface HandOffAck extends Item {
   readonly kind: "handed-off";
 }
 
-/** Hashes of the sender's Merkle trees, by the range of keys that each is of. */
+/** Hashes from the sender's Merkle trees, by key range. */
 export interface Compare {
   readonly kind: "compare";
-  readonly trees: readonly { readonly range: number; readonly hashes: readonly PlacedHash[] }[];
+  readonly trees: readonly { readonly range: number; readonly hashes: readonly NodeHash[] }[];
 }
 
-/** All that the sender has in these leaves; what it lacks is to be sent back as a repair. */
+/**
+ * All of the sender's items under these leaves. The receiver responds with a repair for what the
+ * sender lacks.
+ */
 export interface Leaves {
   readonly kind: "leaves";
   readonly leaves: readonly { readonly range: number; readonly leaf: number }[];
   readonly items: readonly Item[];
 }
 
-/** Are you there? Asked of those that did not answer, and by load balancers. */
+/** A liveness probe, sent by load balancers and to failed peers. */
 export interface Ping {
   readonly kind: "ping" | "pong";
 }
 
-/** Who has joined the ring, as far as the sender has heard: names in order. */
+/** The sorted names of the nodes that the sender knows to have joined the ring. */
 export interface Gossip {
   readonly kind: "gossip";
   readonly joined: string;
@@ -97,14 +100,14 @@ export interface Gossip {
 export type DynamoMessage =
   | Gossip
   | Forward
-  | Taken
+  | ForwardAck
   | Store
-  | Stored
+  | StoreAck
   | Read
-  | Found
+  | ReadResponse
   | Repair
   | HandOff
-  | HandedOff
+  | HandOffAck
   | Compare
   | Leaves
   | Ping
@@ -112,7 +115,7 @@ export type DynamoMessage =
   | Response;
 
 export type DynamoRecord =
-  /** The machine's name in vector clocks: a new one after it has lost its disk. */
+  /** The node's name in vector clocks. It takes a new name after losing its disk. */
   | { readonly kind: "name"; readonly name: string }
   | { readonly kind: "joined"; readonly machines: string }
   | {
@@ -120,10 +123,10 @@ export type DynamoRecord =
       readonly key: string;
       readonly versions: Versions;
       readonly standsFor: Address | undefined;
-      /** Who is told once it is on disk. */
+      /** The message to send once the record is durable, and its recipient. */
       readonly tell: { readonly to: Address; readonly message: DynamoMessage } | undefined;
     }
-  /** `to` has these now: they need not be kept for it any more. */
+  /** The hinted versions have been delivered to `to` and can be deleted. */
   | {
       readonly kind: "delivered";
       readonly to: Address;

@@ -1,7 +1,7 @@
 import test from "ava";
 import { machines } from "./machines.test-helper.ts";
 
-test("DY-14, DY-15: a write needs W machines, whoever they are", (t) => {
+test("DY-14, DY-15: a write needs acknowledgments from any W nodes", (t) => {
   const three = machines({ writes: 3 });
   const { A, C, B, D, E } = three.names;
   three.fail(A, C, B);
@@ -12,7 +12,7 @@ test("DY-14, DY-15: a write needs W machines, whoever they are", (t) => {
   t.deepEqual(one.standsFor(E), [A]);
 });
 
-/** v1 everywhere; then A and C are down, and B does not hear of v2. */
+/** Writes v1 everywhere, then writes v2 while A and C are down and B misses it. */
 function afterOutage(sloppyQuorum: boolean) {
   const cluster = machines({ sloppyQuorum });
   const { A, C, B, D, E } = cluster.names;
@@ -26,7 +26,7 @@ function afterOutage(sloppyQuorum: boolean) {
   return { cluster, second, A, C, B, D, E };
 }
 
-test("DY-17: a read can be stale although R + W > N, until the hand-off", (t) => {
+test("DY-17: a read can be stale until hinted handoff completes, even with R + W > N", (t) => {
   const { cluster, second, A, C, B, D, E } = afterOutage(true);
   t.like(second, { kind: "done", value: "v2" });
   cluster.lost.add(`read ${B}`);
@@ -37,13 +37,13 @@ test("DY-17: a read can be stale although R + W > N, until the hand-off", (t) =>
   t.deepEqual([cluster.standsFor(D), cluster.standsFor(E)], [[], []]);
 });
 
-test("DY-19: with a strict quorum the write is refused, and the read is right", (t) => {
+test("DY-19: with a strict quorum, the write is rejected and the read is correct", (t) => {
   const { cluster, second, A } = afterOutage(false);
   t.like(second, { kind: "rejected", reason: "too-few-replicas" });
   t.like(cluster.get(A), { kind: "done", value: "v1" });
 });
 
-test("DY-20: what only one machine has left is copied when Merkle trees are compared", (t) => {
+test("DY-20: anti-entropy copies data that only one node has", (t) => {
   const cluster = machines();
   const { A, C, B, D, E } = cluster.names;
   cluster.fail(A, C);
@@ -53,14 +53,14 @@ test("DY-20: what only one machine has left is copied when Merkle trees are comp
   cluster.recover();
   cluster.fail(D, E);
   t.deepEqual(cluster.valuesAt(A), []);
-  // Each machine draws each other one in turn.
+  // Each node selects each peer in turn.
   for (let round = 0; round < 4; round += 1) {
     for (const one of [A, B, C]) cluster.fire(one, "compare");
   }
   t.deepEqual([A, B, C].map(cluster.valuesAt), [["v2"], ["v2"], ["v2"]]);
 });
 
-test("DY-21: a read returns the newest version, and repairs who had an older one", (t) => {
+test("DY-21: a read returns the newest version and repairs stale replicas", (t) => {
   const cluster = machines();
   const { A, B, C } = cluster.names;
   const first = cluster.put(A, "v1");
@@ -72,7 +72,7 @@ test("DY-21: a read returns the newest version, and repairs who had an older one
   t.deepEqual([A, B, C].map(cluster.valuesAt), [["v2"], ["v2"], ["v2"]]);
 });
 
-test("DY-22: a machine outside the first N passes writes on; reads as the setting says", (t) => {
+test("DY-22: a node outside the first N forwards writes, and forwards reads if configured to", (t) => {
   for (const anyNodeReads of [true, false]) {
     const cluster = machines({ anyNodeReads });
     const { A, E } = cluster.names;
@@ -83,7 +83,7 @@ test("DY-22: a machine outside the first N passes writes on; reads as the settin
   }
 });
 
-test("DY-26, DY-27: versions written side by side are both returned; who has seen both replaces both", (t) => {
+test("DY-26, DY-27: concurrent versions are both returned, and a write that has seen both replaces them", (t) => {
   const cluster = machines();
   const { A, C, B } = cluster.names;
   cluster.put(A, "left");
@@ -94,7 +94,7 @@ test("DY-26, DY-27: versions written side by side are both returned; who has see
   t.deepEqual([A, C, B].map(cluster.valuesAt), [["both"], ["both"], ["both"]]);
 });
 
-test("where the last writer wins there are no siblings", (t) => {
+test("last-writer-wins produces no siblings", (t) => {
   const cluster = machines({ reconciliation: "last-writer-wins" });
   const { A, C, B } = cluster.names;
   cluster.put(A, "earlier");
@@ -102,7 +102,7 @@ test("where the last writer wins there are no siblings", (t) => {
   t.like(cluster.get(B), { kind: "done", value: "later" });
 });
 
-test("whoever passed a write on and heard nothing does not say that it was refused", (t) => {
+test("a node that forwarded a write and got no response does not report it as rejected", (t) => {
   const cluster = machines({ sloppyQuorum: false });
   const { A, B, C, D } = cluster.names;
   cluster.lost.add(`taken ${D}`).add(`store ${B}`).add(`store ${C}`);

@@ -1,25 +1,25 @@
 /**
- * A machine of Dynamo: coordinates requests, keeps copies, watches its peers. All machines play this one
- * role (SOSP '07, §2.3: symmetry). Read this first, then `requests.ts`.
+ * A Dynamo node, which coordinates requests, stores replicas and monitors its peers. Every node
+ * runs this role (SOSP '07, §2.3: symmetry). Start reading here, then `requests.ts`.
  */
 
 import type { RequestId } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { createDuplicateFilter, isDuplicate } from "../../parts/duplicate-filter.ts";
-import { clockName } from "../../parts/vector-clock.ts";
-import { compareWithOne, onCompare, onLeaves, onRepair } from "./anti-entropy.ts";
+import { internNodeName } from "../../parts/vector-clock.ts";
+import { onCompare, onLeaves, onRepair, startAntiEntropy } from "./anti-entropy.ts";
 import { describe } from "./describe.ts";
-import { noteSign, probe } from "./detection.ts";
+import { markPeerAlive, probeFailedPeers } from "./detection.ts";
 import { handOff, onHandedOff, onHandOff } from "./hand-off.ts";
-import { gossip, join, onGossip } from "./membership.ts";
+import { gossip, joinRing, onGossip } from "./membership.ts";
 import type { DynamoEffects, DynamoMessage, DynamoRecord, Forward } from "./messages.ts";
-import { recallVersions } from "./naming.ts";
-import { onFound, onSilentRead } from "./reading.ts";
-import { onNotTaken, onRequest, onTaken } from "./requests.ts";
-import { buggy, type NodeSetup, type NodeState } from "./state.ts";
-import { carryOut, heldOf, keep } from "./storage.ts";
-import { onSilentWrite, onStored } from "./writing.ts";
+import { onFound, onReadTimeout } from "./read-path.ts";
+import { onForwardAck, onForwardTimeout, onRequest } from "./requests.ts";
+import { hasDynamoBug, type NodeSetup, type NodeState } from "./state.ts";
+import { applyRecord, getLocalVersions, storeVersions } from "./storage.ts";
+import { restoreVersionCounter } from "./version-ids.ts";
+import { onStored, onWriteTimeout } from "./write-path.ts";
 
 export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
   name: "node",
@@ -30,7 +30,7 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
       self,
       setup,
       joined: "",
-      name: clockName(self),
+      name: internNodeName(self),
       count: 0,
       keys: new Map(),
       hints: new Map(),
@@ -42,18 +42,19 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
       passedOn: new Map(),
     };
     for (const record of records) {
-      if (isForgotten(state, record)) continue;
-      carryOut(state, record);
+      if (isSkippedByBug(state, record)) continue;
+      applyRecord(state, record);
     }
     if (restarted && records.length === 0) {
-      // What it counted before is gone: under its old name its versions would look like old ones.
-      state.name = buggy(state, "old-name-after-a-wipe") ? self : `${self}@${at}`;
+      // The version counter was lost with the disk. Under the old name, new versions would look
+      // like ancestors.
+      state.name = hasDynamoBug(state, "old-name-after-a-wipe") ? self : `${self}@${at}`;
       effects.persist({ kind: "name", name: state.name });
     }
-    if (!buggy(state, "count-starts-again")) recallVersions(state, records);
-    awaitHandOff(state, effects);
-    awaitComparing(state, effects);
-    awaitGossip(state, effects);
+    if (!hasDynamoBug(state, "count-starts-again")) restoreVersionCounter(state, records);
+    scheduleHandOff(state, effects);
+    scheduleAntiEntropy(state, effects);
+    scheduleGossip(state, effects);
     if (!setup.members.includes(self)) {
       const wait = Math.max(0, setup.config.joinAfter - at) as Duration;
       effects.setTimer("join", wait, wait);
@@ -69,10 +70,10 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
   },
 };
 
-const isForgotten = (state: NodeState, record: DynamoRecord): boolean =>
+const isSkippedByBug = (state: NodeState, record: DynamoRecord): boolean =>
   record.kind === "keep" &&
   record.standsFor !== undefined &&
-  buggy(state, "hints-forgotten-in-a-crash");
+  hasDynamoBug(state, "hints-forgotten-in-a-crash");
 
 function onMessage(
   state: NodeState,
@@ -81,32 +82,32 @@ function onMessage(
   at: LocalTime,
   effects: DynamoEffects,
 ): void {
-  noteSign(state, from, effects);
+  markPeerAlive(state, from, effects);
   switch (message.kind) {
     case "forward":
-      // Load balancers do not wait for it.
+      // Load balancers do not expect an acknowledgment.
       if (message.hops > 0) {
         effects.send(from, { kind: "taken", request: message.request.request });
       }
       if (isDuplicateRequest(state, message, at)) return effects.mark("copy-ignored");
       return onRequest(state, message, at, effects);
     case "taken":
-      return onTaken(state, message.request, effects);
+      return onForwardAck(state, message.request, effects);
     case "store": {
       const { call, key, versions, standsFor } = message;
       if (standsFor !== undefined) effects.mark("hint-kept");
       const tell = { to: from, message: { kind: "stored", call } } as const;
-      if (buggy(state, "stored-before-the-disk")) {
+      if (hasDynamoBug(state, "stored-before-the-disk")) {
         effects.send(from, tell.message);
-        return keep(state, key, versions, effects, standsFor);
+        return storeVersions(state, key, versions, effects, standsFor);
       }
-      return keep(state, key, versions, effects, standsFor, tell);
+      return storeVersions(state, key, versions, effects, standsFor, tell);
     }
     case "stored":
       return onStored(state, message.call, from, effects);
     case "read": {
       const { call, key } = message;
-      return effects.send(from, { kind: "found", call, versions: heldOf(state, key) });
+      return effects.send(from, { kind: "found", call, versions: getLocalVersions(state, key) });
     }
     case "found":
       return onFound(state, message.call, from, message.versions, effects);
@@ -137,47 +138,47 @@ function isDuplicateRequest(
 }
 
 function onTimer(state: NodeState, timer: string, at: LocalTime, effects: DynamoEffects): void {
-  if (timer === "probe") return probe(state, effects);
-  if (timer === "join") return join(state, effects);
+  if (timer === "probe") return probeFailedPeers(state, effects);
+  if (timer === "join") return joinRing(state, effects);
   if (timer === "gossip") {
     gossip(state, effects);
-    return awaitGossip(state, effects);
+    return scheduleGossip(state, effects);
   }
   if (timer === "hand-off") {
     handOff(state, effects);
-    return awaitHandOff(state, effects);
+    return scheduleHandOff(state, effects);
   }
   if (timer === "compare") {
-    compareWithOne(state, effects);
-    return awaitComparing(state, effects);
+    startAntiEntropy(state, effects);
+    return scheduleAntiEntropy(state, effects);
   }
   const number = Number(timer.slice(timer.indexOf("-") + 1));
-  if (timer.startsWith("passed-")) return onNotTaken(state, number as RequestId, at, effects);
+  if (timer.startsWith("passed-")) return onForwardTimeout(state, number as RequestId, at, effects);
   const isWrite = state.coordinated.get(number)?.written !== undefined;
-  return (isWrite ? onSilentWrite : onSilentRead)(state, number, at, effects);
+  return (isWrite ? onWriteTimeout : onReadTimeout)(state, number, at, effects);
 }
 
-/** What is on disk may be seen, and whoever waits for it is told. */
+/** Applies a durable record to memory and notifies any node that is waiting for it. */
 function onPersisted(state: NodeState, record: DynamoRecord, effects: DynamoEffects): void {
-  carryOut(state, record);
+  applyRecord(state, record);
   if (record.kind !== "keep" || record.tell === undefined) return;
   const { to, message } = record.tell;
-  // A machine may also hand a hint off to itself, and must confirm that too.
+  // A node can also hand off a hint to itself, and must acknowledge that too.
   if (to === state.self && message.kind === "stored") onStored(state, message.call, to, effects);
   else effects.send(to, message);
 }
 
-function awaitHandOff({ setup }: NodeState, effects: DynamoEffects): void {
+function scheduleHandOff({ setup }: NodeState, effects: DynamoEffects): void {
   const { handOffEvery } = setup.config;
   effects.setTimer("hand-off", handOffEvery, handOffEvery);
 }
 
-function awaitComparing({ setup }: NodeState, effects: DynamoEffects): void {
+function scheduleAntiEntropy({ setup }: NodeState, effects: DynamoEffects): void {
   const { antiEntropy, compareEvery } = setup.config;
   if (antiEntropy) effects.setTimer("compare", compareEvery, compareEvery);
 }
 
-function awaitGossip({ setup }: NodeState, effects: DynamoEffects): void {
+function scheduleGossip({ setup }: NodeState, effects: DynamoEffects): void {
   const { gossipEvery } = setup.config;
   effects.setTimer("gossip", gossipEvery, gossipEvery);
 }

@@ -1,9 +1,12 @@
 import test from "ava";
 import type { Address } from "../../kernel/role.ts";
-import { targetsOf } from "./preference-list.ts";
+import { selectTargets } from "./preference-list.ts";
 
 const targets = (down: string, sloppyQuorum = true): string =>
-  targetsOf([..."ACBDE"] as Address[], new Set([...down] as Address[]), { copies: 3, sloppyQuorum })
+  selectTargets([..."ACBDE"] as Address[], new Set([...down] as Address[]), {
+    copies: 3,
+    sloppyQuorum,
+  })
     .map(({ node, standsFor }) => (standsFor === undefined ? node : `${node} for ${standsFor}`))
     .join(", ");
 
@@ -14,7 +17,7 @@ for (const [id, down, expected, strict] of [
   ["DY-15", "ACBD", "E for A", ""],
   ["DY-16", "ACBDE", "", ""],
 ] as const) {
-  test(`${id}: with ${down || "nobody"} down, copies go to ${expected || "nobody"}`, (t) => {
+  test(`${id}: with ${down || "no nodes"} down, replicas go to ${expected || "no nodes"}`, (t) => {
     t.is(targets(down), expected);
     t.is(targets(down, false), strict, "strict quorum");
   });

@@ -1,87 +1,100 @@
-/** Who keeps a key: the machines met on the ring, first those that should, then who may stand in. */
+/**
+ * Preference lists. A key's list has the nodes in ring order: first its N home replicas, then
+ * possible substitutes.
+ */
 
 import type { Address } from "../../kernel/role.ts";
-import { placeOf } from "../../parts/hash-ring.ts";
-import { remembered } from "../../parts/recent-map.ts";
-import { layRing, ownersOf, type RingLayout, rangeEnd } from "../../parts/ring-layout.ts";
+import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { memoizeRecent } from "../../parts/recent-map.ts";
+import {
+  createRingLayout,
+  listRangeOwners,
+  type RingLayout,
+  rangeEnd,
+} from "../../parts/ring-layout.ts";
 import type { Config } from "./settings.ts";
 import type { NodeSetup, NodeState, Target } from "./state.ts";
 
-/** What a machine knows of the ring. */
+/** A node's view of the ring. */
 type Ring = Pick<NodeState, "setup" | "joined">;
 
-interface LaidOut {
+interface CachedLayout {
   readonly layout: RingLayout;
   readonly machines: readonly Address[];
   readonly copies: number;
-  /** By the last position of each range. */
-  readonly lists: Map<number, List>;
+  /** Cached preference lists, keyed by the last position of each range. */
+  readonly lists: Map<number, PreferenceList>;
 }
 
-interface List {
+interface PreferenceList {
   readonly all: readonly Address[];
-  /** The first N. */
+  /** The first N nodes. */
   readonly homes: readonly Address[];
-  /** The same, when nobody has failed. */
+  /** The home replicas as targets, for use when no node has failed. */
   readonly targets: readonly Target[];
 }
 
-/** By who has joined: machines that know of the same ones share a ring. */
-const layouts = new WeakMap<NodeSetup["members"], Map<string, LaidOut>>();
+/**
+ * Cached layouts, keyed by the nodes that have joined, so that nodes with the same view share one.
+ */
+const layouts = new WeakMap<NodeSetup["members"], Map<string, CachedLayout>>();
 
-function layoutOf({ setup, joined }: Ring): LaidOut {
+function getLayout({ setup, joined }: Ring): CachedLayout {
   const { members } = setup;
-  let known = layouts.get(members);
-  if (known === undefined) layouts.set(members, (known = new Map()));
-  let laidOut = known.get(joined);
-  if (laidOut === undefined) {
+  let cached = layouts.get(members);
+  if (cached === undefined) layouts.set(members, (cached = new Map()));
+  let entry = cached.get(joined);
+  if (entry === undefined) {
     const { strategy, tokens, copies } = setup.config;
     const newcomers = joined === "" ? [] : (joined.split(" ") as Address[]);
-    const asked: RingAsked = { strategy, tokens, copies, members, newcomers };
-    known.set(joined, (laidOut = ringNamed(JSON.stringify(asked))));
+    const parameters: RingParameters = { strategy, tokens, copies, members, newcomers };
+    cached.set(joined, (entry = getRingLayoutByName(JSON.stringify(parameters))));
   }
-  return laidOut;
+  return entry;
 }
 
-interface RingAsked extends Pick<Config, "strategy" | "tokens" | "copies"> {
+interface RingParameters extends Pick<Config, "strategy" | "tokens" | "copies"> {
   readonly members: readonly Address[];
   readonly newcomers: readonly Address[];
 }
 
-/** Runs share their rings, as tokens are drawn from names. */
-const ringNamed = remembered(256, (text): LaidOut => {
-  const { strategy, tokens, copies, members, newcomers } = JSON.parse(text) as RingAsked;
-  const layout = layRing({ strategy, tokens, names: members, joined: newcomers });
+/** Tokens are derived from node names, so runs can share ring layouts. */
+const getRingLayoutByName = memoizeRecent(256, (text): CachedLayout => {
+  const { strategy, tokens, copies, members, newcomers } = JSON.parse(text) as RingParameters;
+  const layout = createRingLayout({ strategy, tokens, names: members, joined: newcomers });
   return { layout, machines: [...members, ...newcomers], copies, lists: new Map() };
 });
 
-/** The last position of the range that a position is in. */
-export const rangeOf = (ring: Ring, position: number): number =>
-  rangeEnd(layoutOf(ring).layout, position);
+/** Returns the last position of the range that contains `position`. */
+export const findRangeEnd = (ring: Ring, position: number): number =>
+  rangeEnd(getLayout(ring).layout, position);
 
-/** The first N of a range's preference list: who keeps its keys when all is well. */
-export const homesOf = (ring: Ring, position: number): readonly Address[] =>
-  listAt(ring, position).homes;
+/**
+ * Returns the first N nodes of a range's preference list, which store its keys when no node has
+ * failed.
+ */
+export const getHomeReplicas = (ring: Ring, position: number): readonly Address[] =>
+  getListAt(ring, position).homes;
 
-/** All machines, in the order in which the ring offers them for this key. */
+/** Returns all nodes in preference order for this key. */
 export const preferenceList = (ring: Ring, key: string): readonly Address[] =>
-  listAt(ring, placeOf(key)).all;
+  getListAt(ring, getCachedRingPosition(key)).all;
 
-/** Who is to have a copy of this key now. */
-export function targetsFor(
+/** Returns the nodes that should currently store this key. */
+export function getCurrentTargets(
   state: Ring & Pick<NodeState, "failed">,
   key: string,
 ): readonly Target[] {
-  const { all, targets } = listAt(state, placeOf(key));
-  return state.failed.size === 0 ? targets : targetsOf(all, state.failed, state.setup.config);
+  const { all, targets } = getListAt(state, getCachedRingPosition(key));
+  return state.failed.size === 0 ? targets : selectTargets(all, state.failed, state.setup.config);
 }
 
-function listAt(ring: Ring, position: number): List {
-  const { layout, machines, copies, lists } = layoutOf(ring);
+function getListAt(ring: Ring, position: number): PreferenceList {
+  const { layout, machines, copies, lists } = getLayout(ring);
   const end = rangeEnd(layout, position);
   let list = lists.get(end);
   if (list === undefined) {
-    const all = ownersOf(layout, position).map((owner) => machines[owner]!);
+    const all = listRangeOwners(layout, position).map((owner) => machines[owner]!);
     const homes = all.slice(0, copies);
     const targets = homes.map((node) => ({ node, standsFor: undefined }));
     lists.set(end, (list = { all, homes, targets }));
@@ -89,18 +102,18 @@ function listAt(ring: Ring, position: number): List {
   return list;
 }
 
-/** The first N that answer. With a strict quorum nobody stands in for anybody. */
-export function targetsOf(
+/** Returns the first N healthy nodes. A strict quorum uses no substitutes. */
+export function selectTargets(
   list: readonly Address[],
   failed: ReadonlySet<Address>,
   { copies, sloppyQuorum }: Pick<Config, "copies" | "sloppyQuorum">,
 ): readonly Target[] {
-  const answers = (node: Address): boolean => !failed.has(node);
+  const isHealthy = (node: Address): boolean => !failed.has(node);
   const homes = list.slice(0, copies);
   const absent = homes.filter((node) => failed.has(node));
-  const others = sloppyQuorum ? list.slice(copies).filter(answers) : [];
+  const others = sloppyQuorum ? list.slice(copies).filter(isHealthy) : [];
   return [
-    ...homes.filter(answers).map((node) => ({ node, standsFor: undefined })),
+    ...homes.filter(isHealthy).map((node) => ({ node, standsFor: undefined })),
     ...others.slice(0, absent.length).map((node, index) => ({ node, standsFor: absent[index]! })),
   ];
 }

@@ -2,9 +2,9 @@ import test from "ava";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { DynamoEffects, DynamoMessage, DynamoRecord } from "./messages.ts";
-import { nextName } from "./naming.ts";
 import { node } from "./node.ts";
 import { configure } from "./settings.ts";
+import { allocateVersionId } from "./version-ids.ts";
 import type { Version } from "./versions.ts";
 
 const self = "m1" as Address;
@@ -47,10 +47,10 @@ const createRecord = (count: number) =>
 
 test("after a restart, a write that saw only an old version does not replace the newer one", (t) => {
   const { state } = startFrom([createRecord(2), createRecord(1)]);
-  t.deepEqual(nextName(state, "k", createVersion(1).clock), { node: "m1/2", count: 3 });
+  t.deepEqual(allocateVersionId(state, "k", createVersion(1).clock), { node: "m1/2", count: 3 });
 });
 
-test("a machine confirms a hint that it hands off to itself", (t) => {
+test("a node acknowledges a hint that it hands off to itself", (t) => {
   const { state, effects, sent } = startFrom([createRecord(1)]);
   const message = { kind: "handed-off", key: "k", versions: [createVersion(2)] } as const;
   node.handle(

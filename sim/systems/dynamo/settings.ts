@@ -1,4 +1,7 @@
-/** Every knob of Dynamo: meaning, unit, default, source. What the paper does not say is an assumption. */
+/**
+ * Dynamo's settings, each with its description, unit, default and source. Values that the paper
+ * does not give are assumptions.
+ */
 
 import { ms, seconds } from "../../kernel/time.ts";
 import type { RingStrategy } from "../../parts/ring-layout.ts";
@@ -9,130 +12,134 @@ export const settings = {
   copies: count({
     default: 3,
     least: 1,
-    meaning: "N: how many machines keep each key.",
+    meaning: "N: the number of replicas of each key.",
     source: "SOSP '07, §6: (N, R, W) is commonly (3, 2, 2)",
   }),
   reads: count({
     default: 2,
     least: 1,
-    meaning: "R: how many of them a read waits for.",
+    meaning: "R: the number of replicas that a read waits for.",
     source: "SOSP '07, §6",
   }),
   writes: count({
     default: 2,
     least: 1,
-    meaning: "W: how many of them a write waits for, the coordinator among them.",
+    meaning: "W: the number of replicas that a write waits for, including the coordinator.",
     source: "SOSP '07, §6",
   }),
   sloppyQuorum: onOff({
     default: true,
-    meaning: "Whether other machines stand in for those of a key's first N that do not answer.",
+    meaning:
+      "Whether other nodes substitute for unresponsive nodes among a key's first N (sloppy quorum).",
     source: "SOSP '07, §4.6",
   }),
   reconciliation: choice<"by-the-client" | "last-writer-wins">({
     default: "by-the-client",
     words: ["by-the-client", "last-writer-wins"],
     meaning:
-      "What becomes of versions written side by side: all are kept, or the latest by the clock.",
+      "How concurrent versions are resolved: all are kept for the client to reconcile, or the latest timestamp wins.",
     source: "SOSP '07, §6 (business logic specific; timestamp based)",
   }),
   tellsWritesApart: onOff({
     default: false,
     meaning:
-      "Whether two versions by one coordinator stay side by side if neither has seen the other. By the paper's clocks the later one replaces the earlier.",
+      "Whether concurrent writes through the same coordinator are kept as siblings. With the paper's vector clocks, the later one replaces the earlier.",
     source: "dotted version vectors: Preguiça et al., 2010; Riak 2.0",
   }),
   readRepair: onOff({
     default: true,
-    meaning: "Whether a read brings the machines up to date that answered with old versions.",
+    meaning: "Whether a read updates the replicas that returned stale versions.",
     source: "SOSP '07, §5",
   }),
   antiEntropy: onOff({
     default: true,
-    meaning: "Whether machines compare their Merkle trees.",
+    meaning: "Whether nodes compare Merkle trees in the background to repair replicas.",
     source: "SOSP '07, §4.7",
   }),
   anyNodeReads: onOff({
     default: true,
-    meaning: "Whether a machine coordinates reads of keys that it does not keep.",
-    source: "SOSP '07, §6.4; by §4.5 it forwards them",
+    meaning:
+      "Whether a node coordinates reads for keys that it does not store, instead of forwarding them.",
+    source: "SOSP '07, §6.4; §4.5 describes forwarding them",
   }),
   strategy: choice<RingStrategy>({
     default: "equal-shares",
     words: ["random-tokens", "random-tokens-equal-ranges", "equal-shares"],
-    meaning: "How the ring is cut into ranges of keys, and these dealt out.",
+    meaning:
+      "How the ring is partitioned into key ranges and how the ranges are assigned to nodes.",
     source: "SOSP '07, §6.2: strategies 1, 2 and 3",
   }),
   tokens: count({
     default: 8,
     least: 1,
     most: 1_536,
-    meaning: "Virtual nodes of each machine.",
+    meaning: "Number of virtual nodes per machine.",
     source: "assumption; SOSP '07, §6.2 compares several",
   }),
   clockLimit: count({
     default: 10,
     least: 2,
-    meaning: "Entries at which a vector clock loses its oldest.",
+    meaning: "Number of entries at which a vector clock drops its oldest entry.",
     source: "SOSP '07, §4.4 (say 10)",
   }),
   patience: duration({
     default: ms(50),
     least: ms(1),
-    meaning: "Silence after which a machine takes another one for failed, and asks the next.",
-    source: "assumption: far above a round trip with a slow disk",
+    meaning: "Timeout after which a node considers a peer failed and contacts the next one.",
+    source: "assumption: far longer than a round trip with a slow disk",
   }),
   requestLimit: duration({
     default: ms(500),
     least: ms(1),
-    meaning: "How long a coordinator tries to reach R or W machines.",
+    meaning: "How long a coordinator tries to reach R or W replicas before the request fails.",
     source: "assumption",
   }),
   probeEvery: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often a machine asks whether a failed one is back.",
+    meaning: "How often a node checks whether a failed peer has recovered.",
     source: "assumption; SOSP '07, §4.8.3 says 'periodically'",
   }),
   handOffEvery: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often a machine looks whether it can deliver copies that it keeps for others.",
+    meaning: "How often a node tries to deliver its hinted replicas.",
     source: "assumption; SOSP '07, §4.6 says 'periodically'",
   }),
   gossipEvery: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often a machine tells another one, drawn at random, who is on the ring.",
+    meaning: "How often a node gossips ring membership to a random peer.",
     source: "SOSP '07, §4.8.1",
   }),
   joining: count({
     default: 0,
-    meaning: "How many machines, the last ones, are not on the ring from the start.",
-    source: "a scenario's choice",
+    meaning:
+      "Number of nodes, taken from the end of the list, that start outside the ring and join later.",
+    source: "chosen by the scenario",
   }),
   joinAfter: duration({
     default: seconds(5),
-    meaning: "When an administrator has them join.",
-    source: "a scenario's choice",
+    meaning: "Time at which the administrator adds the joining nodes to the ring.",
+    source: "chosen by the scenario",
   }),
   compareEvery: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often a machine compares Merkle trees with another one, drawn at random.",
+    meaning: "How often a node compares Merkle trees with a random peer.",
     source: "assumption",
   }),
 } as const;
 
-/** The settings in force, and the injected bugs that are switched on. */
+/** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
-/** Throws a RangeError where more copies are waited for than there are. */
+/** Returns the defaults with `changes` applied. Throws a RangeError if R or W exceeds N. */
 export function configure(changes: Partial<Config> = {}): Config {
   const config = { ...defaults(settings), bugs: [], ...changes };
   const { copies, reads, writes } = config;
   if (reads <= copies && writes <= copies) return config;
   throw new RangeError(
-    `expected reads and writes of at most ${copies} copies, got ${reads} and ${writes}`,
+    `expected reads (R) and writes (W) to be at most copies (N = ${copies}), got ${reads} and ${writes}`,
   );
 }

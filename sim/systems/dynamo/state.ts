@@ -1,4 +1,4 @@
-/** What a machine of Dynamo knows. All machines are alike. */
+/** The state of a Dynamo node. All nodes are peers. */
 
 import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -10,54 +10,54 @@ import type { Config } from "./settings.ts";
 import type { Versions } from "./versions.ts";
 
 export interface NodeSetup {
-  /** Every machine, this one included: whom it may ask for news. */
+  /** All nodes, including this one. These are the possible gossip partners. */
   readonly machines: readonly Address[];
-  /** Those of them that are on the ring from the start. */
+  /** The nodes that are on the ring from the start. */
   readonly members: readonly Address[];
   readonly config: Config;
 }
 
-export interface KeptKey {
-  /** On the ring. */
+export interface StoredKey {
+  /** The key's position on the ring. */
   readonly position: number;
   readonly versions: Versions;
 }
 
-/** A machine that is to keep a copy. */
+/** A node that should store a replica. */
 export interface Target {
   readonly node: Address;
-  /** The machine whose copy it is, while that one does not answer. */
+  /** The unavailable node for which this one substitutes, if any. */
   readonly standsFor: Address | undefined;
 }
 
-/** One of the machines that a coordinator has asked. */
-export interface Asked extends Target {
+/** A node that a coordinator has contacted. */
+export interface ContactedNode extends Target {
   status: "asked" | "answered" | "given-up";
 }
 
-/** A request that this machine coordinates. */
-export interface Coordinated {
+/** A request that this node coordinates. */
+export interface CoordinatedRequest {
   readonly client: Address;
   readonly request: RequestId;
   readonly key: string;
   readonly since: LocalTime;
-  readonly asked: Asked[];
-  /** What a write leaves; undefined: it is a read. */
+  readonly asked: ContactedNode[];
+  /** The version being written, or undefined for a read. */
   readonly written: Versions | undefined;
-  /** A read's answers, the first one first. */
+  /** A read's responses, in arrival order. */
   readonly found: { readonly from: Address; readonly versions: Versions }[];
-  /** The client has its answer; late ones are still of use. */
+  /** True once the client has its response. Later replica responses are still processed. */
   isAnswered: boolean;
 }
 
-/** As `Version` has them. */
-interface MadeVersion {
+/** A version ID, with the same fields as in `Version`. */
+interface VersionId {
   readonly node: string;
   readonly count: number;
 }
 
-/** A request passed on, until somebody has taken it. */
-export interface PassedOn {
+/** A forwarded request that has not been acknowledged. */
+export interface ForwardedRequest {
   readonly client: Address;
   readonly request: Request;
   readonly hops: number;
@@ -67,25 +67,29 @@ export interface PassedOn {
 export interface NodeState {
   readonly self: Address;
   readonly setup: NodeSetup;
-  /** Machines that have joined the ring since, as far as this one has heard: their names in order. */
+  /** The sorted names of the nodes that this node knows to have joined the ring since the start. */
   joined: string;
-  /** In vector clocks. */
+  /** This node's name in vector clocks. */
   name: string;
-  /** How many versions it has made. */
+  /** The number of versions that this node has created. */
   count: number;
-  /** By key: the latest version under each name that it has used. Absent: it does not tell writes apart. */
-  made?: Map<string, readonly MadeVersion[]>;
-  readonly keys: Map<string, KeptKey>;
-  /** Copies kept for others: by machine, then by key. */
+  /**
+   * For each key, the latest version under each name that this node has used. Set only with
+   * `tellsWritesApart`.
+   */
+  made?: Map<string, readonly VersionId[]>;
+  readonly keys: Map<string, StoredKey>;
+  /** Hinted replicas, by target node and then by key. */
   readonly hints: Map<Address, Map<string, Versions>>;
-  /** By the last position of the range that each is of. */
+  /** Merkle trees, keyed by the last position of each range. */
   readonly trees: Map<number, MerkleTree>;
-  /** Who does not answer this machine; others may think otherwise. */
+  /** The peers that this node considers failed. Other nodes may disagree. */
   readonly failed: Set<Address>;
   readonly received: DuplicateFilter;
   calls: number;
-  readonly coordinated: Map<number, Coordinated>;
-  readonly passedOn: Map<RequestId, PassedOn>;
+  readonly coordinated: Map<number, CoordinatedRequest>;
+  readonly passedOn: Map<RequestId, ForwardedRequest>;
 }
 
-export const buggy = ({ setup }: NodeState, bug: Bug): boolean => setup.config.bugs.includes(bug);
+export const hasDynamoBug = ({ setup }: NodeState, bug: Bug): boolean =>
+  setup.config.bugs.includes(bug);

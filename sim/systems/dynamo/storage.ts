@@ -1,27 +1,37 @@
-/** One machine's copies: its own keys with their Merkle trees, and what it keeps for others. */
+/** A node's storage: its own keys with their Merkle trees, and hinted replicas for other nodes. */
 
 import type { Address } from "../../kernel/role.ts";
-import { placeOf } from "../../parts/hash-ring.ts";
-import { emptyTree, leafOf, rehash } from "../../parts/merkle-tree.ts";
+import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { emptyTree, getLeafIndex, rehash } from "../../parts/merkle-tree.ts";
 import { mergeMembers } from "./membership.ts";
 import type { DynamoEffects, DynamoMessage, DynamoRecord } from "./messages.ts";
-import { homesOf, rangeOf } from "./preference-list.ts";
-import { buggy, type NodeState } from "./state.ts";
-import { hashOf, isNews, nameOf, reconciled, together, type Versions } from "./versions.ts";
+import { findRangeEnd, getHomeReplicas } from "./preference-list.ts";
+import { hasDynamoBug, type NodeState } from "./state.ts";
+import {
+  addsNewVersions,
+  formatVersionId,
+  hashVersions,
+  mergeVersions,
+  reconcileVersions,
+  type Versions,
+} from "./versions.ts";
 
-/** Levels of a Merkle tree: 256 leaves for the keys of one range. */
+/** The Merkle tree depth, which gives 256 leaves per range. */
 export const treeDepth = 8;
 
-/** All that this machine has of a key, for whomever. */
-export function heldOf({ setup, keys, hints }: NodeState, key: string): Versions {
+/** Returns all versions of a key on this node, including hinted ones. */
+export function getLocalVersions({ setup, keys, hints }: NodeState, key: string): Versions {
   const own = keys.get(key)?.versions ?? [];
   if (hints.size === 0) return own;
   const forOthers = [...hints.values()].flatMap((kept) => kept.get(key) ?? []);
-  return forOthers.length === 0 ? own : reconciled([...own, ...forOthers], setup.config);
+  return forOthers.length === 0 ? own : reconcileVersions([...own, ...forOthers], setup.config);
 }
 
-/** Writes versions to disk, unless they are there already, and tells somebody once they are. */
-export function keep(
+/**
+ * Persists versions unless they are already stored, and sends the `tell` message once they are
+ * durable.
+ */
+export function storeVersions(
   state: NodeState,
   key: string,
   versions: Versions,
@@ -29,7 +39,7 @@ export function keep(
   standsFor?: Address,
   tell?: { readonly to: Address; readonly message: DynamoMessage },
 ): void {
-  if (!isNews(versionsFor(state, key, standsFor), versions, state.setup.config)) {
+  if (!addsNewVersions(getStoredVersions(state, key, standsFor), versions, state.setup.config)) {
     if (tell !== undefined) effects.send(tell.to, tell.message);
     return;
   }
@@ -37,94 +47,107 @@ export function keep(
   effects.persist({ kind: "keep", key, versions, standsFor, tell }, bytes);
 }
 
-const versionsFor = (state: NodeState, key: string, standsFor: Address | undefined): Versions =>
+const getStoredVersions = (
+  state: NodeState,
+  key: string,
+  standsFor: Address | undefined,
+): Versions =>
   (standsFor === undefined
     ? state.keys.get(key)?.versions
     : state.hints.get(standsFor)?.get(key)) ?? [];
 
-/** What a record on disk means for the machine's memory, now or after a restart. */
-export function carryOut(state: NodeState, record: DynamoRecord): void {
+/** Applies a durable record to the in-memory state, after a flush or during replay. */
+export function applyRecord(state: NodeState, record: DynamoRecord): void {
   switch (record.kind) {
     case "name":
       state.name = record.name;
       return;
     case "joined":
-      // The record was built before earlier ones were flushed, so it may lack their machines.
-      return makeRoom(
+      // The record was built before earlier ones were flushed, so it may lack their members.
+      return applyMembershipChange(
         state,
-        buggy(state, "gossip-taken-as-told")
+        hasDynamoBug(state, "gossip-taken-as-told")
           ? record.machines
           : mergeMembers(state.joined, record.machines),
       );
     case "delivered":
-      return forget(state, record.to, record.key, record.versions);
+      return removeHint(state, record.to, record.key, record.versions);
     case "keep": {
       const { key, versions, standsFor } = record;
-      // Whoever sent it may have heard of other machines on the ring.
-      const homes = standsFor === undefined ? homesOf(state, placeOf(key)) : [standsFor];
-      if (standsFor === undefined && homes.includes(state.self)) return own(state, key, versions);
-      return keepFor(state, homes[0]!, key, versions);
+      // The sender may have a different view of the ring.
+      const homes =
+        standsFor === undefined ? getHomeReplicas(state, getCachedRingPosition(key)) : [standsFor];
+      if (standsFor === undefined && homes.includes(state.self))
+        return applyOwnVersions(state, key, versions);
+      return addHint(state, homes[0]!, key, versions);
     }
   }
 }
 
-function own(state: NodeState, key: string, versions: Versions): void {
+function applyOwnVersions(state: NodeState, key: string, versions: Versions): void {
   const { keys, setup } = state;
   const before = keys.get(key);
-  const position = before?.position ?? placeOf(key);
-  const now = together(before?.versions ?? [], versions, setup.config);
-  const mayForget = buggy(state, "deletes-leave-nothing");
+  const position = before?.position ?? getCachedRingPosition(key);
+  const now = mergeVersions(before?.versions ?? [], versions, setup.config);
+  const mayForget = hasDynamoBug(state, "deletes-leave-nothing");
   if (mayForget && now.every(({ value }) => value === undefined)) {
     keys.delete(key);
-    return plant(state, key, position, before?.versions ?? [], []);
+    return updateMerkleTree(state, key, position, before?.versions ?? [], []);
   }
   keys.set(key, { position, versions: now });
-  plant(state, key, position, before?.versions ?? [], now);
+  updateMerkleTree(state, key, position, before?.versions ?? [], now);
 }
 
-function keepFor(state: NodeState, to: Address, key: string, versions: Versions): void {
+function addHint(state: NodeState, to: Address, key: string, versions: Versions): void {
   const kept = state.hints.get(to) ?? new Map<string, Versions>();
-  kept.set(key, together(kept.get(key) ?? [], versions, state.setup.config));
+  kept.set(key, mergeVersions(kept.get(key) ?? [], versions, state.setup.config));
   state.hints.set(to, kept);
 }
 
-/** Enters a change of a key in the Merkle tree of its range. */
-function plant(
+/** Updates the Merkle tree of a key's range after the key changes. */
+function updateMerkleTree(
   state: NodeState,
   key: string,
   position: number,
   before: Versions,
   now: Versions,
 ): void {
-  const range = rangeOf(state, position);
+  const range = findRangeEnd(state, position);
   const tree = state.trees.get(range) ?? emptyTree(treeDepth);
   state.trees.set(range, tree);
-  rehash(tree, leafOf(tree, position), hashOf(key, before), hashOf(key, now));
+  rehash(tree, getLeafIndex(tree, position), hashVersions(key, before), hashVersions(key, now));
 }
 
-/** Others are on the ring now: what this machine need not keep any longer is for those who must. */
-function makeRoom(state: NodeState, machines: string): void {
+/**
+ * Applies a membership change. Keys that this node no longer owns become hints for their new
+ * owners.
+ */
+function applyMembershipChange(state: NodeState, machines: string): void {
   const { keys, self, trees } = state;
-  const had = [...keys].map(([key, { position }]) => [key, homesOf(state, position)] as const);
+  const previousHomes = [...keys].map(
+    ([key, { position }]) => [key, getHomeReplicas(state, position)] as const,
+  );
   state.joined = machines;
   trees.clear();
-  for (const [key, before] of had) {
+  for (const [key, before] of previousHomes) {
     const { position, versions } = keys.get(key)!;
-    const homes = homesOf(state, position);
-    if (homes.includes(self)) plant(state, key, position, [], versions);
+    const homes = getHomeReplicas(state, position);
+    if (homes.includes(self)) updateMerkleTree(state, key, position, [], versions);
     else {
       keys.delete(key);
-      for (const to of homes) if (!before.includes(to)) keepFor(state, to, key, versions);
+      for (const to of homes) if (!before.includes(to)) addHint(state, to, key, versions);
     }
   }
 }
 
-/** What has come for the same machine since then stays. */
-export function forget(state: NodeState, to: Address, key: string, versions: Versions): void {
+/** Removes delivered hints and keeps any versions that were added since. */
+export function removeHint(state: NodeState, to: Address, key: string, versions: Versions): void {
   const kept = state.hints.get(to);
-  const gone = new Set(versions.map(nameOf));
-  const left = (kept?.get(key) ?? []).filter((version) => !gone.has(nameOf(version)));
-  if (left.length > 0) kept?.set(key, left);
+  const delivered = new Set(versions.map(formatVersionId));
+  const remaining = (kept?.get(key) ?? []).filter(
+    (version) => !delivered.has(formatVersionId(version)),
+  );
+  if (remaining.length > 0) kept?.set(key, remaining);
   else kept?.delete(key);
   if (kept?.size === 0) state.hints.delete(to);
 }

@@ -10,7 +10,7 @@ import { constant } from "../../kernel/random/distribution.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import { dynamo } from "./system.ts";
 
-test("a machine that joins gets its share of the keys, and nobody else keeps them", (t) => {
+test("a joining node gets its share of the keys, and their previous owners drop them", (t) => {
   const joining = scenario({
     name: "joining",
     question: "What does a machine that joins have to keep?",
@@ -32,7 +32,7 @@ test("a machine that joins gets its share of the keys, and nobody else keeps the
     cases: [
       {
         system: underTest({ joining: 1, joinAfter: seconds(2) }),
-        // Nobody fails: what is handed off goes to the newcomer.
+        // No node fails, so every handoff goes to the joining node.
         expect: [holds(dynamoReplicasConverge), reached("ring-joined"), reached("hand-off", 10)],
       },
     ],
@@ -45,7 +45,7 @@ test("a machine that joins gets its share of the keys, and nobody else keeps the
   );
 });
 
-test("settings that contradict each other, or the machines there are, are refused in a sentence", (t) => {
+test("settings that conflict with each other or with the topology are rejected with a message", (t) => {
   t.throws(() => dynamo({ writes: 4 }), {
     instanceOf: RangeError,
     message: "expected reads and writes of at most 3 copies, got 2 and 4",

@@ -1,4 +1,4 @@
-/** Dynamo, laid out: machines that are all alike, and a load balancer for the clients of each zone. */
+/** The Dynamo deployment: identical peer nodes, and one load balancer per zone. */
 
 import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -13,7 +13,7 @@ import { type Config, configure, settings } from "./settings.ts";
 
 const { shown, changed } = settingTexts<Config>(settings, bugs);
 
-/** Assumption: a flushed append to a disk with power-loss protection. */
+/** Assumption: the latency of a flushed append on a disk with power-loss protection. */
 const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Throws a RangeError for settings that contradict each other. */

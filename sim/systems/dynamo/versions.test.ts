@@ -1,5 +1,5 @@
 import test from "ava";
-import { contextOf, contextText, type Version } from "./versions.ts";
+import { formatContext, parseContext, type Version } from "./versions.ts";
 
 const version = (node: string, count: number): Version => ({
   node,
@@ -10,11 +10,11 @@ const version = (node: string, count: number): Version => ({
   clock: [{ node, count, at: 2_500 }],
 });
 
-test("a client gives back what it read as it got it, also where machines have spaces in their names", (t) => {
-  const text = contextText([version("rack 1", 7)], "rack 2" as never);
-  t.deepEqual(contextOf(text), {
+test("a context round-trips, even if node names contain spaces", (t) => {
+  const text = formatContext([version("rack 1", 7)], "rack 2" as never);
+  t.deepEqual(parseContext(text), {
     clock: [{ node: "rack 1", count: 7, at: 2_500 }],
     fastest: "rack 2",
   });
-  t.deepEqual(contextOf(contextText([])), { clock: [], fastest: undefined });
+  t.deepEqual(parseContext(formatContext([])), { clock: [], fastest: undefined });
 });

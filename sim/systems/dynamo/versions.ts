@@ -1,4 +1,6 @@
-/** Versions of one key: which one replaces which, and what clients are told of them. */
+/**
+ * The versions of one key: which versions supersede which, and the context that clients receive.
+ */
 
 import { fnv1a, fnvMix } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -6,94 +8,103 @@ import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
 import {
   type ClockEntry,
-  clockName,
-  countOf,
   descends,
-  merged,
+  getNodeCount,
+  internNodeName,
+  mergeClocks,
   type VectorClock,
 } from "../../parts/vector-clock.ts";
 import type { Config } from "./settings.ts";
 
-/** What one write left. Its coordinator and that one's count name it: no two versions share both. */
+/**
+ * The result of one write. It is uniquely identified by its coordinator (`node`) and that
+ * coordinator's counter.
+ */
 export interface Version {
   readonly node: string;
   readonly count: number;
-  /** All that this version descends from, itself included. */
+  /** The vector clock, which covers this version and its ancestors. */
   readonly clock: VectorClock;
-  /** Undefined: the key is deleted. */
+  /** Undefined for a delete. */
   readonly value: Value | undefined;
   readonly bytes: number;
-  /** When it was written, by its coordinator's clock. */
+  /** The coordinator's local time of the write. */
   readonly at: LocalTime;
 }
 
-/** Versions side by side, in the order of their names. */
+/** Sibling versions, sorted by version ID. */
 export type Versions = readonly Version[];
 
-export const nameOf = ({ node, count }: Pick<Version, "node" | "count">): string =>
+export const formatVersionId = ({ node, count }: Pick<Version, "node" | "count">): string =>
   `${node}:${count}`;
 
-export const isSame = (one: Versions, other: Versions): boolean =>
+export const areSameVersions = (one: Versions, other: Versions): boolean =>
   one.length === other.length &&
   one.every(({ node, count }, index) => {
     const { node: otherNode, count: otherCount } = other[index]!;
     return node === otherNode && count === otherCount;
   });
 
-/** Those that no other one replaces: what descends from a version, or what was written later. */
-export function reconciled(versions: Versions, config: Config): Versions {
+/**
+ * Removes the versions that are superseded by a descendant or, with last-writer-wins, by a later
+ * write.
+ */
+export function reconcileVersions(versions: Versions, config: Config): Versions {
   if (versions.length < 2) return versions;
   const { reconciliation, bugs } = config;
   if (reconciliation === "last-writer-wins" || bugs.includes("latest-sibling-kept")) {
     return [versions.reduce((last, each) => (isLater(each, last) ? each : last))];
   }
   const keepsAll = bugs.includes("ancestors-kept");
-  const left: Version[] = [];
+  const survivors: Version[] = [];
   for (let index = 0; index < versions.length; index += 1) {
-    if (!isReplaced(versions, index, keepsAll)) left.push(versions[index]!);
+    if (!isReplaced(versions, index, keepsAll)) survivors.push(versions[index]!);
   }
-  return left.length < 2 ? left : left.sort(byName);
+  return survivors.length < 2 ? survivors : survivors.sort(compareVersionIds);
 }
 
-/** What two machines have of a key, together: the same object as `some`, if `others` add nothing. */
-export function together(some: Versions, others: Versions, config: Config): Versions {
+/** Merges two sets of versions. Returns `some` itself if `others` adds nothing. */
+export function mergeVersions(some: Versions, others: Versions, config: Config): Versions {
   if (some === others || others.length === 0) return some;
   const { reconciliation, bugs } = config;
   if (reconciliation === "last-writer-wins" || bugs.length > 0) {
-    return reconciled([...some, ...others], config);
+    return reconcileVersions([...some, ...others], config);
   }
-  // Within each of them nothing replaces anything.
+  // Within each input, no version supersedes another.
   const all: Version[] = [];
   let added = 0;
   for (const version of some) {
-    while (added < others.length && byName(others[added]!, version) < 0) {
-      addTo(all, others[added++]!, some, true);
+    while (added < others.length && compareVersionIds(others[added]!, version) < 0) {
+      addIfNotCovered(all, others[added++]!, some, true);
     }
-    addTo(all, version, others, false);
+    addIfNotCovered(all, version, others, false);
   }
-  while (added < others.length) addTo(all, others[added++]!, some, true);
-  return isSame(all, some) ? some : all;
+  while (added < others.length) addIfNotCovered(all, others[added++]!, some, true);
+  return areSameVersions(all, some) ? some : all;
 }
 
-/** Whether `others` change anything for a machine that has `some`. */
-export function isNews(some: Versions, others: Versions, config: Config): boolean {
+/** Returns true if merging `others` would change `some`. */
+export function addsNewVersions(some: Versions, others: Versions, config: Config): boolean {
   if (config.reconciliation === "last-writer-wins" || config.bugs.length > 0) {
-    return !isSame(some, together(some, others, config));
+    return !areSameVersions(some, mergeVersions(some, others, config));
   }
   for (const version of others) if (!isCovered(version, some, true)) return true;
   for (const version of some) if (isCovered(version, others, false)) return true;
   return false;
 }
 
-function addTo(all: Version[], version: Version, others: Versions, same: boolean): void {
+function addIfNotCovered(all: Version[], version: Version, others: Versions, same: boolean): void {
   if (!isCovered(version, others, same)) all.push(version);
 }
 
-/** Whether one of `by` descends from the version; with `same`, also whether the version itself is among them. */
+/**
+ * Returns true if a version in `by` descends from this one. If `same` is set, the version itself
+ * also counts.
+ */
 function isCovered({ node, count, clock }: Version, by: Versions, same: boolean): boolean {
   for (const other of by) {
-    // Quick, and true of most: it has not seen the write that made the version.
-    if (countOf(other.clock, node) < count) continue;
+    // Fast path for the common case: `other` has not seen the write that created this version.
+    if (getNodeCount(other.clock, node) < count) continue;
     if (other.count === count && other.node === node) {
       if (same) return true;
     } else if (descends(other.clock, clock)) return true;
@@ -102,50 +113,61 @@ function isCovered({ node, count, clock }: Version, by: Versions, same: boolean)
 }
 
 const isLater = (one: Version, other: Version): boolean =>
-  one.at > other.at || (one.at === other.at && byName(one, other) > 0);
+  one.at > other.at || (one.at === other.at && compareVersionIds(one, other) > 0);
 
-/** By one that descends from it, or is the same and comes before it. */
+/** Returns true if the version has a descendant in the list or duplicates an earlier element. */
 function isReplaced(versions: Versions, index: number, keepsAll: boolean): boolean {
   const version = versions[index]!;
-  for (let place = 0; place < versions.length; place += 1) {
-    if (place === index) continue;
-    const other = versions[place]!;
+  for (let otherIndex = 0; otherIndex < versions.length; otherIndex += 1) {
+    if (otherIndex === index) continue;
+    const other = versions[otherIndex]!;
     if (other.count === version.count && other.node === version.node) {
-      if (place < index) return true;
+      if (otherIndex < index) return true;
     } else if (!keepsAll && descends(other.clock, version.clock)) return true;
   }
   return false;
 }
 
-const byName = (one: Version, other: Version): number =>
+const compareVersionIds = (one: Version, other: Version): number =>
   one.node === other.node ? one.count - other.count : one.node < other.node ? -1 : 1;
 
-/** One number for the versions of a key, the same wherever they are; 0 for none. */
-export function hashOf(key: string, versions: Versions): number {
+/**
+ * Hashes the versions of a key, with the same result on every node. Returns 0 if there are none.
+ */
+export function hashVersions(key: string, versions: Versions): number {
   if (versions.length === 0) return 0;
   let hash = fnv1a(key);
   for (const { node, count } of versions) hash = fnvMix(fnv1a(node, hash), count);
   return hash;
 }
 
-/** What a client gives back with its next write of the key. */
+/** The context that a client passes back with its next write of the key. */
 export interface Context {
   readonly clock: VectorClock;
-  /** Who answered a read first: the best coordinator for the write behind it (SOSP '07, §5). */
+  /**
+   * The node that responded first to the read, which is the preferred coordinator for the next
+   * write (SOSP '07, §5).
+   */
   readonly fastest: Address | undefined;
 }
 
-/** "m1", and a line for each entry of the clock: "7 2500 m1". The name comes last: it may have spaces. */
-export function contextText(versions: Versions, fastest?: Address): string {
+/**
+ * Serializes a context: the fastest node, such as "m1", then one line per clock entry, such as "7
+ * 2500 m1". The name comes last because it can contain spaces.
+ */
+export function formatContext(versions: Versions, fastest?: Address): string {
   const clock =
-    versions.length === 1 ? versions[0]!.clock : merged(versions.map((version) => version.clock));
-  // Joined, it is one text; with `+=` it would go on to hold its parts, and clients keep many.
+    versions.length === 1
+      ? versions[0]!.clock
+      : mergeClocks(versions.map((version) => version.clock));
+  // `join` creates a flat string. `+=` would create a rope that retains its parts, and clients keep
+  // many contexts.
   const parts: (string | number)[] = [fastest ?? ""];
   for (const { node, count, at } of clock) parts.push("\n", count, " ", at, " ", node);
   return parts.join("");
 }
 
-export function contextOf(text: string | undefined): Context {
+export function parseContext(text: string | undefined): Context {
   if (text === undefined) return { clock: [], fastest: undefined };
   const clock: ClockEntry[] = [];
   let end = lineEnd(text, 0);
@@ -156,14 +178,14 @@ export function contextOf(text: string | undefined): Context {
     const third = text.indexOf(" ", second) + 1;
     end = lineEnd(text, third);
     const count = Number(text.slice(first, second));
-    const node = clockName(text.slice(third, end));
+    const node = internNodeName(text.slice(third, end));
     clock.push({ node, count, at: Number(text.slice(second, third)) });
   }
   return { clock, fastest };
 }
 
-/** Only that part of a context. */
-export const fastestOf = (text: string): string => text.slice(0, lineEnd(text, 0));
+/** Extracts only the fastest node from a serialized context. */
+export const parseFastestNode = (text: string): string => text.slice(0, lineEnd(text, 0));
 
 function lineEnd(text: string, from: number): number {
   const end = text.indexOf("\n", from);

@@ -11,16 +11,16 @@ import { transactionBugs } from "./transactions/bugs.ts";
  * Injected bugs, all off by default. Each names the check that must catch it;
  * `scenarios/systems/dynamodb/bugs.ts` has their reproduction scenarios.
  */
-type Mistakes = Record<string, { readonly mistake: string; readonly caughtBy: string }>;
+type BugTable = Record<string, { readonly mistake: string; readonly caughtBy: string }>;
 
 /** Bugs of one replication group. */
 export const groupBugs = {
   "ack-before-quorum": {
-    mistake: "The leader takes one persisted copy for a quorum.",
+    mistake: "The leader treats one durable replica as a quorum.",
     caughtBy: "acknowledged-is-durable",
   },
   "ack-before-persist": {
-    mistake: "The leader counts its own copy as soon as it is logged, before its disk has it.",
+    mistake: "The leader counts its own replica toward the quorum before the record is durable.",
     caughtBy: "acknowledged-is-durable",
   },
   "follower-acks-before-persist": {
@@ -28,101 +28,109 @@ export const groupBugs = {
     caughtBy: "acknowledged-is-durable",
   },
   "read-without-lease": {
-    mistake: "A leader answers strong reads after its lease has ended.",
+    mistake: "A leader serves strongly consistent reads after its lease has expired.",
     caughtBy: "linearizable",
   },
   "no-lease-wait": {
-    mistake: "A new leader serves at once, without waiting for the old lease to run out.",
+    mistake: "A new leader serves immediately, without waiting for the old lease to expire.",
     caughtBy: "lease-exclusion",
   },
   "lease-from-receipt": {
-    mistake: "A leader counts its lease from the arrival of the grant, not from its own request.",
+    mistake:
+      "A leader measures its lease from when the grant arrives instead of from when it sent the request.",
     caughtBy: "lease-exclusion",
   },
   "lease-forgotten-in-a-crash": {
-    mistake: "A restarted replica forgets that it granted a lease, and says none is running.",
+    mistake: "A restarted replica forgets that it granted a lease and reports that none is active.",
     caughtBy: "lease-exclusion",
   },
   "hand-over-keeps-serving": {
-    mistake: "A leader that handed its leadership over goes on serving until its lease ends.",
+    mistake: "A leader that has handed over leadership keeps serving until its lease expires.",
     caughtBy: "lease-exclusion",
   },
   "ballot-forgotten-in-a-crash": {
-    mistake: "A promise is answered without having been written to disk.",
+    mistake: "A replica sends a Paxos promise without persisting it.",
     caughtBy: "promises-are-kept",
   },
   "elect-without-catching-up": {
-    mistake: "A new leader ignores the records that its promises report.",
+    mistake: "A new leader ignores the log records reported in the promises that elected it.",
     caughtBy: "logs-agree",
   },
   "follower-accepts-a-hole": {
-    mistake: "A follower appends records without looking at what comes before them.",
+    mistake: "A follower appends records without checking that they continue its log.",
     caughtBy: "acknowledged-is-durable",
   },
   "truncate-on-any-append": {
-    mistake: "A follower cuts its log behind every append, also behind an old one delivered late.",
+    mistake: "A follower truncates its log after every append, even a delayed old one.",
     caughtBy: "committed-never-regresses",
   },
   "commit-without-matching": {
-    mistake: "A follower applies up to the leader's commit, also records it never matched.",
+    mistake:
+      "A follower applies records up to the leader's commit position without verifying that they match the leader's log.",
     caughtBy: "logs-agree",
   },
   "serve-before-own-ballot": {
-    mistake: "A new leader serves strong reads before what it inherited is committed again.",
+    mistake:
+      "A new leader serves strongly consistent reads before it has recommitted the records that it inherited.",
     caughtBy: "linearizable",
   },
   "read-uncommitted": {
-    mistake: "Strong reads see writes that no quorum holds yet.",
+    mistake: "Strongly consistent reads return writes that are not yet on a quorum.",
     caughtBy: "linearizable",
   },
   "condition-on-uncommitted": {
     mistake:
-      "A condition that fails on an uncommitted write is answered before that write commits.",
+      "A condition that fails because of an uncommitted write is reported before that write commits.",
     caughtBy: "linearizable",
   },
   "no-duplicate-filter": {
-    mistake: "A request that the network delivers twice is carried out twice.",
+    mistake: "A request that the network duplicates is executed twice.",
     caughtBy: "linearizable",
   },
   "wiped-replica-votes": {
     mistake:
-      "A replica that lost its disk takes part at once, as if it had never promised anything.",
+      "A replica that lost its disk votes immediately, as if it had never made any promises.",
     caughtBy: "promises-are-kept",
   },
   "torn-record-replayed": {
-    mistake: "After a crash the torn last record is replayed as if its checksum were right.",
+    mistake: "After a crash, a torn last record is replayed as if its checksum were valid.",
     caughtBy: "logs-agree",
   },
-} as const satisfies Mistakes;
+} as const satisfies BugTable;
 
-/** Bugs that take a fleet to show. */
+/** Bugs that appear only in a fleet with multiple partitions. */
 export const fleetBugs = {
   "beats-renew-what-was-taken-back": {
-    mistake: "A leader's node counts grants for groups whose followers have taken their word back.",
+    mistake:
+      "A leader's storage node counts node-level lease grants for groups whose followers have revoked their delegation.",
     caughtBy: "lease-exclusion",
   },
   "takes-back-without-a-grant": {
-    mistake: "A follower that takes its word back forgets that its node may just have granted.",
+    mistake:
+      "A follower that revokes its lease delegation forgets that its storage node may have just granted a lease.",
     caughtBy: "lease-exclusion",
   },
   "router-keeps-stale-route": {
-    mistake: "A router goes on with the route it has, though it is told of a newer one.",
+    mistake: "A request router keeps using its cached route after it is told of a newer one.",
     caughtBy: "newest-route-wins",
   },
   "metadata-takes-older-version": {
-    mistake: "A metadata server takes whatever route came last, also an older one.",
+    mistake:
+      "A metadata server accepts the route that arrived last, even if it is an older version.",
     caughtBy: "newest-route-wins",
   },
   "page-without-what-lies-behind": {
-    mistake: "A router ends a query or scan with the first partition that has no more of it.",
+    mistake:
+      "A request router ends a query or scan at the end of one partition instead of continuing with the next.",
     caughtBy: "scans-are-whole",
   },
   "backwards-read-forwards": {
-    mistake: "A replica reads every query along the order of sort keys, also one against it.",
+    mistake: "A replica reads every query in ascending sort key order, even a descending one.",
     caughtBy: "queries-agree",
   },
   "write-units-rounded-down": {
-    mistake: "A write is charged for the whole kilobytes of its item, not for one begun.",
+    mistake:
+      "A write's size is rounded down to whole kilobytes instead of up when WCU are charged.",
     caughtBy: "units-counted-equal-units-computed",
   },
   ...streamBugs,
@@ -133,7 +141,7 @@ export const fleetBugs = {
   ...transactionBugs,
   ...globalTableBugs,
   ...expiryBugs,
-} as const satisfies Mistakes;
+} as const satisfies BugTable;
 
 export const bugs = { ...groupBugs, ...fleetBugs } as const;
 

@@ -1,4 +1,6 @@
-/** What an answer says that a request has cost: on its table, on the indexes, in other Regions. */
+/**
+ * The consumed capacity reported in a response: on the table, on its indexes and in other Regions.
+ */
 
 import type { Done } from "../../client/operation.ts";
 
@@ -7,28 +9,28 @@ export type Charge = Pick<
   "indexUnits" | "localIndexUnits" | "otherRegionUnits" | "replayed"
 > & { readonly units: number };
 
-/** Whether it is of the table alone, as most are. */
-export const isAlone = (charge: Charge): boolean =>
+/** Returns true if only the base table was charged, which is the common case. */
+export const isTableOnlyCharge = (charge: Charge): boolean =>
   charge.indexUnits === undefined &&
   charge.localIndexUnits === undefined &&
   charge.otherRegionUnits === undefined &&
   charge.replayed === undefined;
 
-/** Of all parts of a transaction; where no part has an index, neither has the whole. */
-export function sumOf(charges: readonly Partial<Charge>[]): Charge {
-  let [units, onLocal, elsewhere] = [0, 0, 0];
+/** Sums the charges of a transaction's parts. The total has index units only if some part does. */
+export function sumCharges(charges: readonly Partial<Charge>[]): Charge {
+  let [units, onLocal, inOtherRegions] = [0, 0, 0];
   let onIndexes: number | undefined;
   for (const charge of charges) {
-    const { units: own = 0, indexUnits, localIndexUnits = 0, otherRegionUnits = 0 } = charge;
-    units += own;
+    const { units: tableUnits = 0, indexUnits, localIndexUnits = 0, otherRegionUnits = 0 } = charge;
+    units += tableUnits;
     onLocal += localIndexUnits;
-    elsewhere += otherRegionUnits;
+    inOtherRegions += otherRegionUnits;
     if (indexUnits !== undefined) onIndexes = (onIndexes ?? 0) + indexUnits;
   }
   return {
     units,
     ...(onIndexes === undefined ? {} : { indexUnits: onIndexes }),
     ...(onLocal === 0 ? {} : { localIndexUnits: onLocal }),
-    ...(elsewhere === 0 ? {} : { otherRegionUnits: elsewhere }),
+    ...(inOtherRegions === 0 ? {} : { otherRegionUnits: inOtherRegions }),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Every knob of the DynamoDB system: meaning, unit, default, source. Where AWS has published no
- * figure the source says "assumption" and why this value was taken.
+ * The settings of the DynamoDB system, each with its description, unit, default and source. Where
+ * AWS has published no number, the source says "assumption" and gives the reason for the value.
  */
 
 import { minutes, ms, seconds, us } from "../../kernel/time.ts";
@@ -27,216 +27,234 @@ import { transactionSettings } from "./transactions/settings.ts";
 export const settings = {
   leaderLease: duration({
     default: seconds(2),
-    meaning: "How long a leader may serve after a quorum granted it the lease.",
+    meaning: "How long a leader may serve after a quorum grants it the lease.",
     source: "assumption, from the wait of 'a couple of seconds' of ATC '22, §6.2",
-    caution: "Longer leases lengthen every unplanned fail-over by as much.",
+    caution: "A longer lease lengthens every unplanned failover by the same amount.",
   }),
   leaseRenewal: duration({
     default: ms(500),
-    meaning: "How often a leader asks for its lease anew.",
+    meaning: "How often a leader renews its lease.",
     source: "assumption: four renewals fit into one lease",
   }),
   clockBound: duration({
     default: ms(50),
-    meaning: "How much earlier than granted a leader stops serving, against clocks that disagree.",
-    source: "assumption; ATC '22 gives none. Covers 2.5 % of drift over a lease of 2 s",
-    caution: "0 makes the lease unsafe as soon as two clocks run at different rates.",
+    meaning:
+      "How long before its lease expires a leader stops serving, as a margin for clock drift.",
+    source: "assumption; ATC '22 gives no value. Covers 2.5% clock drift over a 2 s lease",
+    caution: "A value of 0 makes the lease unsafe whenever two clocks run at different rates.",
   }),
   heartbeat: duration({
     default: ms(250),
     least: us(100),
-    meaning: "How often a leader tells its followers that it is there.",
-    source: "assumption: a quarter of the detection time-out",
+    meaning: "How often a leader sends heartbeats to its followers.",
+    source: "assumption: a quarter of the failure detection timeout",
   }),
   detection: duration({
     default: seconds(1),
-    meaning: "Silence after which a follower suspects its leader (four missed heartbeats).",
-    source: "assumption; ATC '22, §6.2 names heartbeats without a figure",
+    meaning:
+      "Time without heartbeats after which a follower suspects that its leader has failed (four missed heartbeats).",
+    source: "assumption; ATC '22, §6.2 mentions heartbeats but gives no value",
   }),
   detectionSpread: duration({
     default: ms(250),
     most: minutes(30),
     meaning:
-      "Drawn anew on top of the detection time-out, so that followers rarely stand together.",
-    source: "assumption; the idea is Raft's randomised time-out (Ongaro 2014, §3.4)",
+      "Maximum random jitter added to the failure detection timeout, so that followers rarely start elections together.",
+    source: "assumption; based on Raft's randomized timeout (Ongaro 2014, §3.4)",
   }),
   askPeersBeforeStanding: onOff({
     default: true,
-    meaning: "A follower that misses its leader asks the others whether they hear it, then stands.",
+    meaning:
+      "Whether a follower that suspects its leader asks its peers if they can reach the leader before it starts an election.",
     source: "ATC '22, §6.2, gray network failures",
   }),
   askTimeout: duration({
     default: ms(100),
-    meaning: "How long a follower waits for its peers' opinion of the leader.",
-    source: "assumption: some hundred round trips between zones",
+    meaning: "How long a follower waits for its peers to report whether they can reach the leader.",
+    source: "assumption: about a hundred round trips between zones",
   }),
   electionTimeout: duration({
     default: ms(300),
-    meaning: "How long a candidate waits for a majority of promises before it gives up the round.",
-    source: "assumption; the middle of the range of Ongaro 2014, §3.4 (150 to 300 ms), and above",
+    meaning:
+      "How long a candidate waits for promises from a majority before it abandons the election round.",
+    source: "assumption; based on the range in Ongaro 2014, §3.4 (150 to 300 ms)",
   }),
   electionSpread: duration({
     default: ms(300),
     most: minutes(30),
-    meaning: "Drawn anew on top of the election time-out, to part candidates that split the votes.",
+    meaning:
+      "Maximum random jitter added to the election timeout, to break ties between candidates that split the vote.",
     source: "assumption; Ongaro 2014, §3.4",
   }),
   commitNotice: duration({
     default: ms(1),
     meaning:
-      "How long a leader waits for another append to tell its followers of a commit, before it " +
-      "tells them in a message of its own.",
-    source: "assumption, so that followers trail by about 2 ms (claim R2; a few ms: LEADBLOG)",
+      "How long a leader waits to piggyback a commit on the next append before it " +
+      "notifies its followers in a separate message.",
+    source: "assumption, so that followers lag by about 2 ms (claim R2; LEADBLOG says a few ms)",
   }),
   appendBatch: count({
     default: 64,
     least: 1,
-    meaning: "Most records in one append that brings a lagging follower up.",
+    meaning: "Maximum number of records in one append to a lagging follower.",
     source: "assumption",
   }),
   resend: duration({
     default: ms(20),
-    meaning: "How soon a leader sends records again that a follower refused or did not get.",
+    meaning:
+      "Minimum interval before a leader resends records that a follower rejected or did not receive.",
     source: "assumption: several round trips between zones",
   }),
   checkpointEvery: count({
     default: 10_000,
-    meaning: "Records applied between two checkpoints of the B-tree, below which the log is cut.",
-    source: "assumption; an unarchived log is some hundred MB in ATC '22, §5.1",
+    meaning:
+      "Number of records applied between B-tree checkpoints. The log is truncated below a checkpoint.",
+    source: "assumption; ATC '22, §5.1 says that an unarchived log is a few hundred MB",
   }),
   retainedRecords: count({
     default: 5_000,
-    meaning: "Records kept below a checkpoint, so that a lagging follower needs no full copy.",
+    meaning:
+      "Number of log records kept below a checkpoint, so that a lagging follower can catch up without a snapshot.",
     source: "assumption",
   }),
   writeQuorum: count({
     default: 2,
     least: 1,
     meaning:
-      "How many of three disks must hold a write before it is answered. Elections still go by the " +
-      "majority; 2 stands for the majority of whatever members there are.",
-    source: "ATC '22, §6.1 (two of three); no caller can choose it, so anything else is ablation",
-    caution: "1 loses acknowledged writes with the leader; 3 stops writes with any one replica.",
+      "Number of replicas, out of three, that must persist a write before it is acknowledged. Elections still use a " +
+      "majority. The value 2 means a majority of the current members.",
+    source:
+      "ATC '22, §6.1 (two of three); customers cannot change it, so other values are only for experiments",
+    caution:
+      "With 1, losing the leader loses acknowledged writes. With 3, losing any replica stops writes.",
   }),
   followInterval: duration({
     default: seconds(1),
-    meaning: "How often a leader logs how far global indexes and the stream have followed its log.",
-    source: "assumption: what a new leader passes on once more is what came in so long",
+    meaning:
+      "How often a leader logs the positions that its GSIs and stream have reached in its log.",
+    source: "assumption: a new leader resends the changes from this interval",
   }),
   handOver: onOff({
     default: true,
-    meaning: "A storage node that will be updated hands its leadership over beforehand.",
+    meaning: "Whether a storage node hands over its leadership before it is updated.",
     source: "ATC '22, §6.4",
   }),
   handOverPatience: duration({
     default: ms(500),
-    meaning: "How long a leader that hands over waits for its successor to have the whole log.",
+    meaning: "How long a leader waits during a handover for its successor to catch up.",
     source: "assumption",
   }),
   recoveryRetry: duration({
     default: seconds(1),
-    meaning: "How often a wiped replica asks its group again for what it lost.",
+    meaning: "How often a replica that lost its disk retries its recovery requests.",
     source: "assumption",
   }),
   nodeReadService: duration({
     default: us(20),
-    meaning: "Processor time of a storage node for one read unit.",
-    source:
-      "assumption: 50,000 read units a second a node (as for the balancing of nodes; AWS publishes none)",
+    meaning: "CPU time that a storage node spends per RCU.",
+    source: "assumption: 50,000 RCU per node (as used for node balancing; AWS publishes no value)",
   }),
   nodeWriteService: duration({
     default: us(50),
-    meaning: "Processor time of a storage node for one write unit, at the leader.",
-    source:
-      "assumption: 20,000 write units a second a node (as for the balancing of nodes; AWS publishes none)",
+    meaning: "CPU time that the leader's storage node spends per WCU.",
+    source: "assumption: 20,000 WCU per node (as used for node balancing; AWS publishes no value)",
   }),
   routerService: duration({
     default: ms(0.2),
-    meaning: "Processor time a request router spends on one request, authorisation cached.",
-    source: "assumption; ATC '22 gives none",
+    meaning: "CPU time that a request router spends per request, with authorization cached.",
+    source: "assumption; ATC '22 gives no value",
   }),
   routerPatience: duration({
     default: ms(300),
     least: us(100),
-    meaning: "How long a router waits for a replica before it takes it for dead and tries another.",
-    source: "assumption: far above the slowest ordinary answer, below the client's time-out",
+    meaning:
+      "How long a request router waits for a replica before it considers it down and tries another.",
+    source: "assumption: far above the slowest normal response, and below the client timeout",
   }),
   routerRetry: duration({
     default: ms(20),
-    meaning: "How long a router that was told 'not the leader' waits before it asks again.",
+    meaning: "How long a request router waits before it retries after a 'not the leader' response.",
     source: "assumption",
   }),
   routerGivesUp: duration({
     default: ms(900),
-    meaning: "After this long a router answers a request it could not place with an error.",
-    source: "assumption: just below the client's time-out of 1 s",
+    meaning:
+      "Time after which a request router returns an error for a request that it could not route.",
+    source: "assumption: just below the client timeout of 1 s",
   }),
   eventualReadsAtLeader: share({
     default: 1 / 3,
-    meaning: "Share of eventually consistent reads that the router sends to the leader.",
+    meaning: "Fraction of eventually consistent reads that a request router sends to the leader.",
     source: "assumption: uniform over three storage replicas (ATC '22, §3: any replica)",
   }),
   routeRefresh: choice({
     words: ["on-every-hit", "on-miss"],
     default: "on-every-hit",
     meaning:
-      "Whether a router looks every route up again with each use, so that metadata load does not " +
-      "depend on its cache, or only what its cache lacks.",
+      "Whether a request router refreshes a route on every cache hit, so that metadata load does not " +
+      "depend on the cache hit rate, or only on a cache miss.",
     source: "ATC '22, §6.6; on-miss is the design before MemDS",
-    caution: "on-miss makes cold caches a storm on the metadata service.",
+    caution: "With on-miss, cold caches can overload the metadata service.",
   }),
   routeExpiry: share({
     default: 0.0025,
-    meaning: "With on-miss: share of the uses of a cached route that find it expired.",
+    meaning:
+      "With routeRefresh set to on-miss, the fraction of route cache lookups that find an expired entry.",
     source: "ATC '22, §6.6: a hit rate of about 99.75 %",
   }),
   routesCached: count({
     default: 100_000,
     least: 1,
-    meaning: "Most routes in a router's cache; the one learnt first makes room.",
-    source: "assumption: far above what a scenario's tables have",
+    meaning:
+      "Maximum number of routes in a request router's cache. The oldest entry is evicted first.",
+    source: "assumption: far more routes than a scenario's tables have",
   }),
   lookUpHedge: duration({
     default: ms(5),
-    meaning: "How long a request waits for a metadata server before the router asks another one.",
+    meaning:
+      "How long a request router waits for a metadata server before it sends a hedged request to another.",
     source:
       "assumption: several round trips between zones; hedging as in AWS, re:Invent 2025, DAT436",
   }),
   metadataService: duration({
     default: ms(0.3),
-    meaning: "Processor time of a metadata server for one look-up.",
-    source: "assumption; ATC '22 gives none",
+    meaning: "CPU time that a metadata server spends per lookup.",
+    source: "assumption; ATC '22 gives no value",
   }),
   metadataPush: duration({
     default: ms(50),
-    meaning: "Median delay after which a change of a route is passed on to all metadata servers.",
-    source: "assumption; ATC '22, §6.6 says that changes reach all, without a figure",
+    meaning: "Median delay before a route change is propagated to all metadata servers.",
+    source: "assumption; ATC '22, §6.6 says that changes reach all servers but gives no delay",
   }),
   metadataPushSlow: duration({
     default: ms(500),
-    meaning: "The same at p99.",
+    meaning: "The p99 delay before a route change is propagated to all metadata servers.",
     source: "assumption",
   }),
   metadataRepeat: duration({
     default: seconds(1),
-    meaning: "How often a metadata server repeats a change to those that have not confirmed it.",
-    source: "assumption: twice the p99 of passing a change on",
+    meaning:
+      "How often a metadata server resends a route change to servers that have not acknowledged it.",
+    source: "assumption: twice the p99 propagation delay",
   }),
   balancerService: duration({
     default: ms(0.01),
-    meaning: "Processor time of a load balancer for one message, there or back.",
+    meaning: "CPU time that a load balancer spends per request or response.",
     source:
-      "assumption: client to router and back takes 0.4 ms through it, nearly all of it the network",
+      "assumption: a round trip from client to router through it takes 0.4 ms, almost all in the network",
   }),
   balancerPatience: duration({
     default: ms(1_200),
-    meaning: "Silence after which a load balancer takes a router for dead: it answers nothing.",
-    source: "assumption: above `routerGivesUp`, by which a router has answered everything",
+    meaning:
+      "Time without any response after which a load balancer considers a request router down.",
+    source:
+      "assumption: longer than `routerGivesUp`, by which time a router has responded to every request",
   }),
   balancerRest: duration({
     default: seconds(5),
-    meaning: "How long a load balancer passes over a silent router before it tries it again.",
-    source: "assumption: the shortest interval of public load balancers' health checks",
+    meaning:
+      "How long a load balancer skips an unresponsive request router before it tries it again.",
+    source: "assumption: the shortest health check interval of public load balancers",
   }),
   ...splitSettings,
   ...admissionSettings,
@@ -249,10 +267,10 @@ export const settings = {
   ...expirySettings,
 } as const;
 
-/** The settings in force, and the mistakes that are switched on. */
+/** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
-/** The defaults of the table, changed where `changes` says so. */
+/** Returns the default settings with `changes` applied. */
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),
   bugs: [],

@@ -1,29 +1,40 @@
-/** What is derived from the log of a table, and who helps with it: part of a replica's setup. */
+/**
+ * The part of a replica's setup that describes the data derived from a table's log (indexes and
+ * streams) and the servers involved.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import { indexTable, isGlobal, type TableSpec } from "./tables.ts";
 
-/** The follower's name of a table's stream. */
+/** The name of a table's stream in the list of log consumers. */
 export const streamName = "stream";
 
-/** Under which name the log keeps since when a stream is there that is younger than its table. */
+/**
+ * The name under which the log records the start of a stream that was enabled after its table was
+ * created.
+ */
 export const streamSince = "stream since";
 
-export interface Derived {
+export interface DerivedDataSetup {
   readonly table: TableSpec;
-  /** Those who follow the log of each partition: names of global indexes' tables, `streamName`. */
+  /** The consumers of each partition's log: the table names of GSIs, and `streamName`. */
   readonly followers: readonly string[];
-  /** Request routers, those of this zone first: what is derived takes the customers' path. */
+  /**
+   * The request routers, with the local zone's first. Derived writes use the same path as customer
+   * requests.
+   */
   readonly routers: readonly Address[];
-  /** Servers that keep the records of streams; each partition's are on one of them. */
+  /** The servers that store stream records. Each partition's records are on one of them. */
   readonly streams: readonly Address[];
 }
 
-/** Undefined: nothing is derived from this table, and it is in one Region. */
-export function derivedOf(
+/**
+ * Returns undefined if the table has no indexes, stream, TTL or multi-Region strong consistency.
+ */
+export function createDerivedDataSetup(
   table: TableSpec,
-  helpers: Pick<Derived, "routers" | "streams">,
-): Derived | undefined {
+  helpers: Pick<DerivedDataSetup, "routers" | "streams">,
+): DerivedDataSetup | undefined {
   const indexes = (table.indexes ?? []).filter(isGlobal);
   const followers = indexes.map(({ name }) => indexTable(table.name, name));
   if (table.stream !== undefined) followers.push(streamName);

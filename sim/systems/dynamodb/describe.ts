@@ -1,14 +1,17 @@
-/** Messages and disk records in the words of the paper, for traces: "append 7..9 of 3.b". */
+/**
+ * Formats messages and disk records for traces, using the paper's terms, such as "append 7..9 of
+ * 3.b".
+ */
 
 import { describeOperation, describeRequest } from "../../client/describe.ts";
-import { ballotText } from "../../parts/ballot.ts";
+import { formatBallot } from "../../parts/ballot.ts";
 import { counted } from "../../parts/counted.ts";
 import { describeAdmission } from "./admission/describe-admission.ts";
 import { describeScaling } from "./auto-scaling/messages.ts";
 import { describeHealing } from "./control-plane/describe-healing.ts";
-import type { ChangeDocument, IndexWrite, Replicate } from "./messages/own.ts";
-import type { Route } from "./messages/path.ts";
+import type { ChangeDocument, IndexWrite, Replicate } from "./messages/internal-requests.ts";
 import type { DiskRecord, LogRecord, NodeRecord } from "./messages/records.ts";
+import type { Route } from "./messages/routing.ts";
 import type { TableRecord } from "./messages/tables.ts";
 import type { TransactionMessage, TransactionPart } from "./messages/transactions.ts";
 import type { DynamoMessage } from "./messages.ts";
@@ -46,15 +49,15 @@ export function describe(
       return describeScaling(item);
     case "index-write":
     case "replicate":
-      return describeOwn(item);
+      return describeInternalWrite(item);
     case "table-is":
-      return `table ${item.spec.name} is as of step ${item.number}`;
+      return `definition of table ${item.spec.name} as of step ${item.number}`;
     case "set-table":
       return `set-table ${item.number}, ${item.spec === undefined ? "delete" : "have"} ${item.table}`;
     case "table-steps":
       return `table-steps ${item.after + 1} to ${item.after + item.steps.length}`;
     case "ask-table-steps":
-      return `what became of tables behind step ${item.have}?`;
+      return `request for table changes after step ${item.have}`;
     case "table-record":
       return `tables as of ${item.number}`;
     case "transact-write":
@@ -91,11 +94,11 @@ export function describe(
     case "covered":
       return `${item.partition} is covered by ${item.by}`;
     case "uncover":
-      return `${item.partition} is not led from here any more`;
+      return `${item.partition} no longer has its leader on this node`;
     case "uncovered":
-      return `not covered by ${item.by} any more`;
+      return `no longer covered by ${item.by}`;
     case "leader-node-silent":
-      return "the leader's node is silent";
+      return "the leader's node is not responding";
     case "split-at":
       return "split-at";
     case "partition-size":
@@ -136,41 +139,41 @@ export function describe(
     case "archive-segment":
       return describeHealing(item);
     case "append":
-      return `append ${describeRecords(item.records)} of ${ballotText(item.ballot)} behind ${item.previous}, committed ${item.committed}`;
+      return `append ${describeRecords(item.records)} of ${formatBallot(item.ballot)} after ${item.previous}, committed ${item.committed}`;
     case "append-ack":
-      return `append-ack ${item.upTo} of ${ballotText(item.ballot)}`;
+      return `append-ack ${item.upTo} of ${formatBallot(item.ballot)}`;
     case "append-refused":
       return `append-refused, have ${item.have}`;
     case "heartbeat":
-      return `heartbeat of ${ballotText(item.ballot)}, committed ${item.committed}${item.renew === undefined ? "" : ", renew lease"}`;
+      return `heartbeat of ${formatBallot(item.ballot)}, committed ${item.committed}${item.renew === undefined ? "" : ", renew lease"}`;
     case "heartbeat-ack":
       return `heartbeat-ack ${item.upTo}${item.renew === undefined ? "" : ", lease granted"}`;
     case "commit-notice":
-      return `commit-notice ${item.committed} of ${ballotText(item.ballot)}`;
+      return `commit-notice ${item.committed} of ${formatBallot(item.ballot)}`;
     case "outdated":
-      return `outdated, promised ${ballotText(item.promised)}`;
+      return `outdated, promised ${formatBallot(item.promised)}`;
     case "prepare":
-      return `prepare ${ballotText(item.ballot)}, committed ${item.committed}`;
+      return `prepare ${formatBallot(item.ballot)}, committed ${item.committed}`;
     case "promised":
-      return `promised ${ballotText(item.ballot)}, ${describeRecords(item.records)}, committed ${item.committed}`;
+      return `promised ${formatBallot(item.ballot)}, ${describeRecords(item.records)}, committed ${item.committed}`;
     case "hand-over":
-      return `hand-over, lease of ${ballotText(item.released)} released`;
+      return `hand-over, lease of ${formatBallot(item.released)} released`;
     case "ask-leader-health":
       return "do you hear the leader?";
     case "leader-health":
       return item.healthy ? "I hear the leader" : "I do not hear the leader";
     case "ask-log-position":
-      return `how far has your log written ${item.key}? (r${item.request})`;
+      return `request for the log position of ${item.key} (r${item.request})`;
     case "log-position":
-      return `as in record ${item.upTo} (r${item.request})`;
+      return `log position ${item.upTo} (r${item.request})`;
     case "copy":
       return `copy of ${counted(item.items.length, "item")} up to ${item.upTo}, ${describeRecords(item.records)}`;
     case "recover":
       return "recover: what have you promised?";
     case "recover-answer":
-      return `recover-answer, promised ${ballotText(item.promised)}`;
+      return `recover-answer, promised ${formatBallot(item.promised)}`;
     case "ask-copy":
-      return `ask-copy of the leader of ${ballotText(item.ballot)}`;
+      return `ask-copy of the leader of ${formatBallot(item.ballot)}`;
     case "look-up":
       return `look-up r${item.request} ${item.wanted} ${item.table}/${item.key}`;
     case "routes-found":
@@ -180,7 +183,7 @@ export function describe(
     case "route-passed":
       return `route-passed ${item.partition} version ${item.version}`;
     case "ask-routes":
-      return "which routes do you know?";
+      return "request for all routes";
     case "all-routes":
       return `all ${counted(item.routes.length, "route")}`;
     case "drain":
@@ -188,7 +191,7 @@ export function describe(
     case "formatted":
       return "formatted";
     case "promise":
-      return `promise ${ballotText(item.ballot)}`;
+      return `promise ${formatBallot(item.ballot)}`;
     case "records":
       return `${describeRecords(item.records)}, committed ${item.committed}`;
     case "checkpoint":
@@ -196,18 +199,25 @@ export function describe(
   }
 }
 
-/** "update-document r42 orders/key if". */
+/** Formats a document change, such as "update-document r42 orders/key on a condition". */
 function describeChange({ request, table, key, sort, change }: ChangeDocument): string {
   const item = [table, key, ...(sort === undefined ? [] : [sort])].join("/");
-  const demand = change.condition === undefined ? "" : " on a condition";
-  return `${change.write.kind}-document r${request} ${item}${demand}`;
+  const conditionText = change.condition === undefined ? "" : " on a condition";
+  return `${change.write.kind}-document r${request} ${item}${conditionText}`;
 }
 
-/** "index-write r42 orders/by-customer key=value". */
-const describeOwn = ({ kind, request, table, key, value }: IndexWrite | Replicate): string =>
-  `${kind} r${request} ${table} ${key}=${value ?? "none"}`;
+/** Formats an internal write, such as "index-write r42 orders/by-customer key=value". */
+const describeInternalWrite = ({
+  kind,
+  request,
+  table,
+  key,
+  value,
+}: IndexWrite | Replicate): string => `${kind} r${request} ${table} ${key}=${value ?? "none"}`;
 
-/** "p3 version 7 on p3@storage-a-1, p3@storage-b-4", the leader first. */
+/**
+ * Formats a route with the leader first, such as "p3 version 7 on p3@storage-a-1, p3@storage-b-4".
+ */
 function describeRoute({ id, version, members, leader }: Route): string {
   const others = members.filter((member) => member !== leader);
   return `${id} version ${version} on ${[...(leader ? [leader] : []), ...others].join(", ")}`;
@@ -219,17 +229,20 @@ function describeRoutes(routes: readonly Route[]): string {
   return routes.length === 1 ? describeRoute(first) : counted(routes.length, "route");
 }
 
-/** "record 7 r42 key-1=42", or "records 7..9"; each with the ballot it was logged under. */
+/** Formats one record as "record 7 r42 key-1=42", or several as "records 7..9". */
 function describeRecords(records: readonly LogRecord[]): string {
   const [first] = records;
   const last = records[records.length - 1];
   if (first === undefined || last === undefined) return "no records";
   if (records.length > 1) return `records ${first.lsn}..${last.lsn}`;
-  const what = first.key === "" ? "own" : `r${first.request} ${first.key}=${first.value ?? "none"}`;
-  return `record ${first.lsn} ${what}`;
+  const content =
+    first.key === "" ? "own" : `r${first.request} ${first.key}=${first.value ?? "none"}`;
+  return `record ${first.lsn} ${content}`;
 }
 
-/** Messages of transactions in the words of the paper, for traces: "prepare-part t7 orders key". */
+/**
+ * Formats transaction messages for traces, using the paper's terms: "prepare-part t7 orders key".
+ */
 
 export function describeTransactions(message: TransactionPart | TransactionMessage): string {
   switch (message.kind) {
@@ -245,7 +258,7 @@ export function describeTransactions(message: TransactionPart | TransactionMessa
     case "read-part":
       return `read-part r${message.request} ${message.table} ${message.key}`;
     case "stalled":
-      return `stalled ${message.id}, waited for by ${message.table} ${message.key}`;
+      return `stalled ${message.id}, blocking ${message.table} ${message.key}`;
     case "finish-transaction":
       return `finish-transaction ${message.id}`;
   }

@@ -1,4 +1,6 @@
-/** For tests: a small Region whose tables are set, and whose documents are changed, while it runs; and judged. */
+/**
+ * A small Region for tests that change tables and documents during a run and then check the result.
+ */
 
 import { readCommits } from "../../../properties/dynamodb/commits.ts";
 import { invariants } from "../../../properties/dynamodb/every-invariant.ts";
@@ -9,8 +11,8 @@ import { recordHistory } from "../../../properties/recorders/history-recorder.ts
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
 import type { Completed, Invoked } from "../../client/facts.ts";
 import type { RequestId, Response } from "../../client/operation.ts";
-import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
-import { streamsOf } from "../../kernel/random/random.ts";
+import { createFault, type FaultSpec } from "../../faults/schedule.ts";
+import { createStreams } from "../../kernel/random/random.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { createSimulation } from "../../kernel/simulation.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";
@@ -22,8 +24,8 @@ import type { TableSpec } from "./tables.ts";
 
 type Asked = Invoked["request"];
 
-/** Passes on what it is told to ask, and notes all of it for the history. */
-const asker: Role<{ entry: Address }, Asked | Response, never, { entry: Address }> = {
+/** A client role that forwards injected requests and records them in the history. */
+const testClient: Role<{ entry: Address }, Asked | Response, never, { entry: Address }> = {
   name: "asker",
   start: (_self, { entry }) => ({ entry }),
   handle({ entry }, event, effects) {
@@ -58,7 +60,7 @@ function factOf(answer: Response): Completed & { readonly answer: Response } {
 export interface RegionOptions {
   readonly system?: Partial<FleetOptions>;
   readonly faults?: readonly FaultSpec[];
-  /** Faults of any kind besides, for so long, three times as often as usual. */
+  /** Also injects random faults of every kind for this long, at three times the normal rate. */
   readonly randomFaults?: Duration;
   readonly seed?: number;
   readonly mode?: "fast" | "check";
@@ -82,7 +84,7 @@ export function documentRegion({
     randomFaults === undefined
       ? []
       : drawSchedule({
-          random: streamsOf(seed)("fault-schedule"),
+          random: createStreams(seed)("fault-schedule"),
           machines: deployed.machines,
           zones: zones.map(({ name }) => name),
           duration: randomFaults,
@@ -100,10 +102,10 @@ export function documentRegion({
     machines: [...deployed.machines, { name: "client", zone: "a" }],
     placements: [
       ...deployed.placements,
-      place({ address: client, machine: "client", role: asker, setup: { entry } }),
+      place({ address: client, machine: "client", role: testClient, setup: { entry } }),
     ],
     hostable: deployed.hostable ?? [],
-    faults: faults.map(faultOf),
+    faults: faults.map(createFault),
     observers: [
       history.observer,
       watch.observer,
@@ -119,10 +121,10 @@ export function documentRegion({
   let [last, orders] = [0, 0];
   const run = (length: Duration): void =>
     simulation.runUntil(at((simulation.now + length) as Duration));
-  /** Its answer is in `answers` one day. */
-  const ask = (asked: object): number => {
+  /** Sends a request. Its response eventually appears in `answers`. */
+  const ask = (fields: object): number => {
     last += 1;
-    simulation.tell(client, { ...asked, request: last as RequestId } as Asked);
+    simulation.tell(client, { ...fields, request: last as RequestId } as Asked);
     return last;
   };
   return {
@@ -130,13 +132,13 @@ export function documentRegion({
     answers,
     run,
     ask,
-    /** Asks, and waits for the answer. */
-    answer(asked: object): Response | undefined {
-      const request = ask(asked);
+    /** Sends a request and waits for the response. */
+    answer(fields: object): Response | undefined {
+      const request = ask(fields);
       for (let tries = 0; tries < 200 && !answers.has(request); tries += 1) run(ms(10));
       return answers.get(request);
     },
-    /** @param spec undefined: it is deleted */
+    /** @param spec The table definition, or undefined to delete the table. */
     setTable(table: string, spec: TableSpec | undefined): void {
       orders += 1;
       simulation.tell(
@@ -149,7 +151,7 @@ export function documentRegion({
         } as never,
       );
     },
-    /** What is wrong, in words; and how much was looked at. */
+    /** Runs the checks and returns the violations and the amount of data checked. */
     judge(properties: readonly (HistoryProperty | FinalProperty)[] = []) {
       const findings = [
         ...watch.findings(simulation.world).map(({ invariant, finding }) => ({

@@ -23,8 +23,8 @@ const byColour = {
 
 const colours = ["red", "green", "blue"];
 
-/** One request of any kind, of one of four items, as the numbers say. */
-function requestOf(kind: number, item: number, number: number): object {
+/** Builds a request from numbers that select its kind and one of four items. */
+function createRequest(kind: number, item: number, number: number): object {
   const key = `key-${item}`;
   const id: Document = { id: { S: key } };
   const colour = { S: colours[number % colours.length]! };
@@ -82,12 +82,12 @@ testProp(
       if (place === 160) {
         setTable("orders", { ...orders, indexes: [byColour], stream: { view: "new-image" } });
       }
-      ask(requestOf(kind, item, number));
+      ask(createRequest(kind, item, number));
       run(ms(20));
     }
     simulation.endFaults();
     run(seconds(20));
-    for (const item of [0, 1, 2, 3]) answer(requestOf(0, item, 0));
+    for (const item of [0, 1, 2, 3]) answer(createRequest(0, item, 0));
     const { broken, checked } = judge([
       linearizable,
       linearizableInTheLog,
@@ -100,11 +100,11 @@ testProp(
   { numRuns: 4, endOnFailure: true },
 );
 
-test("changes that are answered before a quorum of disks has them are found out", (t) => {
+test("the checks detect changes that are acknowledged before they are durable on a quorum", (t) => {
   const bugs = ["follower-acks-before-persist"] as const;
   const { ask, run, judge } = documentRegion({ system: { tables: [orders], bugs } });
   for (let number = 0; number < 400; number += 1) {
-    ask(requestOf(1, number % 4, number));
+    ask(createRequest(1, number % 4, number));
     run(ms(2));
   }
   t.regex(judge().broken.join(), /acknowledged-is-durable/);

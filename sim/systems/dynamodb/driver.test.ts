@@ -1,20 +1,20 @@
 import test from "ava";
-import { classOf, spendQuota } from "../../client/retry.ts";
+import { classifyError, spendQuota } from "../../client/retry.ts";
 import { clientSettings } from "../../client/settings.ts";
 import { defaults } from "../../parts/setting.ts";
 import { dynamodbDriver } from "./driver.ts";
 
 const settings = defaults(clientSettings);
 
-test("SDKs try again as the API model and their sources say, error by error", (t) => {
+test("each error is retried as the API model and the SDK sources specify", (t) => {
   const table = {
-    // ReplicatedWriteConflictException has the retryable trait, and is no throttling.
+    // ReplicatedWriteConflictException has the retryable trait but is not a throttling error.
     "replicated-write-conflict": "transient",
     // ProvisionedThroughputExceeded-, Throttling-, LimitExceededException, RequestLimitExceeded
     throttled: "throttling",
     // TransactionInProgressException
     "in-progress": "throttling",
-    // InternalServerError, 500, 502, 503, 504, time-outs, lost connections
+    // InternalServerError, 500, 502, 503, 504, timeouts and lost connections
     "no-leader": "transient",
     "leader-changed": "transient",
     "no-answer": "transient",
@@ -31,10 +31,10 @@ test("SDKs try again as the API model and their sources say, error by error", (t
     "transaction-too-large": "final",
   } as const;
   for (const [error, expected] of Object.entries(table)) {
-    t.is(classOf(error as keyof typeof table, dynamodbDriver.retries), expected, error);
+    t.is(classifyError(error as keyof typeof table, dynamodbDriver.retries), expected, error);
   }
   const cost = (error: keyof typeof table) => {
-    const kind = classOf(error, dynamodbDriver.retries);
+    const kind = classifyError(error, dynamodbDriver.retries);
     return kind === "final" ? undefined : spendQuota({ quota: 500, setup: { settings } }, kind);
   };
   t.is(cost("replicated-write-conflict"), 14);

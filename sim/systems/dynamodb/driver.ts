@@ -2,11 +2,12 @@ import type { Driver } from "../../client/driver.ts";
 import { plainRetries } from "../../client/retry-policy.ts";
 import { sdks } from "./sdks.ts";
 
-/** What the AWS SDKs know of DynamoDB. */
+/** Describes DynamoDB's retryable errors and consistency guarantees, as the AWS SDKs see them. */
 export const dynamodbDriver: Driver = {
   countsUnits: true,
   retries: {
-    // By the API model's retryable traits; `client.sdk` chooses whose waits.
+    // Based on the retryable traits in the API model. `client.sdk` selects which SDK's backoff is
+    // used.
     retried: {
       ...plainRetries.retried,
       "replicated-write-conflict": "transient",

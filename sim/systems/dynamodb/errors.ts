@@ -1,39 +1,48 @@
-/** DynamoDB's errors; capitals are the API's own (API reference; developer guide, throttling diagnostics). */
+/**
+ * DynamoDB's errors. Capitalized names come from the API (API reference; developer guide,
+ * throttling diagnostics).
+ */
 
-/** Why a request had no effect. */
-export type Refusal =
+/** The reason that a request was rejected without taking effect. */
+export type DynamoDbRejectionReason =
   | "condition-failed"
   | "no-leader"
   | "unsupported"
   | "throttled"
-  /** ValidationException: the item is not one that the change is for; the answer has AWS's words for it. */
+  /**
+   * ValidationException: the change cannot be applied to this item. The response contains AWS's
+   * error message.
+   */
   | "invalid"
-  /** ValidationException: an item has at most 400 KB. */
+  /** ValidationException: an item can be at most 400 KB. */
   | "item-too-large"
-  /** ValidationException: a partition key has at most 2,048 bytes, a sort key 1,024. */
+  /** ValidationException: a partition key can be at most 2,048 bytes, and a sort key 1,024. */
   | "key-too-long"
-  /** ValidationException: a batch writes at most 25 items, and reads at most 100. */
+  /** ValidationException: a batch can write at most 25 items or read at most 100. */
   | "too-many-in-batch"
-  /** ValidationException: a batch names each item once. */
+  /** ValidationException: a batch cannot contain the same item twice. */
   | "item-twice-in-batch"
-  /** Of a read in a batch: the answer holds no more, and the key is handed back. */
+  /** A batch read reached the response size limit, so the key is returned as unprocessed. */
   | "answer-full"
-  /** ValidationException: the items of a transaction have at most 4 MB. */
+  /** ValidationException: the items of a transaction can total at most 4 MB. */
   | "transaction-too-large"
-  /** The items of one partition key, with their local indexes, may not grow any more. */
+  /** An item collection, including its LSI entries, has reached its size limit. */
   | "item-collection-size-limit"
-  /** A transaction came to nothing; `reasons` says why. */
+  /** The transaction was canceled. `reasons` has the cause. */
   | "transaction-canceled"
-  /** A single write met an item that a transaction is about to write. */
+  /** A single-item write conflicted with a transaction in progress on the same item. */
   | "transaction-conflict"
-  /** Another Region was writing the same item of a table that is strong over Regions. */
+  /** Another Region was writing the same item in a table with multi-Region strong consistency. */
   | "replicated-write-conflict"
-  /** A transaction with this token is still under way. */
+  /** A transaction with this idempotency token is still in progress. */
   | "in-progress"
-  /** Another transaction had this token. */
+  /** A different transaction has already used this idempotency token. */
   | "idempotent-parameter-mismatch";
 
-/** Why an action would not do; "None" beside one that did not (API reference, TransactWriteItems). */
+/**
+ * The reason that one action of a transaction failed, or "None" if it did not cause the
+ * cancellation (API reference, TransactWriteItems).
+ */
 export type CancellationReason =
   | "None"
   | "ConditionalCheckFailed"
@@ -48,9 +57,12 @@ export interface Throttle {
     | "ProvisionedThroughputExceededException"
     | "ThrottlingException"
     | "RequestLimitExceeded";
-  /** "TableWriteKeyRangeThroughputExceeded" and so on: table or index, read or write, which limit. */
+  /**
+   * Identifies the resource type, direction and limit, such as
+   * "TableWriteKeyRangeThroughputExceeded".
+   */
   readonly reason: ThrottlingReason;
-  /** The table or index, and the partition if it was one that refused. */
+  /** The table or index, plus the partition if a partition limit was exceeded. */
   readonly resource: string;
 }
 

@@ -1,48 +1,59 @@
 /**
- * DynamoDB in a Region, laid out: in every zone a load balancer, request routers, a metadata
- * server and storage nodes; tables cut into partitions, each with a replica in three zones. With
- * tables of several Regions, all of that in each of them.
+ * The deployment of a DynamoDB Region. Each zone has a load balancer, request routers, a metadata
+ * server and storage nodes. Tables are divided into partitions, each replicated in three zones.
+ * With global tables, every Region has all of these.
  */
 
 import type { System } from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { asSetup } from "../../kernel/topology.ts";
 import { type Config, configure } from "./config.ts";
-import { unlikeTheirTables } from "./control-plane/index-modes.ts";
-import { beyondIndexQuotas } from "./control-plane/index-quotas.ts";
+import { listIndexModeWarnings } from "./control-plane/index-modes.ts";
+import { listIndexQuotaWarnings } from "./control-plane/index-quotas.ts";
 import { checkQuotas } from "./control-plane/quotas.ts";
-import { judgeChanges, type TableChange } from "./control-plane/table-changes.ts";
+import { evaluateTableChanges, type TableChange } from "./control-plane/table-changes.ts";
+import { indexTablesByName, type TransactionOptions } from "./deployment/deployment-options.ts";
+import { selectPreloadedItems } from "./deployment/preloaded-items.ts";
 import { deployRegions } from "./deployment/region.ts";
-import { specsOf, type Transacting } from "./deployment/size.ts";
-import { storable } from "./deployment/stored.ts";
-import { regionsOf, withReplicas } from "./global-tables/regions.ts";
-import { besideReplication } from "./global-tables/stream-readers.ts";
-import { refuseUnlikely } from "./global-tables/strong-tables.ts";
-import { withPeaks } from "./partitions.ts";
-import { changed, shown } from "./settings.ts";
+import { expandGlobalTables, groupZonesByRegion } from "./global-tables/regions.ts";
+import { listStreamReaderWarnings } from "./global-tables/stream-readers.ts";
+import { validateStrongGlobalTables } from "./global-tables/strong-tables.ts";
+import { applyDefaultPeaks } from "./partitions.ts";
+import { listDynamoDbSettings, parseDynamoDbSettings } from "./settings.ts";
 import type { ConsumerSpec } from "./streams/consumer/spec.ts";
-import type { Packing } from "./streams/packed.ts";
+import type { RecordCodec } from "./streams/packed-records.ts";
 import { type TableSpec, withIndexTables } from "./tables.ts";
-import { ledgerSpec } from "./transactions/ledger.ts";
+import { createLedgerSpec } from "./transactions/ledger.ts";
 
-/** What a scenario may say: settings of `config.ts`, the tables, and the size of the fleet. */
+/**
+ * The options for a scenario: the settings in `config.ts`, the tables and the size of the fleet.
+ */
 export interface FleetOptions extends Partial<Config> {
   readonly tables: readonly TableSpec[];
-  /** Default 1. */
+  /** Defaults to 1. */
   readonly routersPerZone?: number;
-  /** Updates: this storage node is drained at this time. */
+  /** Planned updates. Each drains a storage node at the given time. */
   readonly updates?: readonly { readonly node: string; readonly at: Duration }[];
-  /** Changes of provisioned tables' throughput while the run goes on. */
+  /** Changes to the throughput of provisioned tables during the run. */
   readonly changes?: readonly TableChange[];
-  /** Applications that read streams. Default: none. */
+  /** Applications that read streams. Defaults to none. */
   readonly consumers?: readonly ConsumerSpec[];
-  /** Transactions over several items. Default: there are none. True: one coordinator a zone. */
-  readonly transactions?: boolean | Partial<Transacting>;
-  /** Tables may be created, changed and deleted while the run goes on (`table-life/`). Default false. */
+  /**
+   * Enables multi-item transactions, which are off by default. `true` creates one coordinator per
+   * zone.
+   */
+  readonly transactions?: boolean | Partial<TransactionOptions>;
+  /**
+   * Allows tables to be created, updated and deleted during the run (`table-life/`). Defaults to
+   * false.
+   */
   readonly changingTables?: boolean;
-  /** For old records of streams, which no check looks at then. Default: they stay as they are. */
-  readonly packing?: Packing;
-  /** Whether routers begin with empty caches. Default false. */
+  /**
+   * Packs old stream records, which excludes them from checks. By default, they are left as they
+   * are.
+   */
+  readonly packing?: RecordCodec;
+  /** Whether routers start with empty caches. Defaults to false. */
   readonly coldRouters?: boolean;
 }
 
@@ -56,30 +67,31 @@ export function fleet(options: FleetOptions): System {
     transactions = false,
     changingTables = false,
     packing,
-    tables: asked,
+    tables: requested,
     ...settings
   } = options;
-  const transacting = transactingOf(transactions);
-  // Roles keep it in their states; a new setting is no change of state.
+  const transacting = resolveTransactionOptions(transactions);
+  // Roles keep the configuration in their state. Tagging it as a setup means that adding a setting
+  // does not change the state hash.
   const config = asSetup(configure(settings));
-  const wanted = withPeaks(withIndexTables(withReplicas(asked)), config);
-  const tables = [...wanted, ...ledgersBeside(wanted, transacting)];
-  refuseScaling(tables, config);
-  refuseUnlikely(tables, transacting !== undefined);
+  const expandedTables = applyDefaultPeaks(withIndexTables(expandGlobalTables(requested)), config);
+  const tables = [...expandedTables, ...createLedgerTables(expandedTables, transacting)];
+  validateAutoScaling(tables, config);
+  validateStrongGlobalTables(tables, transacting !== undefined);
   checkQuotas(tables, config);
-  judgeChanges(changes, specsOf(tables), config);
+  evaluateTableChanges(changes, indexTablesByName(tables), config);
   const warnings = [
-    ...unlikeTheirTables(asked),
-    ...beyondIndexQuotas(asked),
-    ...besideReplication(tables, consumers),
+    ...listIndexModeWarnings(requested),
+    ...listIndexQuotaWarnings(requested),
+    ...listStreamReaderWarnings(tables, consumers),
   ];
   return {
     name: "dynamodb",
-    settings: shown(config),
+    settings: listDynamoDbSettings(config),
     ...(warnings.length > 0 && { warnings }),
     deploy: ({ zones, stored = [] }) =>
-      deployRegions(regionsOf(zones, tables), {
-        stored: storable(stored, tables),
+      deployRegions(groupZonesByRegion(zones, tables), {
+        stored: selectPreloadedItems(stored, tables),
         config,
         tables,
         routersPerZone,
@@ -91,34 +103,42 @@ export function fleet(options: FleetOptions): System {
         ...(packing && { packing }),
         ...(transacting && { transactions: transacting }),
       }),
-    with: (texts) => fleet({ ...options, ...changed(config, texts) }),
+    with: (texts) => fleet({ ...options, ...parseDynamoDbSettings(config, texts) }),
   };
 }
 
-function transactingOf(asked: FleetOptions["transactions"]): Transacting | undefined {
-  if (asked === undefined || asked === false) return undefined;
-  const { coordinatorsPerZone = 1, ledgerPartitions = 3 } = asked === true ? {} : asked;
+function resolveTransactionOptions(
+  requested: FleetOptions["transactions"],
+): TransactionOptions | undefined {
+  if (requested === undefined || requested === false) return undefined;
+  const { coordinatorsPerZone = 1, ledgerPartitions = 3 } = requested === true ? {} : requested;
   return { coordinatorsPerZone, ledgerPartitions };
 }
 
-/** Only routers that count what they admit can say what a table consumes. */
-function refuseScaling(tables: readonly TableSpec[], { admission }: Config): void {
+/**
+ * Auto scaling requires global admission control, because only then do routers measure a table's
+ * consumption.
+ */
+function validateAutoScaling(tables: readonly TableSpec[], { admission }: Config): void {
   const scaled = tables.find(({ capacity }) => "scaling" in capacity && capacity.scaling);
   if (scaled === undefined || admission === "gac") return;
   throw new RangeError(
-    `setting admission is "${admission}", but ${scaled.name} has auto scaling: expected gac`,
+    `table ${scaled.name} uses auto scaling, which requires the setting admission=gac, got "${admission}"`,
   );
 }
 
-/** A transaction is one Region's (developer guide, global tables): each has coordinators and a ledger. */
-function ledgersBeside(
+/**
+ * Transactions are local to one Region (developer guide, global tables), so each Region has its own
+ * coordinators and ledger.
+ */
+function createLedgerTables(
   tables: readonly TableSpec[],
-  transacting: Transacting | undefined,
+  transacting: TransactionOptions | undefined,
 ): readonly TableSpec[] {
   if (transacting === undefined) return [];
-  // Without any table yet, those to come are of one Region.
+  // If there are no tables yet, the tables created later are all in one Region.
   const regions = new Set(
     tables.length === 0 ? [undefined] : tables.map(({ replica }) => replica?.region),
   );
-  return [...regions].map((region) => ledgerSpec(transacting.ledgerPartitions, region));
+  return [...regions].map((region) => createLedgerSpec(transacting.ledgerPartitions, region));
 }

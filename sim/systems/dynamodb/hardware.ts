@@ -1,4 +1,4 @@
-/** The storage machine's disk, and the network of a region: figures that AWS has not published. */
+/** Assumed disk and network characteristics, which AWS has not published. */
 
 import { type Distribution, lognormal } from "../../kernel/random/distribution.ts";
 import { ms } from "../../kernel/time.ts";
@@ -7,8 +7,8 @@ import { region } from "../../parts/region.ts";
 export { region };
 
 /**
- * A disk with power-loss protection. Assumptions: a flushed append takes 0.1 ms in the median and
- * 0.8 ms at p99, a page of the B-tree 0.15 ms and 1.5 ms; 500 MB/s written.
+ * A disk with power-loss protection. Assumptions: a flushed append takes 0.1 ms at the median and
+ * 0.8 ms at p99, a B-tree page read takes 0.15 ms and 1.5 ms, and write bandwidth is 500 MB/s.
  */
 export const storageDisk = {
   flush: lognormal({ median: ms(0.1), p99: ms(0.8) }),
@@ -17,9 +17,9 @@ export const storageDisk = {
 };
 
 /**
- * One-way delays between Regions: half of usual round trips over public backbones. Assumptions; near
- * ones are 75 ms apart there and back (both shores of the North Atlantic), far ones 210 ms (Europe or
- * America and the east of Asia).
+ * Assumed one-way delays between Regions, set to half of typical round trips over public backbones:
+ * 75 ms for near Regions (across the North Atlantic) and 210 ms for far ones (Europe or America to
+ * East Asia).
  */
 export const betweenRegions = {
   near: lognormal({ median: ms(37.5), p99: ms(45) }),
@@ -28,29 +28,29 @@ export const betweenRegions = {
 
 type Regions = Readonly<Record<string, readonly string[]>>;
 
-/** A topology of Regions, by their zones, with a storage node in each of these. */
-export const overRegions = (
+/** Creates a multi-Region topology from each Region's zones, with one storage node per zone. */
+export const createMultiRegionTopology = (
   regions: Regions,
-  delayOf: (one: string, other: string) => Distribution = () => betweenRegions.near,
+  getDelay: (one: string, other: string) => Distribution = () => betweenRegions.near,
 ) => ({
   zones: Object.values(regions)
     .flat()
     .map((name) => ({ name, machines: 1 })),
   ...region,
-  pairs: apart(regions, delayOf),
+  pairs: computeInterRegionDelays(regions, getDelay),
 });
 
-/** The delays between the zones of Regions, both ways. */
-function apart(
+/** Returns the delay in each direction for every pair of zones in different Regions. */
+function computeInterRegionDelays(
   regions: Regions,
-  delayOf: (one: string, other: string) => Distribution,
+  getDelay: (one: string, other: string) => Distribution,
 ): Readonly<Record<string, Distribution>> {
   const pairs: Record<string, Distribution> = {};
   for (const [one, zones] of Object.entries(regions)) {
     for (const [other, others] of Object.entries(regions)) {
       if (one === other) continue;
       for (const from of zones)
-        for (const to of others) pairs[`${from}>${to}`] = delayOf(one, other);
+        for (const to of others) pairs[`${from}>${to}`] = getDelay(one, other);
     }
   }
   return pairs;

@@ -1,61 +1,66 @@
-/** Where everything is when a run begins: storage nodes, and the partitions spread over them. */
+/** The initial placement of storage nodes and of partitions on them. */
 
 import type { Address } from "../../kernel/role.ts";
 import type { Zone } from "../../kernel/system.ts";
-import { ballotOf } from "../../parts/ballot.ts";
+import { createBallot } from "../../parts/ballot.ts";
 import { evenRanges } from "../../parts/key-range.ts";
-import { byTurns } from "./global-tables/strong-tables.ts";
-import type { Route } from "./messages/path.ts";
+import { interleaveZonesByRegion } from "./global-tables/strong-tables.ts";
 import type { DiskRecord } from "./messages/records.ts";
-import { partitionsOf } from "./partitions.ts";
-import { doorOf, replicaOn, type StrongSpec, type TableSpec } from "./tables.ts";
+import type { Route } from "./messages/routing.ts";
+import { countInitialPartitions } from "./partitions.ts";
+import { getHostAddress, replicaOn, type StrongSpec, type TableSpec } from "./tables.ts";
 
-export interface StorageNodeAt {
+export interface StorageNodeLocation {
   readonly address: Address;
   readonly zone: string;
 }
 
 export interface Layout {
-  readonly nodes: readonly StorageNodeAt[];
-  /** Metadata servers, one in each zone. */
+  readonly nodes: readonly StorageNodeLocation[];
+  /** The metadata servers, one per zone. */
   readonly metadata: readonly Address[];
   /** Every partition of every table. */
   readonly routes: readonly Route[];
-  /** By partition: the member that keeps the log for good. */
+  /** For each partition that has a witness, the member that permanently stores only the log. */
   readonly witnesses: ReadonlyMap<string, Address>;
-  /** By table: bytes of each of its partitions, as a number. */
+  /**
+   * For each table, the preloaded bytes per partition. They are modeled as a size, not as items.
+   */
   readonly ballast: ReadonlyMap<string, number>;
-  /** What a replica's disk holds, by the place of its group's first leader among the members. */
+  /**
+   * The initial disk contents of a replica, indexed by the position of its group's first leader
+   * among the members.
+   */
   readonly disks: readonly (readonly DiskRecord[])[];
 }
 
-/** A group has a member in each of so many zones (ATC '22, §3). */
+/** The number of replicas per group, each in a different zone (ATC '22, §3). */
 const replicas = 3;
 
 /**
- * Spreads partitions evenly over nodes, and leaders evenly over zones. Throws a RangeError where
- * there are fewer than three zones with storage nodes.
+ * Spreads partitions evenly over nodes, and leaders evenly over zones. Throws a RangeError if fewer
+ * than three zones have storage nodes.
  *
- * @param before how many partitions are placed already
+ * @param before The number of partitions that are already placed.
  */
 export function layOut(zones: readonly Zone[], tables: readonly TableSpec[], before = 0): Layout {
   const all = zones.filter(({ machines }) => machines > 0);
   if (all.length < replicas) {
-    throw new RangeError(`expected storage nodes in three zones or more, got ${all.length}`);
+    throw new RangeError(`expected at least three zones with storage nodes, got ${all.length}`);
   }
   let placed = before;
   const routes: Route[] = [];
   const witnesses = new Map<string, Address>();
   for (const table of tables) {
     const { name, strong } = table;
-    const partitions = partitionsOf(table);
-    const storage = strong === undefined ? all : byTurns(all);
+    const partitions = countInitialPartitions(table);
+    const storage = strong === undefined ? all : interleaveZonesByRegion(all);
     for (const [index, range] of evenRanges(partitions).entries()) {
       const id = partitions === 1 ? name : `${name}-${String(index + 1).padStart(5, "0")}`;
-      const members = membersOf(id, storage, placed);
-      const witness = witnessOf(members, strong);
-      const able = members.filter((member) => member !== witness);
-      const leader = able[placed % able.length];
+      const members = chooseMembers(id, storage, placed);
+      const witness = findWitness(members, strong);
+      const eligibleLeaders = members.filter((member) => member !== witness);
+      const leader = eligibleLeaders[placed % eligibleLeaders.length];
       routes.push({ table: name, id, range, version: 0, members, leader });
       if (witness !== undefined) witnesses.set(id, witness);
       placed += 1;
@@ -72,32 +77,42 @@ export function layOut(zones: readonly Zone[], tables: readonly TableSpec[], bef
     metadata: zones.map(({ name }) => `metadata-${name}` as Address),
     routes,
     ballast: new Map(
-      tables.map((table) => [table.name, Math.floor((table.bytes ?? 0) / partitionsOf(table))]),
+      tables.map((table) => [
+        table.name,
+        Math.floor((table.bytes ?? 0) / countInitialPartitions(table)),
+      ]),
     ),
     disks: Array.from({ length: replicas }, (_, leader) => [
       { kind: "formatted" as const },
-      { kind: "promise" as const, ballot: ballotOf(1, leader) },
+      { kind: "promise" as const, ballot: createBallot(1, leader) },
     ]),
   };
 }
 
-/** Throws a RangeError for a Region that none of the members is in. */
-function witnessOf(
+/**
+ * Returns the witness member, if any. Throws a RangeError if no member is in the witness Region.
+ */
+function findWitness(
   members: readonly Address[],
   strong: StrongSpec | undefined,
 ): Address | undefined {
   const { witness } = strong ?? {};
   if (witness === undefined) return undefined;
-  const found = members.find((member) => doorOf(member).startsWith(`storage-${witness}-`));
+  const found = members.find((member) => getHostAddress(member).startsWith(`storage-${witness}-`));
   if (found !== undefined) return found;
-  throw new RangeError(`expected a witness in one of the plan's Regions, got "${witness}"`);
+  throw new RangeError(
+    `unknown witness Region "${witness}": expected one of the Regions in the topology`,
+  );
 }
 
 export const nodeName = (zone: string, index: number): Address =>
   `storage-${zone}-${index + 1}` as Address;
 
-/** One node of each of three zones; neighbours among partitions share as few nodes as can be. */
-function membersOf(id: string, storage: readonly Zone[], placed: number): Address[] {
+/**
+ * Chooses one node in each of three zones, so that adjacent partitions share as few nodes as
+ * possible.
+ */
+function chooseMembers(id: string, storage: readonly Zone[], placed: number): Address[] {
   return Array.from({ length: replicas }, (_, copy) => {
     const { name, machines } = storage[(placed + copy) % storage.length]!;
     const round = Math.floor(placed / (machines * storage.length));

@@ -1,6 +1,6 @@
 /**
- * Everything that DynamoDB's roles say to one another and write to disk, one shape per message.
- * Requests and responses pass through as the client sent them (`client/operation.ts`).
+ * The message types of all DynamoDB roles. Client requests and responses pass through unchanged
+ * (`client/operation.ts`).
  */
 
 import type { Batch, Request, Response } from "../../client/operation.ts";
@@ -10,41 +10,45 @@ import type { AdmissionMessage } from "./admission/messages.ts";
 import type { ScalingMessage } from "./auto-scaling/messages.ts";
 import type {
   AskLogPosition,
-  Copy,
   Drain,
+  FollowerUncovered,
   LeaderNodeSilent,
   LogPosition,
   NotLeader,
   OutOfRange,
+  SnapshotMessage,
   SplitAt,
-  Uncovered,
 } from "./messages/group.ts";
 import type {
-  Archived,
   ArchiveMessage,
-  CalledOff,
+  ArchiveStatus,
   HealingMessage,
   Join,
+  JoinCanceled,
   JoinPart,
   MoveReplica,
-  Removed,
-  Scrubbed,
+  RemovedFromGroup,
+  ScrubResult,
 } from "./messages/healing.ts";
 import type {
-  Covered,
+  ChangeDocument,
+  InternalRequest,
+  TransactDocuments,
+} from "./messages/internal-requests.ts";
+import type {
   Follow,
+  FollowerCovered,
   Heartbeat,
   HeartbeatReply,
   NodeLoad,
   PartitionSize,
-  SplitWanted,
+  SplitRequest,
   Uncover,
   Unfollow,
 } from "./messages/nodes.ts";
-import type { ChangeDocument, OwnRequest, TransactDocuments } from "./messages/own.ts";
-import type { Forward, MetadataMessage, RouteChanged, WrongPartition } from "./messages/path.ts";
 import type { DiskRecord, LogRecord } from "./messages/records.ts";
-import type { TableIs, TablesMessage } from "./messages/tables.ts";
+import type { Forward, MetadataMessage, RouteChanged, WrongPartition } from "./messages/routing.ts";
+import type { TableSpecUpdate, TablesMessage } from "./messages/tables.ts";
 import type { TransactionMessage } from "./messages/transactions.ts";
 import type { StreamMessage } from "./streams/messages.ts";
 
@@ -52,27 +56,27 @@ export type ReplicaMessage =
   | Join
   | JoinPart
   | MoveReplica
-  | CalledOff
-  | Removed
-  | Scrubbed
-  | Archived
+  | JoinCanceled
+  | RemovedFromGroup
+  | ScrubResult
+  | ArchiveStatus
   | GroupMessage<LogRecord>
   | AskLogPosition
   | LogPosition
-  | Copy
+  | SnapshotMessage
   | Drain
   | SplitAt
-  | Uncovered
+  | FollowerUncovered
   | LeaderNodeSilent
-  | TableIs;
+  | TableSpecUpdate;
 
-/** What storage nodes say to one another, and what the replicas they host say to them. */
+/** Messages between storage nodes, and from replicas to the node that hosts them. */
 export type NodeMessage =
   | Heartbeat
   | HeartbeatReply
   | Follow
   | Unfollow
-  | Covered
+  | FollowerCovered
   | Uncover
   | PartitionSize;
 
@@ -81,7 +85,7 @@ export type DynamoMessage =
   | Batch
   | ChangeDocument
   | TransactDocuments
-  | OwnRequest
+  | InternalRequest
   | TransactionMessage
   | Response
   | Forward
@@ -93,7 +97,7 @@ export type DynamoMessage =
   | NodeMessage
   | AdmissionMessage
   | ScalingMessage
-  | SplitWanted
+  | SplitRequest
   | NodeLoad
   | HealingMessage
   | ArchiveMessage

@@ -1,12 +1,19 @@
 import test from "ava";
 import { tableRate } from "./admission/allocation.ts";
-import { partitionsOf, partitionsToBeginWith, withPeaks } from "./partitions.ts";
+import {
+  applyDefaultPeaks,
+  countInitialPartitions,
+  countPartitionsForCapacity,
+} from "./partitions.ts";
 import { type Capacity, type TableSpec, withIndexTables } from "./tables.ts";
 
-/** An account whose quota was raised: the guide's examples are above the usual one. */
+/** A raised account quota, because the guide's examples exceed the default one. */
 const quota = 100_000;
 
-/** Capacity, then what it serves a second at once (writes, reads) and its partitions, by the guide. */
+/**
+ * Examples from the guide: a capacity, the writes and reads per second that it serves immediately,
+ * and its partition count.
+ */
 const published: readonly (readonly [string, Capacity, number, number, number])[] = [
   ["new, on demand", { mode: "on-demand" }, 4_000, 12_000, 4],
   [
@@ -51,33 +58,33 @@ const published: readonly (readonly [string, Capacity, number, number, number])[
 ];
 
 for (const [name, capacity, writes, reads, partitions] of published) {
-  test(`${name}: ${writes} writes and ${reads} reads at once, ${partitions} partitions`, (t) => {
+  test(`${name}: serves ${writes} writes and ${reads} reads per second immediately, with ${partitions} partitions`, (t) => {
     const table: TableSpec = { name: "orders", capacity };
     t.is(tableRate(table, "write", quota), writes);
     t.is(tableRate(table, "read", quota), reads);
-    t.is(partitionsToBeginWith(capacity), partitions);
-    t.is(partitionsOf(table), partitions);
-    t.is(partitionsOf({ ...table, partitions: 3 }), 3, "what is said counts");
+    t.is(countPartitionsForCapacity(capacity), partitions);
+    t.is(countInitialPartitions(table), partitions);
+    t.is(countInitialPartitions({ ...table, partitions: 3 }), 3, "what is said counts");
   });
 }
 
-test("settings say the peak of tables that do not name their own", (t) => {
+test("the settings provide the peak for tables that do not specify one", (t) => {
   const orders: TableSpec = { name: "orders", capacity: { mode: "on-demand" } };
   const named: TableSpec = { name: "n", capacity: { mode: "on-demand", peakWrite: 500 } };
   const peaks = { peakRead: 6_000, peakWrite: 6_000, tableQuota: 40_000 };
-  const [first, second] = withPeaks([orders, named], peaks);
-  t.is(partitionsOf(first!), 12);
+  const [first, second] = applyDefaultPeaks([orders, named], peaks);
+  t.is(countInitialPartitions(first!), 12);
   t.is(tableRate(first!, "write", quota), 12_000);
   t.is(tableRate(second!, "write", quota), 1_000);
-  const [most] = withPeaks([orders], { ...peaks, peakWrite: 1e9 });
-  t.is(partitionsOf(most!), 80, "no table has had more than its quota");
+  const [most] = applyDefaultPeaks([orders], { ...peaks, peakWrite: 1e9 });
+  t.is(countInitialPartitions(most!), 80, "no table has had more than its quota");
 });
 
-test("a new global index of a table on demand takes what such a table takes", (t) => {
+test("a new GSI on an on-demand table has the throughput of a new on-demand table", (t) => {
   const [, index] = withIndexTables([
     { name: "orders", capacity: { mode: "on-demand" }, indexes: [{ name: "by-day", key: "day" }] },
   ]);
-  t.is(partitionsOf(index!), 4);
+  t.is(countInitialPartitions(index!), 4);
   t.is(tableRate(index!, "write", quota), 4_000);
   t.is(tableRate(index!, "read", quota), 12_000);
 });

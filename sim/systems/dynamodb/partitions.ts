@@ -1,42 +1,58 @@
 /**
- * With how many partitions a table begins, where nobody says it: as many as serve what it takes at
- * once (developer guide, partitions and data distribution), and hold what is in it. On demand that is
- * 4 of a new table, and twice its previous peak of one that has been busy.
+ * The default initial partition count of a table: enough to serve its throughput (developer guide,
+ * partitions and data distribution) and hold its data. A new on-demand table has 4 partitions. A
+ * table that has been busy has enough for twice its previous peak.
  */
 
-import { partitionsFor } from "./admission/adaptive-share.ts";
+import { countPartitionsNeeded } from "./admission/adaptive-share.ts";
 import type { Capacity, TableSpec } from "./tables.ts";
 
-/** Units a second of one partition (developer guide, burst and adaptive capacity). */
-export const partitionServes = { read: 3_000, write: 1_000 } as const;
+/** The maximum RCU and WCU of one partition (developer guide, burst and adaptive capacity). */
+export const maxPartitionThroughput = { read: 3_000, write: 1_000 } as const;
 
-/** A new table on demand serves at once twice these (developer guide: 12,000 and 4,000). */
-export const firstPeaks = { read: 6_000, write: 2_000 } as const;
+/**
+ * The initial peaks of an on-demand table, which can immediately serve twice as much (developer
+ * guide: 12,000 reads and 4,000 writes per second).
+ */
+export const initialOnDemandPeaks = { read: 6_000, write: 2_000 } as const;
 
-type Direction = keyof typeof partitionServes;
+type Direction = keyof typeof maxPartitionThroughput;
 
-/** Peak of a table on demand, units a second: half of what it takes at once. */
-export function peakOf(
+/**
+ * Returns the previous peak of an on-demand table in units per second, which is half of what it can
+ * serve immediately.
+ */
+export function getPreviousPeak(
   capacity: Extract<Capacity, { readonly mode: "on-demand" }>,
   direction: Direction,
 ): number {
   const { peakRead, peakWrite, switchedFrom } = capacity;
-  const peak = (direction === "read" ? peakRead : peakWrite) ?? firstPeaks[direction];
-  return Math.max(peak, warmOf(capacity, direction) / 2, (switchedFrom?.[direction] ?? 0) / 2);
+  const peak = (direction === "read" ? peakRead : peakWrite) ?? initialOnDemandPeaks[direction];
+  return Math.max(
+    peak,
+    getWarmThroughput(capacity, direction) / 2,
+    (switchedFrom?.[direction] ?? 0) / 2,
+  );
 }
 
-const warmOf = ({ warmRead = 0, warmWrite = 0 }: Capacity, direction: Direction): number =>
-  direction === "read" ? warmRead : warmWrite;
+const getWarmThroughput = (
+  { warmRead = 0, warmWrite = 0 }: Capacity,
+  direction: Direction,
+): number => (direction === "read" ? warmRead : warmWrite);
 
 /**
- * Tables on demand have had the peaks of the settings, where they do not name their own; none above
- * the quota of a table.
+ * Applies the peaks from the settings, capped at the table quota, to on-demand tables that do not
+ * specify their own.
  */
-export function withPeaks(
+export function applyDefaultPeaks(
   tables: readonly TableSpec[],
   { tableQuota, ...peaks }: Peaks,
 ): readonly TableSpec[] {
-  if (peaks.peakRead === firstPeaks.read && peaks.peakWrite === firstPeaks.write) return tables;
+  if (
+    peaks.peakRead === initialOnDemandPeaks.read &&
+    peaks.peakWrite === initialOnDemandPeaks.write
+  )
+    return tables;
   const peakRead = Math.min(peaks.peakRead, tableQuota);
   const peakWrite = Math.min(peaks.peakWrite, tableQuota);
   return tables.map((table) =>
@@ -52,25 +68,28 @@ interface Peaks {
   readonly tableQuota: number;
 }
 
-/** Partitions of a table with this capacity. */
-export const partitionsToBeginWith = (capacity: Capacity): number =>
+/** Returns the number of partitions needed for this capacity. */
+export const countPartitionsForCapacity = (capacity: Capacity): number =>
   Math.max(
     ...(["read", "write"] as const).map((direction) =>
-      partitionsFor(atOnce(capacity, direction), partitionServes[direction]),
+      countPartitionsNeeded(
+        getImmediateThroughput(capacity, direction),
+        maxPartitionThroughput[direction],
+      ),
     ),
   );
 
-/** Bytes from which on a partition is split: it holds 10 GB at most (developer guide, quotas). */
+/** The size at which a partition splits. It can hold at most 10 GB (developer guide, quotas). */
 export const splitBytes = 9_000_000_000;
 
-export const partitionsOf = ({
+export const countInitialPartitions = ({
   capacity,
   partitions,
   bytes = 0,
 }: Pick<TableSpec, "capacity" | "partitions" | "bytes">): number =>
-  partitions ?? Math.max(partitionsToBeginWith(capacity), Math.ceil(bytes / splitBytes));
+  partitions ?? Math.max(countPartitionsForCapacity(capacity), Math.ceil(bytes / splitBytes));
 
-const atOnce = (capacity: Capacity, direction: Direction): number =>
+const getImmediateThroughput = (capacity: Capacity, direction: Direction): number =>
   capacity.mode === "provisioned"
-    ? Math.max(capacity[direction], warmOf(capacity, direction))
-    : 2 * peakOf(capacity, direction);
+    ? Math.max(capacity[direction], getWarmThroughput(capacity, direction))
+    : 2 * getPreviousPeak(capacity, direction);

@@ -1,19 +1,22 @@
 import test from "ava";
-import { type ErrorClass, spendQuota, waitRange } from "../../client/retry.ts";
-import { settingsOfClients, withChanges } from "../../client/sdk.ts";
+import { computeBackoffRange, type ErrorClass, spendQuota } from "../../client/retry.ts";
+import { applyClientChanges, getClientSettingDefinitions } from "../../client/sdk.ts";
 import { type ClientSettings, clientSettings } from "../../client/settings.ts";
 import { ms } from "../../kernel/time.ts";
 import { defaults } from "../../parts/setting.ts";
 import { dynamodbDriver } from "./driver.ts";
 
 const { retries } = dynamodbDriver;
-const usual = defaults(settingsOfClients(retries)) as ClientSettings;
-const of = (sdk: string) => withChanges(usual, { sdk }, retries);
+const usual = defaults(getClientSettingDefinitions(retries)) as ClientSettings;
+const of = (sdk: string) => applyClientChanges(usual, { sdk }, retries);
 
-/** Shortest and longest first wait in ms, and the mean of all waits of one request, in s. */
+/**
+ * Returns the minimum and maximum first backoff in ms, and the mean total backoff of one request in
+ * seconds.
+ */
 function waits(settings: ClientSettings, kind: ErrorClass) {
   const ranges = Array.from({ length: settings.attempts - 1 }, (_, retry) =>
-    waitRange(settings, kind, retry),
+    computeBackoffRange(settings, kind, retry),
   );
   const [first] = ranges;
   const mean = ranges.reduce((sum, [shortest, longest]) => sum + (shortest + longest) / 2, 0);
@@ -23,9 +26,10 @@ function waits(settings: ClientSettings, kind: ErrorClass) {
 const tokens = (settings: ClientSettings, kind: ErrorClass) =>
   spendQuota({ quota: settings.retryQuota, setup: { settings } }, kind);
 
-test("JavaScript: 4 attempts, 25 ms and 1 s, full jitter, 14 and 5 of 500 tokens; as by default", (t) => {
+test("JavaScript (the default): 4 attempts, base delays of 25 ms and 1 s, full jitter, costs of 14 and 5 out of 500 tokens", (t) => {
   const settings = of("javascript");
-  // The pool is for those who ask for an SDK: other scenarios are about the database alone.
+  // The connection pool applies only when an SDK is selected, because other scenarios test only the
+  // database.
   t.deepEqual(settings, { ...usual, sockets: 50 });
   t.is(settings.attempts, 4);
   t.is(settings.retryQuota, 500);
@@ -35,7 +39,7 @@ test("JavaScript: 4 attempts, 25 ms and 1 s, full jitter, 14 and 5 of 500 tokens
   t.is(tokens(settings, "throttling"), 5);
 });
 
-test("Java: 9 attempts, after a throttle 500 ms with half jitter, and no tokens", (t) => {
+test("Java: 9 attempts, and a 500 ms base delay with half jitter and no token cost after throttling", (t) => {
   const settings = of("java");
   t.is(settings.attempts, 9);
   t.deepEqual(waits(settings, "transient").first, [0, 25]);
@@ -46,7 +50,7 @@ test("Java: 9 attempts, after a throttle 500 ms with half jitter, and no tokens"
   t.is(tokens(settings, "throttling"), 0);
 });
 
-test("botocore to 1.43: 10 attempts, exactly 50 ms doubled for every error, and no quota", (t) => {
+test("botocore up to 1.43: 10 attempts, 50 ms doubling without jitter for every error, and no retry quota", (t) => {
   const settings = of("botocore-1.43");
   t.is(settings.attempts, 10);
   for (const kind of ["transient", "throttling"] as const) {
@@ -57,14 +61,17 @@ test("botocore to 1.43: 10 attempts, exactly 50 ms doubled for every error, and 
   }
 });
 
-test("what is given beside an SDK overrides it, and what is no matter of retries stays", (t) => {
-  const patient = withChanges(usual, { timeout: ms(3_000), attempts: 7 });
-  t.like(withChanges(patient, { sdk: "java" }, retries), { timeout: 3_000_000, attempts: 9 });
-  t.is(withChanges(patient, { sdk: "java", attempts: 2 }, retries).attempts, 2);
-  t.is(withChanges(of("java"), { attempts: 3 }).throttlingBase, ms(500));
+test("explicit settings override the SDK's defaults, and settings unrelated to retries are kept", (t) => {
+  const patient = applyClientChanges(usual, { timeout: ms(3_000), attempts: 7 });
+  t.like(applyClientChanges(patient, { sdk: "java" }, retries), {
+    timeout: 3_000_000,
+    attempts: 9,
+  });
+  t.is(applyClientChanges(patient, { sdk: "java", attempts: 2 }, retries).attempts, 2);
+  t.is(applyClientChanges(of("java"), { attempts: 3 }).throttlingBase, ms(500));
 });
 
-test("an SDK that is none is refused, with the nearest", (t) => {
+test("an unknown SDK is rejected with the closest match", (t) => {
   t.throws(() => of("jaava"), {
     instanceOf: RangeError,
     message:
@@ -72,10 +79,10 @@ test("an SDK that is none is refused, with the nearest", (t) => {
   });
 });
 
-test("clients of a system without SDKs have no such setting", (t) => {
-  const plain = defaults(settingsOfClients()) as ClientSettings;
+test("the sdk setting does not exist for a system without SDKs", (t) => {
+  const plain = defaults(getClientSettingDefinitions()) as ClientSettings;
   t.deepEqual(plain, defaults(clientSettings));
-  t.throws(() => withChanges(plain, { sdk: "java" }), {
+  t.throws(() => applyClientChanges(plain, { sdk: "java" }), {
     instanceOf: RangeError,
     message: /^setting client.sdk is "java", but this system has no SDKs/,
   });

@@ -1,7 +1,7 @@
 import type { Sdks } from "../../client/retry-policy.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 
-/** How the AWS SDKs retry. The defaults of all clients are JavaScript's. */
+/** The retry behavior of the AWS SDKs. Clients default to the JavaScript SDK's. */
 export const sdks: Sdks = {
   usual: "javascript",
   figures: {
@@ -15,7 +15,7 @@ export const sdks: Sdks = {
       throttlingJitter: "half",
       throttlingCost: 0,
     },
-    // _retry.json of botocore: legacy mode, which knows neither tokens nor a cap.
+    // _retry.json of botocore: legacy mode, which has neither a retry quota nor a backoff cap.
     "botocore-1.43": {
       attempts: 10,
       retryBase: ms(50),
@@ -28,6 +28,6 @@ export const sdks: Sdks = {
     },
   },
   meaning:
-    "Whose retries and connections: javascript (from 3.1166.0; botocore from 1.44.0 has the same), java (2.x) or botocore-1.43 (and older). Each setting that is given as well overrides it.",
-  source: "AWS developer blog, updated default retry behaviour; the SDKs' sources",
+    "The AWS SDK whose retry and connection defaults to use: javascript (3.1166.0 and later; botocore 1.44.0 and later is the same), java (2.x) or botocore-1.43 (and older). Individual settings override these defaults.",
+  source: "AWS developer blog, updated default retry behavior; the SDKs' source code",
 };

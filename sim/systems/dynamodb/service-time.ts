@@ -1,13 +1,16 @@
-/** What requests cost the processor of the storage node that carries them out. */
+/** The CPU cost of requests on a storage node. */
 
 import type { Duration } from "../../kernel/time.ts";
 import { readUnits, writeUnits } from "../../parts/capacity-units.ts";
 import type { Config } from "./config.ts";
-import type { AnyRequest } from "./messages/own.ts";
-import { bytesTogether } from "./request-path/requests.ts";
+import type { AnyRequest } from "./messages/internal-requests.ts";
+import { sumActionBytes } from "./request-path/requests.ts";
 
-/** In proportion to the units known before the request runs: a page's size is not. */
-export function serviceOf(request: AnyRequest, config: Config): Duration {
+/**
+ * Returns a time proportional to the capacity units known before the request runs. The size of a
+ * result page is not known then.
+ */
+export function computeServiceTime(request: AnyRequest, config: Config): Duration {
   switch (request.kind) {
     case "put":
     case "update":
@@ -24,7 +27,7 @@ export function serviceOf(request: AnyRequest, config: Config): Duration {
       return (writeUnits(0, bytes) * config.nodeWriteService) as Duration;
     }
     case "write-together":
-      return (writeUnits(0, bytesTogether(request)) * config.nodeWriteService) as Duration;
+      return (writeUnits(0, sumActionBytes(request)) * config.nodeWriteService) as Duration;
     case "cancel-part":
       return config.nodeWriteService;
     case "get":

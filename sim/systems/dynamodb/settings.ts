@@ -1,4 +1,4 @@
-import type { SettingShown } from "../../parts/setting.ts";
+import type { DisplayedSetting } from "../../parts/setting.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { admissionSettings } from "./admission/settings.ts";
 import { scalingSettings } from "./auto-scaling/settings.ts";
@@ -10,10 +10,13 @@ import { indexSettings } from "./index-propagation/settings.ts";
 import { streamSettings } from "./streams/settings.ts";
 import { expirySettings } from "./time-to-live/settings.ts";
 
-/** DynamoDB's settings as texts. */
-export const { shown, changed } = settingTexts<Config>(settings, bugs);
+/** Formats and parses DynamoDB's settings. */
+export const { shown: listDynamoDbSettings, changed: parseDynamoDbSettings } = settingTexts<Config>(
+  settings,
+  bugs,
+);
 
-const ofTables = new Set(
+const tableSettingNames = new Set(
   Object.keys({
     ...splitSettings,
     ...admissionSettings,
@@ -25,12 +28,14 @@ const ofTables = new Set(
   }),
 );
 
-const withoutTables =
-  "the store is one partition without tables: it has no limits such as partitionWriteLimit, no " +
-  "splits, indexes, streams or time to live";
+const unusedReason =
+  "this system is a single partition without tables, so it has no limits such as partitionWriteLimit and no " +
+  "splits, indexes, streams or TTL";
 
-/** The same for a store that is one partition and knows no tables: nobody limits or splits it. */
-export const shownWithoutTables = (config: Config): SettingShown[] =>
-  shown(config).map((setting) =>
-    ofTables.has(setting.name) ? { ...setting, unused: withoutTables } : setting,
+/**
+ * Lists the settings for the single-partition system, with the table-related ones marked as unused.
+ */
+export const listSinglePartitionSettings = (config: Config): DisplayedSetting[] =>
+  listDynamoDbSettings(config).map((setting) =>
+    tableSettingNames.has(setting.name) ? { ...setting, unused: unusedReason } : setting,
   );

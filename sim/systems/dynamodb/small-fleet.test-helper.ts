@@ -1,4 +1,7 @@
-/** For tests: a small fleet, with transactions unless told otherwise, under a short load, and judged. */
+/**
+ * A test helper that runs a short workload on a small fleet and checks the result. Transactions are
+ * enabled by default.
+ */
 
 import type { Property } from "../../../properties/property.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
@@ -19,16 +22,18 @@ export interface Trial {
   readonly load?: Partial<Load>;
   readonly client?: Partial<ClientSettings>;
   readonly perSecond?: number;
-  /** Judged beside the invariants that watch every run. */
+  /** Checks to run in addition to the invariants that apply to every run. */
   readonly judged?: readonly Property[];
-  /** Marks that must be left, or the trial has shown nothing. */
+  /** The coverage marks that the run must reach for the test to be meaningful. */
   readonly reaches?: readonly string[];
   readonly faults?: readonly FaultSpec[];
   readonly seed?: number;
 }
 
-/** What broke or was not reached, in words; and the verdict of each property. */
-export function tryOut(trial: Trial) {
+/**
+ * Runs the trial. Returns the violations, the missed coverage marks and the verdict of each check.
+ */
+export function runTrial(trial: Trial) {
   const { table, system, load, perSecond = 100, judged = [], reaches = [], faults = [] } = trial;
   const { client = {} } = trial;
   const orders = {
@@ -70,7 +75,7 @@ export function tryOut(trial: Trial) {
   ).recording;
   const { properties, measures } = result.cases[0]!;
   const broken = properties
-    // Invariants of other matters may have had nothing to look at.
+    // Unrelated invariants may have had nothing to check.
     .filter(
       ({ verdict, kind }) => verdict !== "holds" && (kind !== "invariant" || verdict === "broken"),
     )

@@ -14,7 +14,7 @@ const storageOf = (options: Parameters<typeof dynamodb>[0]) => {
   };
 };
 
-test("a replica in each zone that has a machine, and a router in every zone", (t) => {
+test("each zone with a machine gets a replica, and every zone gets a router", (t) => {
   const { machines, replicas, all } = storageOf({});
   t.deepEqual(machines, [
     ["storage-a", "a"],
@@ -25,7 +25,7 @@ test("a replica in each zone that has a machine, and a router in every zone", (t
   t.is(all, 6);
 });
 
-test("replicas can be put into zones by name, several into one", (t) => {
+test("replicas can be assigned to zones by name, including several to one zone", (t) => {
   const { machines, replicas, all } = storageOf({ zones: ["b", "a", "b"] });
   t.deepEqual(machines, [
     ["storage-a", "a"],
@@ -36,7 +36,7 @@ test("replicas can be put into zones by name, several into one", (t) => {
   t.is(all, 6);
 });
 
-test("a limit is said to be off where nobody enforces it, and only there", (t) => {
+test("a limit is reported as unused only where it is not enforced", (t) => {
   const unused = (name: string) =>
     dynamodb().settings.find((setting) => setting.name === name)!.unused;
   t.regex(unused("partitionWriteLimit")!, /no limits/);

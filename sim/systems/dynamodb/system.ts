@@ -1,4 +1,7 @@
-/** DynamoDB, laid out: one partition of three replicas in three zones, and a router in each zone. */
+/**
+ * The single-partition DynamoDB deployment: three replicas in three zones, and a request router in
+ * each zone.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System, Zone } from "../../kernel/system.ts";
@@ -9,38 +12,39 @@ import { controlPlane } from "./control-plane/control-plane.ts";
 import { storageDisk } from "./hardware.ts";
 import { replica } from "./replication-group/replica.ts";
 import { requestRouter } from "./request-path/request-router.ts";
-import { soleRoute } from "./request-path/route-cache.ts";
-import { changed, shownWithoutTables } from "./settings.ts";
+import { createSingleRouteMap } from "./request-path/route-cache.ts";
+import { listSinglePartitionSettings, parseDynamoDbSettings } from "./settings.ts";
 
-/** What a scenario may say: settings of `config.ts`, and the arrangement. */
+/** The options for a scenario: the settings in `config.ts` and the replica placement. */
 export interface DynamoOptions extends Partial<Config> {
-  /** Zone of the replica that leads at first. Default: the first zone. */
+  /** The zone of the initial leader. Defaults to the first zone. */
   readonly firstLeader?: string;
   /**
-   * Zones of the three replicas, one each; a zone named more than once has as many of them. Default:
-   * every zone with a storage machine has one. Ablation only: replicas of one zone share its fate.
+   * The zone of each of the three replicas. A zone can be repeated, for experiments in which
+   * replicas fail together. By default, every zone with a storage machine has one replica.
    */
   readonly zones?: readonly string[];
-  /** Updates: the replica of this zone is drained at this time. */
+  /** Planned updates. Each drains the replica in a zone at the given time. */
   readonly drains?: readonly { readonly zone: string; readonly at: Duration }[];
 }
 
 export function dynamodb(options: DynamoOptions = {}): System {
   const { firstLeader, drains, zones, ...changes } = options;
-  // Roles keep it in their states; a new setting is no change of state.
+  // Roles keep the configuration in their state. Tagging it as a setup means that adding a setting
+  // does not change the state hash.
   const config = asSetup(configure(changes));
   return {
     name: "dynamodb",
-    settings: shownWithoutTables(config),
+    settings: listSinglePartitionSettings(config),
     deploy: (plan) => deploy(plan, config, { firstLeader, drains: drains ?? [], zones }),
-    with: (texts) => dynamodb({ ...options, ...changed(config, texts) }),
+    with: (texts) => dynamodb({ ...options, ...parseDynamoDbSettings(config, texts) }),
   };
 }
 
 const address = (kind: string, zone: string): Address => `${kind}-${zone}` as Address;
 
-/** What an arrangement says beside the settings. */
-interface Arrangement {
+/** The options that are not settings. */
+interface PlacementOptions {
   readonly firstLeader: string | undefined;
   readonly drains: readonly { readonly zone: string; readonly at: Duration }[];
   readonly zones: readonly string[] | undefined;
@@ -49,13 +53,13 @@ interface Arrangement {
 function deploy(
   { zones }: Plan,
   config: Config,
-  { firstLeader, drains, zones: chosen }: Arrangement,
+  { firstLeader, drains, zones: chosen }: PlacementOptions,
 ): Deployment {
   const withStorage = zones.filter(({ machines }) => machines > 0).map(({ name }) => name);
-  const sites = sitesIn(chosen ?? withStorage);
+  const sites = createReplicaSites(chosen ?? withStorage);
   const members = sites.map(({ name }) => address("storage", name));
   const first = address("storage", firstLeader ?? sites[0]?.name ?? "");
-  const machines = zones.flatMap((zone) => machinesOf(zone, sites));
+  const machines = zones.flatMap((zone) => listZoneMachines(zone, sites));
   const placements: Placement[] = sites.map(({ name }) =>
     place({
       address: address("storage", name),
@@ -65,7 +69,7 @@ function deploy(
       disk: [{ kind: "formatted" }],
     }),
   );
-  const routes = soleRoute(members, first);
+  const routes = createSingleRouteMap(members, first);
   for (const { name } of zones) {
     const setup = { config, routes, metadata: [] };
     const at = { address: address("router", name), machine: `router-${name}` };
@@ -88,19 +92,19 @@ function deploy(
 }
 
 interface ReplicaSite {
-  /** "a"; the second replica of a zone is "a-2". */
+  /** The zone name, such as "a". The second replica in a zone is "a-2". */
   readonly name: string;
   readonly zone: string;
 }
 
-const sitesIn = (zones: readonly string[]): readonly ReplicaSite[] =>
+const createReplicaSites = (zones: readonly string[]): readonly ReplicaSite[] =>
   zones.map((zone, index) => {
     const before = zones.slice(0, index).filter((other) => other === zone).length;
     return { name: before === 0 ? zone : `${zone}-${before + 1}`, zone };
   });
 
-/** The storage machines that the zone has, and a router. */
-function machinesOf({ name }: Zone, sites: readonly ReplicaSite[]): MachineSpec[] {
+/** Returns the zone's storage machines and its router. */
+function listZoneMachines({ name }: Zone, sites: readonly ReplicaSite[]): MachineSpec[] {
   const storage = sites
     .filter(({ zone }) => zone === name)
     .map((site) => ({ name: `storage-${site.name}`, zone: name, ...storageDisk }));

@@ -1,92 +1,124 @@
-/** What a customer creates: tables, with their capacity and what they hold when the run begins. */
+/** Table definitions: capacity, indexes and initial contents. */
 
 import type { Duration } from "../../kernel/time.ts";
 import type { ScalingPolicy } from "./auto-scaling/target-tracking.ts";
 import type { RegionalReplica } from "./global-tables/regional-replica.ts";
 
-/** What a table can take at once, units a second: of one that was warmed up ahead (warm throughput). */
-interface Warm {
+/** Warm throughput: the units per second that a pre-warmed table can serve immediately. */
+interface WarmThroughput {
   readonly warmRead?: number;
   readonly warmWrite?: number;
 }
 
 /**
- * Who pays for what. Provisioned: so many units a second, bought ahead. On demand: what is used; at
- * once up to twice the highest peak so far (developer guide, on-demand capacity mode).
+ * The capacity mode. A provisioned table has fixed RCU and WCU. An on-demand table pays per request
+ * and can immediately serve up to twice its previous peak (developer guide, on-demand capacity
+ * mode).
  */
 export type Capacity =
-  | (Warm & {
+  | (WarmThroughput & {
       readonly mode: "provisioned";
-      /** Read units a second, strong reads of 4 KB. */
+      /** Provisioned RCU. One RCU is one strongly consistent read of 4 KB per second. */
       readonly read: number;
-      /** Write units a second, of 1 KB. */
+      /** Provisioned WCU. One WCU is one write of 1 KB per second. */
       readonly write: number;
-      /** Auto scaling changes them as they are used. Absent: nobody does. */
+      /** Auto scaling policies. By default, the capacity is fixed. */
       readonly scaling?: { readonly read?: ScalingPolicy; readonly write?: ScalingPolicy };
     })
-  | (Warm & {
+  | (WarmThroughput & {
       readonly mode: "on-demand";
-      /** Highest peaks so far, units a second. Default: of a new table, 12,000 and 4,000 once doubled. */
+      /**
+       * The previous peaks in units per second. The defaults are those of a new table, which can
+       * serve 12,000 reads and 4,000 writes.
+       */
       readonly peakRead?: number;
       readonly peakWrite?: number;
-      /** The most that it was ever provisioned, if it was before: it takes as much at once. */
+      /**
+       * For a table that was switched from provisioned mode, its highest provisioned capacity,
+       * which it can serve immediately.
+       */
       readonly switchedFrom?: { readonly read: number; readonly write: number };
-      /** The customer's own maximum, units a second, above which requests are refused. Default: none. */
+      /**
+       * The maximum on-demand throughput in units per second, above which requests are throttled.
+       * Defaults to none.
+       */
       readonly maxRead?: number;
       readonly maxWrite?: number;
     });
 
 export interface TableSpec {
   readonly name: string;
-  /** Whose it is: tenants share storage nodes. Default: the table's name. */
+  /** The table's owner. Tenants share storage nodes. Defaults to the table name. */
   readonly tenant?: string;
   readonly capacity: Capacity;
-  /** Whether its primary key has a sort key. Default false. */
+  /** Whether the primary key has a sort key. Defaults to false. */
   readonly sorted?: boolean;
-  /** Partitions at the start, over even parts of the hash space. Default: see `partitions.ts`. */
+  /**
+   * The initial number of partitions, which divide the hash space evenly. See `partitions.ts` for
+   * the default.
+   */
   readonly partitions?: number;
-  /** What it holds at the start, as a number of bytes spread evenly, not as items. Default 0. */
+  /**
+   * The initial size in bytes, spread evenly over the partitions without creating items. Defaults
+   * to 0.
+   */
   readonly bytes?: number;
   readonly indexes?: readonly IndexSpec[];
-  /** Its changes are kept in a stream; absent: they are not. */
+  /** Enables a stream of the table's changes. */
   readonly stream?: StreamSpec;
-  /** A global table: one in each of these Regions, called "<Region>:<name>". Absent: it is not. */
+  /** Makes this a global table, with a replica named "<Region>:<name>" in each of these Regions. */
   readonly regions?: readonly string[];
-  /** Of a global table in one Region; follows from `regions`. */
+  /** Set on each regional replica of a global table. It is derived from `regions`. */
   readonly replica?: RegionalReplica;
-  /** Strongly consistent over three Regions: one table, with a replica in each. Absent: it is not. */
+  /** Enables multi-Region strong consistency: one table with a replica in each of three Regions. */
   readonly strong?: StrongSpec;
-  /** Its items are those of the API, and are changed by it alone. Absent: they are single values. */
+  /**
+   * If set, items are full DynamoDB documents that are changed only through the API. By default,
+   * each item is a single value.
+   */
   readonly documents?: true;
-  /** Items are removed some time after the instant in an attribute. Absent: they stay. */
+  /** Enables TTL: items are deleted some time after the timestamp in an attribute. */
   readonly expiry?: ExpirySpec;
 }
 
 /** Multi-Region strong consistency (developer guide, global tables). */
 export interface StrongSpec {
-  /** The Region that keeps what is written, and is not read. Absent: none, all three have replicas. */
+  /**
+   * The witness Region, which stores writes but serves no reads. By default, all three Regions have
+   * full replicas.
+   */
   readonly witness?: string;
   /**
-   * Who answers a strong read: the replica in the reader's Region, once it has made sure that it has all
-   * that is committed, or the leader, wherever it is. Default "replica".
+   * Which replica serves a strongly consistent read: the one in the reader's Region, after
+   * confirming that it has all committed writes, or the leader in any Region. Defaults to
+   * "replica".
    */
   readonly reads?: "replica" | "leader";
 }
 
 /** Time to live (developer guide, TTL). */
 export interface ExpirySpec {
-  /** A number: Unix seconds, which in a simulation count from its start. */
+  /**
+   * The name of a numeric attribute that holds Unix seconds. In a simulation, they count from the
+   * start of the run.
+   */
   readonly attribute: string;
-  /** Of documents, which have Unix seconds: those at which the simulation began. Default 0. */
+  /**
+   * For document tables, which use real Unix seconds, the Unix time at which the simulation
+   * started. Defaults to 0.
+   */
   readonly began?: number;
 }
 
-/** What an index of documents is keyed by, and what its entries hold. */
+/** The key schema and projection of an index on a document table. */
 export interface DocumentKeys {
-  /** Several: a key of all their values together. A local index has the table's, and does not go by it. */
+  /**
+   * Several attributes form a composite key. An LSI lists the table's partition key but does not
+   * use this field.
+   */
   readonly partition: readonly KeyAttribute[];
   readonly sort: readonly KeyAttribute[];
-  /** Names of attributes, all keys among them. */
+  /** The projection: "all", or attribute names that include all keys. */
   readonly shows: "all" | readonly string[];
 }
 
@@ -95,49 +127,60 @@ export interface KeyAttribute {
   readonly type: "S" | "N" | "B";
 }
 
-/** A secondary index. An item without its attributes has no entry in it. */
+/** A secondary index. An item that lacks the index's key attributes has no entry in it. */
 export interface IndexSpec {
   readonly name: string;
-  /** What it is asked by, where an earlier one had its name. Default: its name. */
+  /** The name that requests use, if an earlier index had the same name. Defaults to `name`. */
   readonly called?: string;
-  /** Local: with the table's partition key, in the table's partitions. Default "global". */
+  /** An LSI shares the table's partition key and partitions. Defaults to "global". */
   readonly kind?: "global" | "local";
-  /** Attribute that is its partition key, or up to four of them; a local index has none of its own. */
+  /** The partition key attribute, or up to four of them. An LSI has no partition key of its own. */
   readonly key?: string | readonly string[];
-  /** The same of its sort key; the texts of several give the order. Absent: it has none. */
+  /**
+   * The sort key attribute, or up to four of them, which are ordered by their text. Defaults to
+   * none.
+   */
   readonly sort?: string | readonly string[];
-  /** What its entries hold beside all keys. Default "all". */
+  /** The projection, in addition to the keys. Defaults to "all". */
   readonly projection?: "all" | "keys-only" | { readonly bytes: number };
-  /** Of a table of documents, in place of `key`, `sort` and `projection`. */
+  /** For a document table, replaces `key`, `sort` and `projection`. */
   readonly documents?: DocumentKeys;
-  /** Default: on demand. */
+  /** Defaults to on-demand. */
   readonly capacity?: Capacity;
-  /** Of its own, at the start. Default: as of a table with this capacity. */
+  /**
+   * The index's initial number of partitions. Defaults to that of a table with the same capacity.
+   */
   readonly partitions?: number;
-  /** A global index only: it is created then, from what the table holds. Default: with the table. */
+  /**
+   * For a GSI, the time at which it is created and backfilled. By default, it is created with the
+   * table.
+   */
   readonly from?: Duration;
-  /** A global index only: it is deleted then, while its table is in use. Absent: it stays. */
+  /**
+   * For a GSI, the time at which it is deleted while the table is in use. By default, it is never
+   * deleted.
+   */
   readonly until?: Duration;
 }
 
-/** What the records of a stream show of an item (developer guide, Streams). */
+/** The stream view type: what each record contains (developer guide, Streams). */
 export interface StreamSpec {
   readonly view: "keys-only" | "new-image" | "old-image" | "new-and-old-images";
 }
 
-/** Whether its entries hold all of their items. */
-export const holdsAll = ({ projection = "all", documents }: IndexSpec): boolean =>
+/** Returns true if the index has projection ALL. */
+export const projectsAllAttributes = ({ projection = "all", documents }: IndexSpec): boolean =>
   (documents?.shows ?? projection) === "all";
 
 export const isGlobal = ({ kind = "global" }: IndexSpec): boolean => kind === "global";
 
-/** A global index is a table of its own, by this name. */
+/** Returns the name of the internal table that implements a GSI. */
 export const indexTable = (table: string, index: string): string => `${table}/${index}`;
 
-/** Whether the name is a global index's: no customer's table has a slash in its name. */
+/** Returns true for the name of a GSI's table. Customer table names cannot contain a slash. */
 export const isIndexTable = (table: string): boolean => table.includes("/");
 
-/** All tables, those of global indexes among them, each behind its own table. */
+/** Returns the tables, each followed by the internal tables of its GSIs. */
 export const withIndexTables = (tables: readonly TableSpec[]): readonly TableSpec[] =>
   tables.flatMap((table) => [
     table,
@@ -152,13 +195,18 @@ export const withIndexTables = (tables: readonly TableSpec[]): readonly TableSpe
     ),
   ]);
 
-/** The table of systems that have only one and do not name it. */
+/** The table name used by systems that have a single unnamed table. */
 export const soleTable = "";
 
-/** Where the role of an address is reached from outside: the storage node that hosts it, or itself. */
-export const doorOf = <Place extends string>(replica: Place): Place =>
-  replica.slice(replica.indexOf("@") + 1) as Place;
+/**
+ * Returns the address through which a role is reached: its storage node for a hosted replica, and
+ * otherwise its own.
+ */
+export const getHostAddress = <AddressType extends string>(replica: AddressType): AddressType =>
+  replica.slice(replica.indexOf("@") + 1) as AddressType;
 
-/** The address of a partition's replica on a storage node. */
-export const replicaOn = <Place extends string>(partition: string, node: Place): Place =>
-  `${partition}@${node}` as Place;
+/** Returns the address of a partition's replica on a storage node. */
+export const replicaOn = <AddressType extends string>(
+  partition: string,
+  node: AddressType,
+): AddressType => `${partition}@${node}` as AddressType;

@@ -1,7 +1,7 @@
 import { describeOperation, describeRequest, describeResponse } from "../../client/describe.ts";
 import type { FleetMessage } from "./messages.ts";
 
-/** Messages in words, for traces: "ask 7", "push 3 to version 2". */
+/** Formats messages for traces, for example "ask 7" or "push 3 to version 2". */
 export function describe(message: FleetMessage): string {
   switch (message.kind) {
     case "ask":

@@ -1,6 +1,6 @@
-/** For tests: a small fleet, its service and its disruptions; nobody asks for items. */
+/** Test helper: a small fleet with its metadata service and faults, but no client requests. */
 
-import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
+import { createFault, type FaultSpec } from "../../faults/schedule.ts";
 import { constant } from "../../kernel/random/distribution.ts";
 import { createSimulation, type Simulation } from "../../kernel/simulation.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";
@@ -15,7 +15,7 @@ export interface FleetOptions {
   readonly mode?: "fast" | "check";
 }
 
-/** All in zone a, each message 1 ms under way. */
+/** Runs the fleet in zone a, with a message delay of 1 ms. */
 export function runFleet(until: Duration, options: FleetOptions): Simulation {
   const { servers, config = {}, faults = [], mode = "fast" } = options;
   const zones = [{ name: "a", machines: servers }];
@@ -26,7 +26,7 @@ export function runFleet(until: Duration, options: FleetOptions): Simulation {
     machines,
     placements,
     network: { withinZone: constant(ms(1)), acrossZones: constant(ms(1)) },
-    faults: faults.map(faultOf),
+    faults: faults.map(createFault),
     observers: [],
   });
   simulation.runUntil(at(until));
@@ -36,5 +36,5 @@ export function runFleet(until: Duration, options: FleetOptions): Simulation {
 export const statesOf = ({ world }: Simulation) =>
   world.playing(storageServer).map(({ state }) => state);
 
-/** How often a mark was left. */
-export const marked = ({ marks }: Simulation, name: string): number => marks.get(name) ?? 0;
+/** Returns how many times a coverage mark was reached. */
+export const countMark = ({ marks }: Simulation, name: string): number => marks.get(name) ?? 0;

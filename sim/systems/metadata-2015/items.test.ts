@@ -2,9 +2,9 @@ import test from "ava";
 import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { answerRequest } from "./items.ts";
+import { serveItemRequest } from "./items.ts";
 import { configure } from "./settings.ts";
-import { newServer, type ServerState } from "./state.ts";
+import { createServerState, type ServerState } from "./state.ts";
 
 const now = 1_000 as LocalTime;
 const request = 1 as RequestId;
@@ -13,13 +13,13 @@ const get = { kind: "get", request, key: "k", consistency: "strong" } as const;
 
 function serving(changes: Partial<ServerState> = {}): ServerState {
   const setup = { index: 0, service: "metadata" as Address, config: configure() };
-  return Object.assign(newServer(setup, now), { leaseEnd: 2_000 as LocalTime }, changes);
+  return Object.assign(createServerState(setup, now), { leaseEnd: 2_000 as LocalTime }, changes);
 }
 
 const answers = (state: ServerState, ...requests: readonly Request[]) =>
-  requests.map((each) => answerRequest(state, each, now));
+  requests.map((each) => serveItemRequest(state, each, now));
 
-test("what was put is read, and what was deleted is gone", (t) => {
+test("a put item can be read, and a deleted item is gone", (t) => {
   const remove = { kind: "delete", request, key: "k", condition: undefined } as const;
   t.deepEqual(answers(serving(), get, put, get, remove, get), [
     { kind: "done", request, value: undefined, version: 0, units: 1 },
@@ -30,14 +30,14 @@ test("what was put is read, and what was deleted is gone", (t) => {
   ]);
 });
 
-test("a condition that the item does not meet changes nothing", (t) => {
+test("a write with a false condition changes nothing", (t) => {
   const onlyNew = { ...put, value: 8, condition: { kind: "absent" } } as const;
   const [, refused, read] = answers(serving(), put, onlyNew, get);
   t.like(refused, { kind: "rejected", reason: "condition-failed" });
   t.like(read, { kind: "done", value: 7 });
 });
 
-test("an update adds, and refuses to add to a text", (t) => {
+test("an update adds to a number and is rejected for a string", (t) => {
   const add = {
     kind: "update",
     request,
@@ -52,7 +52,7 @@ test("an update adds, and refuses to add to a text", (t) => {
   t.like(third, { kind: "rejected", reason: "unsupported" });
 });
 
-test("out of service, and from the instant the lease ends, every request is refused", (t) => {
+test("every request is rejected while out of service, starting the instant the lease ends", (t) => {
   const refusal = { kind: "rejected", request, reason: "out-of-service" } as const;
   t.deepEqual(answers(serving({ serving: false }), get, put), [refusal, refusal]);
   t.deepEqual(answers(serving({ leaseEnd: now }), get, put), [refusal, refusal]);

@@ -1,35 +1,39 @@
 /**
- * How a storage server keeps its membership: it asks now and then, and at once when its connection
- * broke. What is not answered in time is asked again; when the lease has run out, the server takes
- * itself out of service until it is answered (PES15).
+ * How a storage server maintains its membership (the list of its partitions). It requests the list
+ * periodically, and immediately after its connection breaks. It retries requests that time out. If
+ * its lease expires, it takes itself out of service until it gets a response (PES15).
  *
- * How time is counted is ours. The lease runs from the question, as the list is no older than that;
- * an answer to a question that was given up is not used: its connection is closed.
+ * The timing rules are this model's own. The lease starts when the request is sent, because the
+ * list is at least that recent. A response to a request that has timed out is ignored, because its
+ * connection is closed.
  */
 
 import { after, between, type Duration, type LocalTime } from "../../kernel/time.ts";
-import type { Answer, FleetEffects, Push } from "./messages.ts";
-import { buggy, type ServerState, tally } from "./state.ts";
+import type { FleetEffects, MembershipResponse, Push } from "./messages.ts";
+import { addToSecondCounter, buggy, type ServerState } from "./state.ts";
 
-/** A fleet that has been at work for long: everybody has a list and is somewhere in its wait. */
+/**
+ * Starts in a steady state: every server has a list and is at a random point in its renewal
+ * interval.
+ */
 export function beginMembership(state: ServerState, at: LocalTime, effects: FleetEffects): void {
   const { renewal, constantWork } = state.setup.config;
   holdLease(state, at, at, effects);
   if (!constantWork) effects.setTimer("renew", 0 as Duration, renewal);
 }
 
-export function ask(state: ServerState, at: LocalTime, effects: FleetEffects): void {
+export function requestMembership(state: ServerState, at: LocalTime, effects: FleetEffects): void {
   const { index, service, config } = state.setup;
   state.asks += 1;
   state.pending = { number: state.asks, at };
-  tally(state.asked, at, 1);
+  addToSecondCounter(state.asked, at, 1);
   effects.send(service, { kind: "ask", server: index, number: state.asks });
   effects.setTimer("limit", config.timeLimit, config.timeLimit);
 }
 
-export function onAnswer(
+export function onMembershipResponse(
   state: ServerState,
-  { number }: Answer,
+  { number }: MembershipResponse,
   at: LocalTime,
   effects: FleetEffects,
 ): void {
@@ -37,7 +41,7 @@ export function onAnswer(
   if (pending?.number !== number) return effects.mark("late-answer");
   state.pending = undefined;
   state.failures = 0;
-  tally(state.answered, pending.at, 1);
+  addToSecondCounter(state.answered, pending.at, 1);
   effects.cancelTimer("limit");
   holdLease(state, buggy(state, "lease-from-receipt") ? at : pending.at, at, effects);
   const { renewal, renewalSpread } = state.setup.config;
@@ -45,13 +49,13 @@ export function onAnswer(
   effects.setTimer("renew", (renewal - spread) as Duration, (renewal + spread) as Duration);
 }
 
-/** Nothing came in time: asks again, at once as in 2015, or after a wait that grows. */
-export function onLimit(state: ServerState, at: LocalTime, effects: FleetEffects): void {
+/** The request timed out. Retries immediately, as in 2015, or after an exponential backoff. */
+export function onRequestTimeout(state: ServerState, at: LocalTime, effects: FleetEffects): void {
   const { backOff, backOffCap, timeLimit } = state.setup.config;
   state.pending = undefined;
   state.failures += 1;
   effects.mark("not-in-time");
-  if (!backOff) return ask(state, at, effects);
+  if (!backOff) return requestMembership(state, at, effects);
   let bound: number = timeLimit;
   for (let doubled = 0; doubled < state.failures && bound < backOffCap; doubled += 1) bound *= 2;
   effects.setTimer("retry", 0 as Duration, Math.min(bound, backOffCap) as Duration);
@@ -62,17 +66,17 @@ export function onBeat(state: ServerState, effects: FleetEffects): void {
   effects.setTimer("silence", silence, silence);
 }
 
-/** What happened to the list meanwhile, nobody knows: asks for it anew. */
-export function onSilence(state: ServerState, at: LocalTime, effects: FleetEffects): void {
+/** The connection was lost and the list may have changed, so the server requests it again. */
+export function onConnectionLost(state: ServerState, at: LocalTime, effects: FleetEffects): void {
   effects.mark("connection-lost");
   if (state.pending !== undefined || state.failures > 0) return;
   effects.cancelTimer("renew");
-  ask(state, at, effects);
+  requestMembership(state, at, effects);
 }
 
 /**
- * Constant work: applies a push and acknowledges it. A push that answers an acknowledgement is as
- * good as an answer to a question asked then.
+ * Constant work: applies a push and acknowledges it. A push that confirms an earlier acknowledgment
+ * counts as a response to a request sent at the time of that acknowledgment.
  */
 export function onPush(state: ServerState, push: Push, at: LocalTime, effects: FleetEffects): void {
   const { index, service } = state.setup;
@@ -88,7 +92,7 @@ export function onPush(state: ServerState, push: Push, at: LocalTime, effects: F
   holdLease(state, buggy(state, "lease-from-receipt") ? at : since, at, effects);
 }
 
-/** A lease that runs from `since`; one that is over already is none. */
+/** Takes a lease that starts at `since`, unless it has already expired. */
 function holdLease(
   state: ServerState,
   since: LocalTime,
@@ -98,8 +102,8 @@ function holdLease(
   const end = after(since, state.setup.config.lease);
   if (end <= at || end < state.leaseEnd) return;
   state.leaseEnd = end;
-  const left = between(at, end);
-  effects.setTimer("lease", left, left);
+  const remaining = between(at, end);
+  effects.setTimer("lease", remaining, remaining);
   if (state.serving) return;
   state.serving = true;
   effects.mark("returned-to-service");
@@ -107,7 +111,7 @@ function holdLease(
   if (absence !== undefined) absence.until = at;
 }
 
-/** The lease has run out: the partitions may be somebody else's by now. */
+/** The lease has expired, so the partitions may now belong to another server. */
 export function onLeaseEnd(state: ServerState, at: LocalTime, effects: FleetEffects): void {
   if (buggy(state, "serve-without-lease")) return;
   state.serving = false;

@@ -1,47 +1,53 @@
-/** What storage servers, the metadata service and routers say to one another. */
+/** Messages between storage servers, the metadata service and routers. */
 
 import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 
-/** Server to service: which partitions are mine? `number` counts the server's own questions. */
-export interface Ask {
+/**
+ * Server to service: requests the server's list of partitions. `number` is the server's request
+ * counter.
+ */
+export interface MembershipRequest {
   readonly kind: "ask";
   readonly server: number;
   readonly number: number;
 }
 
-/** Service to server: the whole list. */
-export interface Answer {
+/** Service to server: the full list. */
+export interface MembershipResponse {
   readonly kind: "answer";
   readonly number: number;
 }
 
-/** Service to server: this connection works. Costs nothing, and says nothing about the list. */
+/**
+ * Service to server: a keepalive for the connection. It has no cost and no information about the
+ * list.
+ */
 export interface Beat {
   readonly kind: "beat";
 }
 
-/** Service to itself: a push that has to be prepared, which takes processor time. */
+/** Service to itself: prepare a push, which takes CPU time. */
 export interface Prepare {
   readonly kind: "prepare";
   readonly server: number;
-  /** The whole list in place of the changes: only as a mistake. */
+  /** Send the full list instead of the changes. Only an injected bug sets this. */
   readonly whole: boolean;
 }
 
-/** Service to server: changes of the list, a fixed number of places. */
+/** Service to server: changes to the list, in a fixed number of slots. */
 export interface Push {
   readonly kind: "push";
   readonly number: number;
-  /** The last push of which the service has the acknowledgement; 0: none. */
+  /** The last push for which the service has an acknowledgment, or 0 if there is none. */
   readonly acknowledged: number;
-  /** Version of the list that the server has when it has applied this. */
+  /** The server's list version after it applies this push. */
   readonly upTo: number;
-  /** Whether there are no further changes than these. */
+  /** True if this push brings the list fully up to date. */
   readonly complete: boolean;
 }
 
-/** Server to service: applied. */
+/** Server to service: the push has been applied. */
 export interface PushAck {
   readonly kind: "push-ack";
   readonly server: number;
@@ -49,7 +55,7 @@ export interface PushAck {
   readonly upTo: number;
 }
 
-/** Router to server, with the client that is to get the answer. */
+/** Router to server: a request, with the client that should get the response. */
 export interface Forward {
   readonly kind: "forward";
   readonly client: Address;
@@ -64,8 +70,8 @@ export interface Reply {
 }
 
 export type FleetMessage =
-  | Ask
-  | Answer
+  | MembershipRequest
+  | MembershipResponse
   | Beat
   | Prepare
   | Push
@@ -75,5 +81,7 @@ export type FleetMessage =
   | Request
   | Response;
 
-/** Nothing here writes to disk: lists are copies, and no machine of the incident lost power. */
+/**
+ * No role writes to disk, because the lists are caches and no machine lost power in the incident.
+ */
 export type FleetEffects = Effects<FleetMessage, never>;

@@ -1,32 +1,33 @@
 import test from "ava";
 import { cut } from "../../faults/cut.ts";
 import { ms, seconds } from "../../kernel/time.ts";
-import { listTime, ordinaryLoad, pushTime } from "./costs.ts";
-import { marked, runFleet, statesOf } from "./fleet.test-helper.ts";
+import { computeListTime, computePushTime, computeSteadyStateLoad } from "./costs.ts";
+import { countMark, runFleet, statesOf } from "./fleet.test-helper.ts";
 import { metadataService } from "./metadata-service.ts";
 import { configure } from "./settings.ts";
 
 const apart = (from: number, until: number) =>
   cut({ groups: [["metadata"], ["a"]], from: seconds(from), until: seconds(until) });
 
-test("the defaults put 60 % on the service, and a fifth of that without indexes", (t) => {
-  t.is(listTime(configure()), ms(200));
-  t.is(ordinaryLoad(configure(), 120).toFixed(3), "0.600");
-  t.is(ordinaryLoad(configure({ indexesPerTable: 0 }), 120).toFixed(3), "0.120");
+test("the defaults load the service to 60%, and to a fifth of that without indexes", (t) => {
+  t.is(computeListTime(configure()), ms(200));
+  t.is(computeSteadyStateLoad(configure(), 120).toFixed(3), "0.600");
+  t.is(computeSteadyStateLoad(configure({ indexesPerTable: 0 }), 120).toFixed(3), "0.120");
 });
 
-test("a push costs the same whatever the lists' length", (t) => {
-  t.is(pushTime(configure()), ms(20));
-  t.is(pushTime(configure({ indexesPerTable: 0 })), ms(20));
-  t.is(ordinaryLoad(configure({ constantWork: true }), 120).toFixed(3), "0.150");
+test("a push costs the same regardless of list length", (t) => {
+  t.is(computePushTime(configure()), ms(20));
+  t.is(computePushTime(configure({ indexesPerTable: 0 })), ms(20));
+  t.is(computeSteadyStateLoad(configure({ constantWork: true }), 120).toFixed(3), "0.150");
 });
 
-test("an answer takes the time of its list: one core, three questions, one after the other", (t) => {
-  // Servers that lost their connection together ask together, and get 200, 400 and 600 ms.
+test("one core serves three requests sequentially, each taking the time to build its list", (t) => {
+  // Servers that lose their connection together send requests together, and wait 200, 400 and 600
+  // ms.
   const config = { metadataCores: 1, renewal: seconds(100), lease: seconds(100) };
   const faults = [apart(20, 20.9)];
   const simulation = runFleet(seconds(24), { servers: 3, config, faults });
-  t.is(marked(simulation, "connection-lost"), 3);
+  t.is(countMark(simulation, "connection-lost"), 3);
   const ends = statesOf(simulation).map(({ leaseEnd }) => leaseEnd);
   t.is(new Set(ends).size, 1, "asked at the same instant");
   const service = simulation.world.playing(metadataService)[0]!.state;
@@ -34,7 +35,7 @@ test("an answer takes the time of its list: one core, three questions, one after
   t.deepEqual(granted, [201, 401, 601].map((wait) => ends[0]! + ms(wait)) as typeof granted);
 });
 
-test("a disruption that all notice leaves a service without room overloaded for good", (t) => {
+test("a disruption that affects all servers permanently overloads a service with no headroom", (t) => {
   const storm = { servers: 30, config: { metadataCores: 1 }, faults: [apart(20, 22)] };
   const simulation = runFleet(seconds(120), storm);
   t.true(statesOf(simulation).every(({ serving }) => !serving));
@@ -45,13 +46,13 @@ test("a disruption that all notice leaves a service without room overloaded for 
   );
 });
 
-test("constant work goes on through a disruption, and nobody leaves service", (t) => {
+test("with constant work, no server leaves service during a disruption", (t) => {
   const config = { metadataCores: 1, constantWork: true };
   const options = { servers: 30, config, faults: [apart(20, 22)], mode: "check" as const };
   const simulation = runFleet(seconds(60), options);
-  t.is(marked(simulation, "left-service"), 0);
+  t.is(countMark(simulation, "left-service"), 0);
   const { ordered } = simulation.world.playing(metadataService)[0]!.state;
-  // 30 pushes of 20 ms in 4 s are 7 or 8 a second.
+  // 30 pushes of 20 ms in 4 s is 7 or 8 per second.
   for (const work of ordered.slice(1, 59))
     t.true(work === ms(140) || work === ms(160), `${work} µs`);
   for (const { asks, version } of statesOf(simulation)) {
@@ -60,8 +61,9 @@ test("constant work goes on through a disruption, and nobody leaves service", (t
   }
 });
 
-test("who missed many changes gets them a push at a time, and has no lease before the last", (t) => {
-  // Ten changes a second and places for 60 in 4 s: 20 s without network take four pushes and more.
+test("a server that missed many changes catches up one push at a time and has no lease until the last", (t) => {
+  // With ten changes per second and 60 slots per 4 s, a 20 s outage takes at least four pushes to
+  // catch up.
   const config = { constantWork: true, changeEvery: ms(100), pushChanges: 60 };
   const faults = [apart(10, 30)];
   const before = runFleet(ms(36_000), { servers: 1, config, faults });

@@ -1,6 +1,6 @@
 /**
- * A request router without a memory: brings each request to the one server that has its key, and the
- * answer back. What routers themselves need from the metadata service is another story (MemDS).
+ * A stateless request router that forwards each request to the server that owns its key and relays
+ * the response. The routers' own use of the metadata service (MemDS) is not modeled here.
  */
 
 import { fnv1a } from "../../kernel/fnv.ts";
@@ -26,14 +26,14 @@ export const requestRouter: Role<RouterState, FleetMessage, never, RouterSetup> 
     const { servers } = setup;
     if (message.kind === "reply") effects.send(message.client, message.response);
     else if ("key" in message) {
-      const server = servers[hashOf(message.key) % servers.length]!;
+      const server = servers[hashRoutingKey(message.key) % servers.length]!;
       const bytes = "bytes" in message ? message.bytes : 0;
       effects.send(server, { kind: "forward", client: from, request: message }, bytes);
     }
   },
 };
 
-/** FNV-1a, 32 bits: keys that differ in a digit go to different servers. */
-export function hashOf(key: string): number {
+/** 32-bit FNV-1a, so that keys that differ in one digit go to different servers. */
+export function hashRoutingKey(key: string): number {
   return fnv1a(key) >>> 0;
 }

@@ -1,7 +1,7 @@
 /**
- * Every knob of the metadata system: meaning, unit, default, source. The public account of the
- * incident gives the mechanism and hardly a figure, so most sources say "assumption" and why. The
- * defaults belong together: `costs.ts` has the sums.
+ * Settings for the metadata system, each with its meaning, unit, default and source. The public
+ * account of the incident describes the mechanism but gives almost no numbers, so most values are
+ * assumptions. The defaults were chosen together; `costs.ts` shows the calculation.
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
@@ -11,100 +11,109 @@ import type { Bug } from "./bugs.ts";
 export const settings = {
   tablePartitions: count({
     default: 200,
-    meaning: "Partitions of tables of which one storage server holds a replica.",
-    source: "assumption; only the product with the time for one partition matters",
+    meaning: "Number of table partitions that have a replica on each storage server.",
+    source: "assumption; only its product with the time per partition matters",
   }),
   indexesPerTable: count({
     default: 4,
-    meaning: "Global secondary indexes of a table; each has as many partitions as the table.",
+    meaning: "Number of GSIs per table. Each has as many partitions as its table.",
     source:
-      "assumption, below the limit of five of 2015; that indexes multiplied partitions: PES15",
+      "assumption, below the 2015 limit of five; PES15 says that GSIs multiplied the partition count",
   }),
   partitionService: duration({
     default: ms(0.2),
-    meaning: "Processor time that the metadata service takes for one partition of a list.",
-    source: "assumption, so that the lists of 2015 put a load of 60 % on the service",
+    meaning: "CPU time that the metadata service spends per partition in a membership list.",
+    source: "assumption, chosen so that the 2015 lists load the service to 60%",
   }),
   metadataCores: count({
     default: 4,
     least: 1,
     most: 10_000,
-    meaning: "Processor cores of the metadata service.",
-    source: "assumption; AWS has published none",
+    meaning: "Number of CPU cores of the metadata service.",
+    source: "assumption; AWS has not published a number",
   }),
   lease: duration({
     default: seconds(15),
-    meaning: "How long a storage server may serve, from when it asked for its membership.",
-    source: "assumption: one renewal and half of another",
+    meaning:
+      "How long a storage server may serve requests, counted from when it requested its membership.",
+    source: "assumption: one and a half renewal intervals",
   }),
   renewal: duration({
     default: seconds(10),
     least: ms(10),
-    meaning: "How long a storage server with a membership waits before it asks again.",
+    meaning: "How long a storage server waits between membership renewals.",
     source: "assumption; PES15 says 'periodically'",
   }),
   renewalSpread: share({
     default: 0.1,
-    meaning: "By how much of itself that wait is drawn longer or shorter each time.",
+    meaning: "Jitter of the membership renewal interval, as a fraction.",
     source: "assumption",
   }),
   timeLimit: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How long a storage server waits for an answer before it takes it for lost.",
-    source: "assumption: five times the processing of one list (PES15: it had come close)",
+    meaning: "Timeout for a storage server's membership request.",
+    source:
+      "assumption: five times the time to build one list (PES15: processing had come close to the limit)",
   }),
   backOff: onOff({
     default: false,
-    meaning: "Whether a server waits before it asks again, longer each time, drawn at random.",
-    source: "off as in 2015 (PES15: retries); full jitter as in the AWS SDKs",
+    meaning:
+      "Whether a server retries a timed-out membership request with exponential backoff and jitter.",
+    source: "off, as in 2015 (PES15: retries); full jitter as in the AWS SDKs",
   }),
   backOffCap: duration({
     default: seconds(30),
-    meaning: "Bound that no such wait passes.",
+    meaning: "Maximum backoff between retries of a membership request.",
     source:
-      "assumption: 120 servers that wait 15 s on average ask 8 times a second, 40 % of capacity",
+      "assumption: 120 servers that wait 15 s on average send 8 requests per second, which is 40% of capacity",
   }),
   beat: duration({
     default: ms(500),
     least: ms(10),
-    meaning: "How often the metadata service lets its connections to storage servers be seen.",
+    meaning:
+      "How often the metadata service sends a heartbeat on each connection to a storage server.",
     source: "assumption",
   }),
   silence: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "Silence after which a server takes its connection for broken and asks anew.",
-    source: "assumption: two beats; that servers asked after the disruption: PES15",
+    meaning:
+      "Time without a heartbeat after which a server treats its connection as broken and requests its membership again.",
+    source:
+      "assumption: two heartbeats; PES15 says that servers sent requests after the disruption",
   }),
   constantWork: onOff({
     default: false,
-    meaning: "Whether memberships are pushed at a constant rate, and nobody asks.",
-    source: "off as in 2015; the idea: ATC '22, §6.6 (MemDS), Builders' Library on constant work",
+    meaning:
+      "Whether the service pushes memberships at a constant rate instead of servers requesting them.",
+    source:
+      "off, as in 2015; the idea is from ATC '22, §6.6 (MemDS), and the Builders' Library article on constant work",
   }),
   pushInterval: duration({
     default: seconds(4),
     least: ms(10),
-    meaning: "Constant work: from one push to a server to the next push to it.",
-    source: "assumption: one push may be lost, and the next but one still comes within the lease",
+    meaning: "With constant work: the interval between pushes to the same server.",
+    source: "assumption: if one push is lost, a later one still arrives within the lease",
   }),
   pushChanges: count({
     default: 100,
-    meaning: "Constant work: places for changes in a push; empty places cost as much as full ones.",
+    meaning:
+      "With constant work: the number of change slots in a push. Empty slots cost as much as full ones.",
     source: "assumption",
   }),
   changeEvery: duration({
     default: seconds(20),
     least: ms(10),
-    meaning: "How often the membership of one server changes.",
-    source: "assumption; a push has room for four hundred times as many",
+    meaning: "How often each server's membership changes.",
+    source: "assumption; a push has room for 400 times as many changes",
   }),
 } as const;
 
-/** The settings in force, and the mistakes that are switched on. */
+/** The active settings and the enabled bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
-/** The defaults of the table, changed where `changes` says so. */
+/** Returns the default settings with `changes` applied. */
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),
   bugs: [],

@@ -1,4 +1,6 @@
-/** What a storage server knows: its lease, its questions, its log of both, and its items. */
+/**
+ * The state of a storage server: its lease, its membership requests, their history, and its items.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
@@ -7,13 +9,13 @@ import type { Bug } from "./bugs.ts";
 import type { Config } from "./settings.ts";
 
 export interface ServerSetup {
-  /** From 0, over all zones. */
+  /** The server's index across all zones, starting at 0. */
   readonly index: number;
   readonly service: Address;
   readonly config: Config;
 }
 
-/** An interval out of service; `until` is undefined while it lasts. */
+/** A period out of service. `until` is undefined while it lasts. */
 export interface Absence {
   readonly from: LocalTime;
   until: LocalTime | undefined;
@@ -23,26 +25,29 @@ export interface ServerState {
   readonly setup: ServerSetup;
   serving: boolean;
   leaseEnd: LocalTime;
-  /** Questions asked so far. */
+  /** The number of membership requests sent. */
   asks: number;
-  /** The question that waits for an answer. */
+  /** The request that is waiting for a response. */
   pending: { readonly number: number; readonly at: LocalTime } | undefined;
-  /** Questions in a row that were not answered in time. */
+  /** The number of consecutive timeouts. */
   failures: number;
-  /** Constant work: when each push was acknowledged that the service may yet refer to. */
+  /**
+   * With constant work: when each push was acknowledged, for pushes that the service may still
+   * refer to.
+   */
   acknowledged: Map<number, LocalTime>;
-  /** Version of the list, as pushes have it. */
+  /** The list version reached through pushes. */
   version: number;
-  /** Its log: questions asked in each second of its clock, and how many got an answer in time. */
+  /** For metrics: the requests sent in each second, and how many of them got a response in time. */
   readonly asked: number[];
   readonly answered: number[];
   readonly absences: Absence[];
   readonly items: Map<string, StoredItem>;
-  /** Writes carried out: positions of items come from it. */
+  /** The number of writes applied, which provides item versions. */
   writes: number;
 }
 
-export const newServer = (setup: ServerSetup, at: LocalTime): ServerState => ({
+export const createServerState = (setup: ServerSetup, at: LocalTime): ServerState => ({
   setup,
   serving: true,
   leaseEnd: at,
@@ -60,8 +65,8 @@ export const newServer = (setup: ServerSetup, at: LocalTime): ServerState => ({
 
 export const buggy = ({ setup }: ServerState, bug: Bug): boolean => setup.config.bugs.includes(bug);
 
-/** Adds `amount` to the entry of the second in which `at` lies. */
-export function tally(list: number[], at: LocalTime, amount: number): void {
+/** Adds `amount` to the counter for the second that contains `at`. */
+export function addToSecondCounter(list: number[], at: LocalTime, amount: number): void {
   const second = Math.max(0, Math.floor(at / 1_000_000));
   while (list.length <= second) list.push(0);
   list[second]! += amount;

@@ -1,31 +1,31 @@
 /**
- * A storage server of the incident: keeps its membership (`membership.ts`), and serves the items of
- * its partitions while it has one (`items.ts`). Read this first.
+ * A storage server in the 2015 incident. It maintains its membership (`membership.ts`) and serves
+ * its partitions' items while that is valid (`items.ts`). Start reading here.
  */
 
 import type { Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
-import { answerRequest } from "./items.ts";
+import { serveItemRequest } from "./items.ts";
 import {
-  ask,
   beginMembership,
-  onAnswer,
   onBeat,
+  onConnectionLost,
   onLeaseEnd,
-  onLimit,
+  onMembershipResponse,
   onPush,
-  onSilence,
+  onRequestTimeout,
+  requestMembership,
 } from "./membership.ts";
 import type { FleetEffects, FleetMessage } from "./messages.ts";
-import { newServer, type ServerSetup, type ServerState } from "./state.ts";
+import { createServerState, type ServerSetup, type ServerState } from "./state.ts";
 
 export const storageServer: Role<ServerState, FleetMessage, never, ServerSetup> = {
   name: "storage-server",
   describe,
 
   start(_self, setup, _disk, at, effects) {
-    const state = newServer(setup, at);
+    const state = createServerState(setup, at);
     beginMembership(state, at, effects);
     return state;
   },
@@ -35,19 +35,19 @@ export const storageServer: Role<ServerState, FleetMessage, never, ServerSetup> 
     if (event.kind === "timer") return onTimer(state, event.timer, at, effects);
     if (event.kind !== "message") return;
     const { message, from } = event;
-    if (message.kind === "answer") onAnswer(state, message, at, effects);
+    if (message.kind === "answer") onMembershipResponse(state, message, at, effects);
     else if (message.kind === "beat") onBeat(state, effects);
     else if (message.kind === "push") onPush(state, message, at, effects);
     else if (message.kind === "forward") {
       const { client, request } = message;
-      effects.send(from, { kind: "reply", client, response: answerRequest(state, request, at) });
+      effects.send(from, { kind: "reply", client, response: serveItemRequest(state, request, at) });
     }
   },
 };
 
 function onTimer(state: ServerState, timer: string, at: LocalTime, effects: FleetEffects): void {
-  if (timer === "limit") onLimit(state, at, effects);
-  else if (timer === "silence") onSilence(state, at, effects);
+  if (timer === "limit") onRequestTimeout(state, at, effects);
+  else if (timer === "silence") onConnectionLost(state, at, effects);
   else if (timer === "lease") onLeaseEnd(state, at, effects);
-  else ask(state, at, effects);
+  else requestMembership(state, at, effects);
 }

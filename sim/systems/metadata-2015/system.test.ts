@@ -1,11 +1,11 @@
 import test from "ava";
-import { hashOf } from "./request-router.ts";
+import { hashRoutingKey } from "./request-router.ts";
 import { metadata2015 } from "./system.ts";
 
 const settingOf = (system: ReturnType<typeof metadata2015>, name: string) =>
   system.settings.find((setting) => setting.name === name)?.value;
 
-test("settings and mistakes can be given as texts", (t) => {
+test("settings and bugs can be given as text", (t) => {
   const system = metadata2015({ metadataCores: 24 }).with({
     timeLimit: "8s",
     backOff: "on",
@@ -17,7 +17,7 @@ test("settings and mistakes can be given as texts", (t) => {
   t.is(settingOf(system, "bug"), "lease-from-receipt");
 });
 
-test("names and values that do not exist are refused in a sentence", (t) => {
+test("unknown names and invalid values are rejected with an explanation", (t) => {
   const system = metadata2015();
   t.throws(() => system.with({ timeLimits: "8s" }), {
     instanceOf: RangeError,
@@ -32,7 +32,7 @@ test("names and values that do not exist are refused in a sentence", (t) => {
   });
 });
 
-test("servers stand in their zones, a router in each, and the service where faults can name it", (t) => {
+test("each zone has its servers and a router, and the service has a machine that faults can name", (t) => {
   const zones = [
     { name: "a", machines: 2 },
     { name: "b", machines: 1 },
@@ -52,14 +52,14 @@ test("servers stand in their zones, a router in each, and the service where faul
   t.deepEqual(entry, { a: "router-a", b: "router-b" });
 });
 
-test("keys are hashed by FNV-1a, and spread evenly enough over servers", (t) => {
-  // Published test values of the function.
-  t.is(hashOf(""), 0x811c9dc5);
-  t.is(hashOf("a"), 0xe40c292c);
-  t.is(hashOf("foobar"), 0xbf9cf968);
+test("keys are hashed with FNV-1a and spread evenly over servers", (t) => {
+  // Published test vectors for the function.
+  t.is(hashRoutingKey(""), 0x811c9dc5);
+  t.is(hashRoutingKey("a"), 0xe40c292c);
+  t.is(hashRoutingKey("foobar"), 0xbf9cf968);
   const counts = new Map<number, number>();
   for (let key = 0; key < 3_000; key += 1) {
-    const server = hashOf(`key-${key}`) % 120;
+    const server = hashRoutingKey(`key-${key}`) % 120;
     counts.set(server, (counts.get(server) ?? 0) + 1);
   }
   t.is(counts.size, 120);

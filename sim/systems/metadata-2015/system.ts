@@ -1,4 +1,6 @@
-/** The fleet of the incident, laid out: storage servers in all zones, one metadata service. */
+/**
+ * Lays out the fleet of the 2015 incident: storage servers in every zone and one metadata service.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
@@ -10,10 +12,10 @@ import { requestRouter } from "./request-router.ts";
 import { type Config, configure, settings } from "./settings.ts";
 import { storageServer } from "./storage-server.ts";
 
-/** The settings as texts. */
+/** Converts the settings to and from text. */
 export const { shown, changed } = settingTexts<Config>(settings, bugs);
 
-/** The machine of the metadata service, for faults; it stands in the first zone. */
+/** The name of the metadata service's machine, for use in faults. It is in the first zone. */
 export const metadataMachine = "metadata";
 
 export function metadata2015(changes: Partial<Config> = {}): System {

@@ -1,72 +1,76 @@
 /** Injected bugs, all off by default. Each names the check that must catch it. */
 export const bugs = {
   "majority-counts-one-short": {
-    mistake: "A write counts as on a majority when one member less than that has it.",
+    mistake: "A write counts as majority-committed when it is on one member fewer than a majority.",
     caughtBy: "mongodb-writes-reach-their-concern",
   },
   "tells-before-the-disk-has-it": {
-    mistake: "A member says that it has a write before its journal is on disk.",
+    mistake: "A member reports that it has a write before the write is in its on-disk journal.",
     caughtBy: "mongodb-writes-reach-their-concern",
   },
   "votes-twice": {
-    mistake: "A member votes for whoever asks, though it has voted in this term.",
+    mistake:
+      "A member grants its vote to any candidate, even if it has already voted in that term.",
     caughtBy: "mongodb-one-primary-a-term",
   },
   "votes-for-who-is-behind": {
-    mistake: "A member votes for a candidate that lacks writes which it has itself.",
+    mistake: "A member votes for a candidate whose oplog is behind its own.",
     caughtBy: "mongodb-majority-stays",
   },
   "priority-0-stands": {
-    mistake: "A member of priority 0 stands for election as any other does.",
+    mistake: "A member with priority 0 starts elections like any other member.",
     caughtBy: "mongodb-priority-0-never-leads",
   },
   "never-steps-down": {
-    mistake: "A primary that reaches no majority stays one.",
+    mistake: "A primary that cannot reach a majority does not step down.",
     caughtBy: "mongodb-primary-reaches-a-majority",
   },
   "rolls-back-too-far": {
-    mistake: "A rollback takes back the last common entry, too.",
+    mistake: "A rollback also removes the last common oplog entry.",
     caughtBy: "mongodb-majority-stays",
   },
   "documents-survive-rollback": {
-    mistake: "A rollback shortens the oplog and leaves the documents as they are.",
+    mistake: "A rollback truncates the oplog but does not revert the documents.",
     caughtBy: "mongodb-members-converge",
   },
   "majority-reads-show-the-newest": {
-    mistake: "A read with concern majority shows what only its member has.",
+    mistake:
+      "A read with read concern majority returns writes that are not yet majority-committed.",
     caughtBy: "mongodb-majority-stays",
   },
   "no-proof-of-being-primary": {
-    mistake: "A linearizable read is answered without a no-op on a majority.",
+    mistake: "A linearizable read returns without first committing a no-op write to a majority.",
     caughtBy: "linearizable",
   },
   "conditions-see-what-is-committed": {
-    mistake: "A condition is held against the document that a majority has, not the newest one.",
+    mistake:
+      "A write's condition is checked against the majority-committed document instead of the newest one.",
     caughtBy: "linearizable",
   },
   "no-duplicate-filter": {
-    mistake: "A request that the network delivers twice is carried out twice.",
+    mistake: "A request that the network delivers twice is executed twice.",
     caughtBy: "linearizable",
   },
   "transactions-overwrite-what-is-newer": {
-    mistake: "A transaction writes a document that has changed since it began.",
+    mistake: "A transaction overwrites a document that has changed since the transaction began.",
     caughtBy: "transactions-serializable",
   },
   "retried-transactions-run-twice": {
-    mistake:
-      "A transaction that is sent again, under the number of its session, is carried out anew.",
+    mistake: "A transaction that is retried with the same session transaction number runs again.",
     caughtBy: "linearizable",
   },
   "old-maps-are-good-enough": {
-    mistake: "A shard answers requests that were sent to it by an old map of the cluster.",
+    mistake: "A shard serves requests that were routed with a stale cluster map.",
     caughtBy: "linearizable",
   },
   "moves-without-the-last-changes": {
-    mistake: "A range is another shard's before the last changes of its documents are there.",
+    mistake:
+      "A range is handed to another shard before that shard has the last changes to its documents.",
     caughtBy: "linearizable",
   },
   "sessions-do-not-wait": {
-    mistake: "A read is answered by a secondary that is behind what its session has seen.",
+    mistake:
+      "A secondary serves a read even though it is behind what the session has already seen.",
     caughtBy: "eventual-reads-never-go-back",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -1,19 +1,22 @@
-/** Whom a driver asks: read preferences, their bound on staleness, and sessions. */
+/** Tests the driver's server selection: read preferences, maximum staleness and sessions. */
 
 import test from "ava";
 import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../kernel/time.ts";
 import { clientDriver } from "./client-driver.ts";
-import type { Ask, MongoMessage } from "./messages.ts";
-import { type OpTime, opTime } from "./optime.ts";
+import type { MongoMessage, RoutedMongoRequest } from "./messages.ts";
+import { createOpTime, type OpTime } from "./optime.ts";
 import { type Config, configure } from "./settings.ts";
 
 const members = ["a", "b", "c"] as Address[];
 const client = "client" as Address;
 
-/** `behind`: of each member, a being the primary; absent: it does not answer. */
-function driver(behind: Readonly<Record<string, number>>, changes: Partial<Config>) {
+/**
+ * `behind` gives each member's lag, with a as the primary. A member that is not listed does not
+ * respond.
+ */
+function createDriver(behind: Readonly<Record<string, number>>, changes: Partial<Config>) {
   const sent: { readonly to: Address; readonly message: MongoMessage }[] = [];
   const effects = {
     send: (to: Address, message: MongoMessage) => void sent.push({ to, message }),
@@ -43,8 +46,10 @@ function driver(behind: Readonly<Record<string, number>>, changes: Partial<Confi
   return {
     tell,
     sent,
-    /** Asks, and returns who was asked and how. */
-    ask(asked: Partial<Request>): { readonly to: Address; readonly message: Ask } | undefined {
+    /** Sends a request and returns the selected member and the message. */
+    ask(
+      asked: Partial<Request>,
+    ): { readonly to: Address; readonly message: RoutedMongoRequest } | undefined {
       sent.length = 0;
       request += 1;
       const whole = { key: "x", kind: "get", consistency: "eventual", ...asked, request };
@@ -54,9 +59,9 @@ function driver(behind: Readonly<Record<string, number>>, changes: Partial<Confi
   };
 }
 
-test("each read preference asks the members that it names", (t) => {
+test("each read preference selects the matching members", (t) => {
   const whom = (readPreference: Config["readPreference"], behind: Record<string, number>) =>
-    driver(behind, { readPreference }).ask({})?.to as string | undefined;
+    createDriver(behind, { readPreference }).ask({})?.to as string | undefined;
   const all = { a: 0, b: 0, c: 0 };
   const noPrimary = { b: 0, c: 0 };
   const primaryAlone = { a: 0 };
@@ -73,34 +78,37 @@ test("each read preference asks the members that it names", (t) => {
   }
 });
 
-test("a secondary is not asked that is further behind than the bound, half a second included", (t) => {
+test("a secondary is not selected if its lag, plus half a second, exceeds the maximum staleness", (t) => {
   const whom = (behind: Record<string, number>) =>
-    driver(behind, { readPreference: "secondary", maxStaleness: seconds(90) }).ask({})?.to as
+    createDriver(behind, { readPreference: "secondary", maxStaleness: seconds(90) }).ask({})?.to as
       | string
       | undefined;
   t.is(whom({ a: 0, b: 89.4, c: 0 }), "b");
   t.is(whom({ a: 0, b: 89.6, c: 0 }), "c");
   t.is(whom({ a: 0, b: 100, c: 100 }), undefined);
-  // Nobody knows the primary: behind whoever is furthest.
+  // With no known primary, lag is measured against the most advanced member.
   t.is(whom({ b: 120, c: 20 }), "c");
   t.is(whom({ b: 120, c: 100 }), "b");
 });
 
-test("linearizable reads and writes are always the primary's", (t) => {
-  const asking = driver({ a: 0, b: 0, c: 0 }, { readPreference: "secondary" });
+test("writes and linearizable reads always go to the primary", (t) => {
+  const asking = createDriver({ a: 0, b: 0, c: 0 }, { readPreference: "secondary" });
   t.is(asking.ask({ consistency: "linearizable" })?.to, members[0]);
   t.is(asking.ask({ kind: "put", value: 1, bytes: 1 })?.to, members[0]);
 });
 
-test("a session's reads ask for all that its answers have shown", (t) => {
-  const asking = driver({ a: 0, b: 0 }, { readPreference: "secondary", causalSessions: true });
+test("a session's reads require everything that its earlier responses showed", (t) => {
+  const asking = createDriver(
+    { a: 0, b: 0 },
+    { readPreference: "secondary", causalSessions: true },
+  );
   const answered = (at: OpTime) => {
     const response = { kind: "done", request: 1 as RequestId, value: 1 } as const;
     asking.tell("a" as Address, { kind: "answer", client, response, at });
   };
   t.is(asking.ask({})?.message.after, undefined);
-  answered(opTime(1, 7));
-  answered(opTime(1, 5));
-  t.is(asking.ask({})?.message.after, opTime(1, 7));
+  answered(createOpTime(1, 7));
+  answered(createOpTime(1, 5));
+  t.is(asking.ask({})?.message.after, createOpTime(1, 7));
   t.true(asking.ask({})?.message.isInSession);
 });

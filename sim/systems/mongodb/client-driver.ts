@@ -1,41 +1,47 @@
 /**
- * The driver through which the clients of a zone ask. It finds out which member is the primary, and keeps a
- * request back while nobody may answer it. Members answer clients themselves.
+ * The driver that the clients of one zone use. It discovers the primary and queues a request while
+ * no member can serve it. Members respond directly to clients.
  */
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { admitOnce, emptyWindow, type ReplayWindow } from "../../parts/replay-window.ts";
 import { describe } from "./describe.ts";
-import {
-  forgetOlder,
-  giveUp,
-  goOn,
-  isCopy,
-  type KeptBack,
-  keepBack,
-  type Waiting,
-} from "./kept-back.ts";
-import type { Answer, Ask, HelloReply, MongoMessage, NotPrimary } from "./messages.ts";
+import type {
+  HelloReply,
+  MongoMessage,
+  NotPrimary,
+  RoutedMongoRequest,
+  SessionResponse,
+} from "./messages.ts";
 import type { OpTime } from "./optime.ts";
 import {
-  askHow,
-  forgetSilent,
+  checkAndRecordDuplicate,
+  enqueueRequest,
+  type QueuedRequest,
+  type RequestQueueState,
+  rejectTimedOutRequests,
+  retryQueuedRequests,
+  rotateDuplicateFilter,
+} from "./request-queue.ts";
+import {
+  dropSilentServers,
+  getReadPreference,
   isPlainRead,
-  lookEvery,
-  memberFor,
+  monitorInterval,
   noteHello,
   noteNoPrimary,
-  preferenceOf,
-  type ServersSeen,
-} from "./servers.ts";
+  selectMember,
+  sendHellos,
+  type TopologyView,
+} from "./server-selection.ts";
 
-type DriverSetup = ServersSeen["setup"];
+type DriverSetup = TopologyView["setup"];
 
-interface DriverState extends ServersSeen, KeptBack {
+interface DriverState extends TopologyView, RequestQueueState {
   readonly setup: DriverSetup;
   readonly returned: ReplayWindow;
-  /** What each client's session has seen of the oplog; empty where nobody keeps sessions. */
+  /** The oplog position that each client's session has seen. Empty if sessions are off. */
   readonly sessions: Map<Address, OpTime>;
   turn: number;
 }
@@ -47,7 +53,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
   describe,
 
   start(_self, setup, _disk, at, effects) {
-    look(setup, effects);
+    monitorServers(setup, effects);
     return {
       setup,
       servers: new Map(),
@@ -58,7 +64,8 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
       older: new Set(),
       returned: emptyWindow(),
       sessions: new Map(),
-      // It must not use a number twice, though it has started anew; nobody asks once a microsecond.
+      // Start at the clock value so that numbers are not reused after a restart. A driver sends
+      // less than one request per microsecond.
       turn: Math.max(0, at),
     };
   },
@@ -66,31 +73,31 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
   handle(state, event, effects) {
     const { at } = event;
     if (event.kind === "timer") {
-      if (event.timer === "give-up") return giveUp(state, at, effects);
-      forgetSilent(state);
-      forgetOlder(state);
-      return look(state.setup, effects);
+      if (event.timer === "give-up") return rejectTimedOutRequests(state, at, effects);
+      dropSilentServers(state);
+      rotateDuplicateFilter(state);
+      return monitorServers(state.setup, effects);
     }
     if (event.kind !== "message") return;
     const { from, message } = event;
     if (message.kind === "hello-reply") return onHelloReply(state, from, message, at, effects);
     if (message.kind === "not-primary") return onNotPrimary(state, from, message, at, effects);
-    if (message.kind === "answer") return onAnswer(state, message, effects);
+    if (message.kind === "answer") return onSessionResponse(state, message, effects);
     if (!("request" in message && "key" in message)) return;
     const { request } = message;
-    if (isCopy(state, request)) return;
-    pass(state, { client: from, request: message, since: at }, effects);
+    if (checkAndRecordDuplicate(state, request)) return;
+    routeRequest(state, { client: from, request: message, since: at }, effects);
   },
 };
 
-function look({ members }: DriverSetup, effects: DriverEffects): void {
-  askHow(members, effects);
-  effects.setTimer("look", lookEvery, lookEvery);
+function monitorServers({ members }: DriverSetup, effects: DriverEffects): void {
+  sendHellos(members, effects);
+  effects.setTimer("look", monitorInterval, monitorInterval);
 }
 
-function onAnswer(
+function onSessionResponse(
   { sessions }: DriverState,
-  { client, response, at }: Answer,
+  { client, response, at }: SessionResponse,
   effects: DriverEffects,
 ): void {
   if (at > (sessions.get(client) ?? 0)) sessions.set(client, at);
@@ -105,7 +112,7 @@ function onHelloReply(
   effects: DriverEffects,
 ): void {
   noteHello(state, from, reply, at);
-  goOn(state, at, effects, (asked) => pass(state, asked, effects));
+  retryQueuedRequests(state, at, effects, (queued) => routeRequest(state, queued, effects));
 }
 
 function onNotPrimary(
@@ -117,24 +124,24 @@ function onNotPrimary(
 ): void {
   if (!admitOnce(state.returned, from, turn)) return;
   noteNoPrimary(state, from, term);
-  pass(state, { client, request, since: at }, effects);
+  routeRequest(state, { client, request, since: at }, effects);
 }
 
-function pass(state: DriverState, asked: Waiting, effects: DriverEffects): void {
-  const { client, request } = asked;
-  const preference = preferenceOf(request, state.setup.config);
-  const to = memberFor(state, preference, effects);
-  if (to === undefined) return keepBack(state, asked, effects);
+function routeRequest(state: DriverState, queued: QueuedRequest, effects: DriverEffects): void {
+  const { client, request } = queued;
+  const preference = getReadPreference(request, state.setup.config);
+  const to = selectMember(state, preference, effects);
+  if (to === undefined) return enqueueRequest(state, queued, effects);
   state.turn += 1;
   const { turn } = state;
   const bytes = "bytes" in request ? request.bytes : 0;
-  let ask: Ask = { kind: "ask", turn, client, request };
+  let ask: RoutedMongoRequest = { kind: "ask", turn, client, request };
   if (preference !== "primary") ask = { ...ask, mayBeSecondary: true };
-  if (state.setup.config.causalSessions) ask = inSession(state, ask);
+  if (state.setup.config.causalSessions) ask = withSession(state, ask);
   effects.send(to, ask, bytes);
 }
 
-function inSession({ sessions }: DriverState, ask: Ask): Ask {
+function withSession({ sessions }: DriverState, ask: RoutedMongoRequest): RoutedMongoRequest {
   const after = sessions.get(ask.client);
   return after === undefined || !isPlainRead(ask.request)
     ? { ...ask, isInSession: true }

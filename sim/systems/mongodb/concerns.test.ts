@@ -1,9 +1,9 @@
 import test from "ava";
 import { seconds } from "../../kernel/time.ts";
-import { implicitWriteConcern } from "./concerns.ts";
-import { replicaSet, valueIn } from "./replica-set.test-helper.ts";
+import { getImplicitWriteConcern } from "./concerns.ts";
+import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
-test("what a read shows, while its member is the primary and after it was cut off", (t) => {
+test("each read concern returns the expected data on a primary, before and after a network partition", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: { late: 1 } });
   const put = (to: string, value: number, consistency: string) =>
     set.ask(to, { kind: "put", value, consistency });
@@ -14,7 +14,7 @@ test("what a read shows, while its member is the primary and after it was cut of
   set.cut("a", "b");
   set.cut("a", "c");
   put("a", 2, "w:1");
-  const shown = (from: string, consistency: string) => valueIn(get(from, consistency)());
+  const shown = (from: string, consistency: string) => getResponseValue(get(from, consistency)());
   t.is(shown("a", "local"), 2);
   t.is(shown("a", "majority"), 1);
   t.is(shown("a", "snapshot"), 1);
@@ -24,35 +24,35 @@ test("what a read shows, while its member is the primary and after it was cut of
   t.deepEqual(set.primaries(), ["b"]);
   const third = put("b", 3, "majority");
   set.run(1);
-  t.is(valueIn(third()), 3);
+  t.is(getResponseValue(third()), 3);
   t.is(shown("a", "local"), 2);
   t.is(shown("a", "majority"), 1);
   t.is(shown("a", "snapshot"), 1);
-  t.is(valueIn(proven()), "primary-stepped-down");
+  t.is(getResponseValue(proven()), "primary-stepped-down");
 });
 
-test("a linearizable read is answered once a majority has a no-op written for it", (t) => {
+test("a linearizable read returns once its no-op write is on a majority", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} });
   set.run(3);
   set.ask("a", { kind: "put", value: 2, consistency: "w:1" });
   const answer = set.ask("a", { kind: "get", consistency: "linearizable" });
-  t.is(valueIn(answer()), "none");
+  t.is(getResponseValue(answer()), "none");
   set.run(0.01);
-  t.is(valueIn(answer()), 2);
+  t.is(getResponseValue(answer()), 2);
 });
 
-test("a majority has logged a write that one of its members does not show yet", (t) => {
+test("a write can be on a majority while one of those members has not applied it yet", (t) => {
   const set = replicaSet({ a: {}, b: { late: 1 }, c: { late: 1 } }, { applyWithin: seconds(1) });
   set.run(3);
   const answer = set.ask("a", { kind: "put", value: 1, consistency: "majority" });
   set.run(0.01);
-  t.is(valueIn(answer()), 1);
-  t.is(valueIn(set.ask("b", { kind: "get", consistency: "local" })()), undefined);
+  t.is(getResponseValue(answer()), 1);
+  t.is(getResponseValue(set.ask("b", { kind: "get", consistency: "local" })()), undefined);
   set.run(1);
-  t.is(valueIn(set.ask("b", { kind: "get", consistency: "local" })()), 1);
+  t.is(getResponseValue(set.ask("b", { kind: "get", consistency: "local" })()), 1);
 });
 
-test("writes that name no concern wait for a majority, unless arbiters would keep it out of reach", (t) => {
+test("the default write concern is majority unless arbiters could make that unreachable", (t) => {
   const cases = [
     [3, 0, "majority"],
     [2, 1, "w:1"],
@@ -61,21 +61,21 @@ test("writes that name no concern wait for a majority, unless arbiters would kee
     [3, 2, "w:1"],
   ] as const;
   for (const [dataBearing, arbiters, expected] of cases) {
-    t.is(implicitWriteConcern(dataBearing, arbiters), expected, `${dataBearing} + ${arbiters}`);
+    t.is(getImplicitWriteConcern(dataBearing, arbiters), expected, `${dataBearing} + ${arbiters}`);
   }
 });
 
-test("a secondary answers a read of a session once it shows what the session has seen", (t) => {
+test("a secondary serves a session's read once it has caught up with the session", (t) => {
   const set = replicaSet({ a: {}, b: { late: 1 }, c: {} }, { applyWithin: seconds(1) });
   set.run(3);
   const write = set.ask("a", { kind: "put", value: 1, consistency: "majority" });
   set.run(0.01);
-  t.is(valueIn(write()), 1);
+  t.is(getResponseValue(write()), 1);
   const after = set.state("a").last;
   const read = set.ask("b", { kind: "get", consistency: "local" }, { after });
   const other = set.ask("b", { kind: "get", consistency: "local" });
-  t.is(valueIn(read()), "none");
-  t.is(valueIn(other()), undefined);
+  t.is(getResponseValue(read()), "none");
+  t.is(getResponseValue(other()), undefined);
   set.run(1);
-  t.is(valueIn(read()), 1);
+  t.is(getResponseValue(read()), 1);
 });

@@ -1,4 +1,7 @@
-/** Write concerns: who must have a write before it is answered. Read concerns: what a read may show. */
+/**
+ * A write concern sets which members must have a write before it is acknowledged. A read concern
+ * sets what a read may return.
+ */
 
 import { majority } from "../../parts/quorum.ts";
 
@@ -8,13 +11,16 @@ export const readConcerns = ["local", "available", "majority", "snapshot", "line
 export type WriteConcern = (typeof writeConcerns)[number];
 export type ReadConcern = (typeof readConcerns)[number];
 
-/** How many members must have the write; only a majority's word is final. */
-export const copiesOf = (concern: WriteConcern): number =>
+/**
+ * Returns how many members must have the write. Only a majority guarantees that it cannot be rolled
+ * back.
+ */
+export const getRequiredCopies = (concern: WriteConcern): number =>
   concern.startsWith("w:") ? Number(concern.slice(2)) : 1;
 
 /**
- * What writes get that ask for nothing: a majority, unless one lost member with data would leave arbiters
- * to make up the majority, which then nothing could reach.
+ * The default write concern is majority, unless the set has arbiters and losing one data-bearing
+ * member would make a majority unreachable.
  */
-export const implicitWriteConcern = (dataBearing: number, arbiters: number): WriteConcern =>
+export const getImplicitWriteConcern = (dataBearing: number, arbiters: number): WriteConcern =>
   arbiters > 0 && dataBearing <= majority(dataBearing + arbiters) ? "w:1" : "majority";

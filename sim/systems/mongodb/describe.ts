@@ -2,9 +2,11 @@ import { describeOperation } from "../../client/describe.ts";
 import { counted } from "../../parts/counted.ts";
 import type { Entry } from "./entry.ts";
 import type { MongoMessage, MongoRecord } from "./messages.ts";
-import { opTimeText } from "./optime.ts";
+import { formatOpTime } from "./optime.ts";
 
-/** Messages and records in words, for traces: "batch 1.12 key-1=42, committed 1.11". */
+/**
+ * Formats messages and disk records for traces, for example "batch 1.12 key-1=42, committed 1.11".
+ */
 export function describe(message: MongoMessage | MongoRecord): string {
   switch (message.kind) {
     case "ask":
@@ -45,43 +47,43 @@ export function describe(message: MongoMessage | MongoRecord): string {
     case "answer":
       return `answer ${describeOperation(message.response)}`;
     case "tail":
-      return `tail after ${opTimeText(message.after)}`;
+      return `tail after ${formatOpTime(message.after)}`;
     case "batch": {
       const { entries, committed } = message;
-      const what = entries.length === 0 ? "" : ` ${entriesText(entries)}`;
-      return `batch${what}, committed ${opTimeText(committed)}`;
+      const entrySummary = entries.length === 0 ? "" : ` ${formatEntries(entries)}`;
+      return `batch${entrySummary}, committed ${formatOpTime(committed)}`;
     }
     case "cannot-tail":
-      return `cannot-tail: ${message.why}, at ${opTimeText(message.last)}`;
+      return `cannot-tail: ${message.why}, at ${formatOpTime(message.last)}`;
     case "position":
-      return `position of ${message.member} ${opTimeText(message.has)}`;
+      return `position of ${message.member} ${formatOpTime(message.has)}`;
     case "heartbeat":
     case "heartbeat-reply":
-      return `${message.kind} term ${message.term}, at ${opTimeText(message.last)}`;
+      return `${message.kind} term ${message.term}, at ${formatOpTime(message.last)}`;
     case "request-vote": {
       const { isDryRun, term, last } = message;
-      return `request-vote${isDryRun ? " dry run" : ""} term ${term}, at ${opTimeText(last)}`;
+      return `request-vote${isDryRun ? " dry run" : ""} term ${term}, at ${formatOpTime(last)}`;
     }
     case "vote": {
       const { isDryRun, term, isGranted } = message;
       return `vote ${isGranted ? "yes" : "no"}${isDryRun ? ", dry run" : ""}, term ${term}`;
     }
     case "copy":
-      return `copy at ${opTimeText(message.data.at)}`;
+      return `copy at ${formatOpTime(message.data.at)}`;
     case "entries":
-      return `journal ${entriesText(message.entries)}`;
+      return `journal ${formatEntries(message.entries)}`;
     case "voted":
       return `voted for ${message.for} in term ${message.term}`;
     case "undone":
-      return `undone ${entriesText(message.entries)}`;
+      return `undone ${formatEntries(message.entries)}`;
     case "checkpoint":
-      return `checkpoint at ${opTimeText(message.data.at)}`;
+      return `checkpoint at ${formatOpTime(message.data.at)}`;
     default:
       return describeOperation(message);
   }
 }
 
-function entriesText(entries: readonly Entry[]): string {
+function formatEntries(entries: readonly Entry[]): string {
   const [first] = entries;
   if (first === undefined) return "nothing";
   if (entries.length > 1) return `${first.term}.${first.lsn} to ${entries.at(-1)!.lsn}`;

@@ -1,41 +1,41 @@
 /**
- * The documents of a member, each with the versions that somebody may still want: the newest that a majority
- * has, and all after it. A rollback takes the newest away again.
+ * A member's documents. Each keeps the versions that may still be read: the newest
+ * majority-committed version and all later ones. A rollback removes the newest versions.
  */
 
 import type { Attributes, RequestId } from "../../client/operation.ts";
 import type { Value } from "../../parts/condition.ts";
-import type { DocumentKey } from "./naming.ts";
+import type { DocumentKey } from "./document-key.ts";
 import type { OpTime } from "./optime.ts";
 
 export interface Content {
-  /** Undefined: it was deleted. */
+  /** Undefined if the document was deleted. */
   readonly value: Value | undefined;
   readonly bytes: number;
-  /** Of a document with more than a key: all that names it. */
+  /** The document's full identifier, if it has more than just a key. */
   readonly of?: DocumentKey;
-  /** What indexes are by. Absent: none. */
+  /** The indexed attributes, if any. */
   readonly attributes?: Attributes;
-  /** The server's own, in the database "config": no client finds it. */
+  /** Set for an internal document in the "config" database, which clients cannot see. */
   readonly isInternal?: true;
 }
 
 export interface Version extends Content {
-  /** Of the entry that made it. */
+  /** The optime of the oplog entry that created this version. */
   readonly at: OpTime;
 }
 
 export interface Change extends Content {
   readonly key: string;
-  /** Absent: no client asked for it. */
+  /** Absent if the change did not come from a client request. */
   readonly request?: RequestId;
 }
 
-/** By key, oldest first. */
+/** The versions of each document, by key, oldest first. */
 export type Documents = Map<string, Version[]>;
 
-/** `committed`: what is older than the newest version up to there nobody asks for any more. */
-export function change(
+/** Adds a version, and discards the versions older than the newest one at or before `committed`. */
+export function applyDocumentChange(
   documents: Documents,
   { key, request: _, ...content }: Change,
   at: OpTime,
@@ -47,27 +47,28 @@ export function change(
     documents.set(key, [version]);
     return;
   }
-  let old = 0;
-  while (old + 1 < versions.length && versions[old + 1]!.at <= committed) old += 1;
-  if (old > 0) versions.splice(0, old);
+  let obsoleteCount = 0;
+  while (obsoleteCount + 1 < versions.length && versions[obsoleteCount + 1]!.at <= committed)
+    obsoleteCount += 1;
+  if (obsoleteCount > 0) versions.splice(0, obsoleteCount);
   versions.push(version);
 }
 
-export const newest = (documents: Documents, key: string): Version | undefined =>
+export const getNewestVersion = (documents: Documents, key: string): Version | undefined =>
   documents.get(key)?.at(-1);
 
-/** As it was when this entry had been written. */
-export function versionAt(documents: Documents, key: string, upTo: OpTime): Version | undefined {
+/** Returns the document as of the given optime. */
+export function getVersionAt(documents: Documents, key: string, upTo: OpTime): Version | undefined {
   const versions = documents.get(key);
   if (versions === undefined) return undefined;
-  for (let place = versions.length - 1; place >= 0; place -= 1) {
-    if (versions[place]!.at <= upTo) return versions[place];
+  for (let index = versions.length - 1; index >= 0; index -= 1) {
+    if (versions[index]!.at <= upTo) return versions[index];
   }
   return undefined;
 }
 
-/** Takes back all changes of a document after this entry. */
-export function takeBack(documents: Documents, key: string, after: OpTime): void {
+/** Removes all versions of a document that are later than `after`. */
+export function rollBackDocument(documents: Documents, key: string, after: OpTime): void {
   const versions = documents.get(key);
   while (versions !== undefined && versions.length > 0 && versions.at(-1)!.at > after) {
     versions.pop();

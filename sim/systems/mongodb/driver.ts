@@ -2,14 +2,14 @@ import type { Driver } from "../../client/driver.ts";
 import type { SettingInForce } from "../../kernel/system.ts";
 
 /**
- * What MongoDB's clients know of it: write and read concerns by their names. What a strong read, and a write
- * that names none, promise depends on the settings.
+ * Describes MongoDB's read and write concerns to clients. The guarantees of a strong read, and of a
+ * write with no explicit concern, depend on the settings.
  */
 export function mongodbDriver(settings: readonly SettingInForce[]): Driver {
-  const of = (name: string) => settings.find((each) => each.name === name)?.value;
+  const getSetting = (name: string) => settings.find((each) => each.name === name)?.value;
   return {
     reads: {
-      strong: of("strongReads") === "linearizable" ? "linearizable" : "weaker",
+      strong: getSetting("strongReads") === "linearizable" ? "linearizable" : "weaker",
       eventual: "weaker",
       local: "weaker",
       available: "weaker",
@@ -25,14 +25,15 @@ export function mongodbDriver(settings: readonly SettingInForce[]): Driver {
       journaled: "weaker",
       majority: "linearizable",
     },
-    // A cluster's routers take no transactions that are asked step by step.
-    ...(of("shards") === "0" ? { isolation: { snapshot: "weaker" } as const } : {}),
+    // The routers of a sharded cluster do not support interactive transactions.
+    ...(getSetting("shards") === "0" ? { isolation: { snapshot: "weaker" } as const } : {}),
     retries: {
       retried: {
         "time-out": "transient",
         "no-primary": "transient",
         "primary-stepped-down": "transient",
-        // Of a transaction in one request; who asks step by step has to read anew.
+        // Retry only a single-request transaction. An interactive transaction must start over and
+        // read again.
         "write-conflict": "transient",
       },
     },

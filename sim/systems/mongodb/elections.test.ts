@@ -1,16 +1,19 @@
-/** Who is elected. Unless it is said otherwise, the primary is gone and the others have just noticed nothing. */
+/**
+ * Tests which member is elected. Unless stated otherwise, the primary has just failed and the
+ * others have not noticed yet.
+ */
 
 import test from "ava";
 import { seconds } from "../../kernel/time.ts";
-import { lsnOf } from "./optime.ts";
+import { getOpTimeLsn } from "./optime.ts";
 import { replicaSet } from "./replica-set.test-helper.ts";
 
 const upTo = (term: number, last: number) => ({ history: [[term, last]] as const });
 
-/** Nobody reads from another secondary, and so catches up before it stands. */
+/** Disables chaining, so that no secondary catches up from another before an election. */
 const alone = { chaining: false };
 
-test("whoever times out first is elected, 10 to 11.5 s after the last sign of the primary", (t) => {
+test("the first member to time out is elected, 10 to 11.5 s after it last heard from the primary", (t) => {
   const set = replicaSet({ a: upTo(5, 100), b: { ...upTo(5, 100), late: 1 }, c: upTo(5, 100) });
   set.crash("a");
   set.run(9.9);
@@ -19,7 +22,7 @@ test("whoever times out first is elected, 10 to 11.5 s after the last sign of th
   t.deepEqual(set.primaries(), ["c"]);
 });
 
-test("nobody votes for who is behind, and asking raises no term", (t) => {
+test("no member votes for a candidate that is behind, and a dry run does not increase the term", (t) => {
   const set = replicaSet(
     { a: upTo(5, 101), b: upTo(5, 100), c: { ...upTo(5, 101), late: 1 } },
     alone,
@@ -32,7 +35,7 @@ test("nobody votes for who is behind, and asking raises no term", (t) => {
   t.deepEqual(set.primaries(), ["c"]);
 });
 
-test("a later term is ahead of a longer oplog", (t) => {
+test("a later term wins over a longer oplog", (t) => {
   const ahead = {
     history: [
       [4, 99],
@@ -46,7 +49,7 @@ test("a later term is ahead of a longer oplog", (t) => {
   t.deepEqual(set.primaries(), ["c"]);
 });
 
-test("a member of priority 0 votes and never stands", (t) => {
+test("a member with priority 0 votes but never starts an election", (t) => {
   const b = { ...upTo(5, 100), priority: 0 };
   const set = replicaSet({ a: upTo(5, 100), b, c: { ...upTo(5, 100), late: 1 } });
   set.crash("a");
@@ -55,7 +58,7 @@ test("a member of priority 0 votes and never stands", (t) => {
   t.false(set.marks.includes("b dry-run"));
 });
 
-test("where who is ahead may not stand, there is no primary until another one has caught up", (t) => {
+test("if the most advanced member cannot be elected, there is no primary until another catches up", (t) => {
   const c = { ...upTo(5, 200), priority: 0 };
   const set = replicaSet({ a: upTo(5, 200), b: upTo(5, 100), c }, alone);
   set.crash("a");
@@ -65,10 +68,10 @@ test("where who is ahead may not stand, there is no primary until another one ha
   chained.crash("a");
   chained.run(12);
   t.deepEqual(chained.primaries(), ["b"]);
-  t.true(lsnOf(chained.state("b").last) > 200);
+  t.true(getOpTimeLsn(chained.state("b").last) > 200);
 });
 
-test("of two members that outrank the primary the first in rank takes over after 10 s, and then the other not", (t) => {
+test("of two members with higher priority than the primary, only the highest takes over, after 10 s", (t) => {
   const set = replicaSet(
     { a: { priority: 1 }, b: { priority: 3 }, c: { priority: 2 } },
     { noopEvery: seconds(60) },
@@ -82,7 +85,7 @@ test("of two members that outrank the primary the first in rank takes over after
   t.false(set.marks.includes("c priority-takeover"));
 });
 
-test("the second in rank takes over after 20 s where the first is down", (t) => {
+test("the member with the second-highest priority takes over after 20 s if the highest is down", (t) => {
   const set = replicaSet(
     { a: { priority: 1 }, b: { priority: 3 }, c: { priority: 2 } },
     { noopEvery: seconds(60) },
@@ -94,7 +97,7 @@ test("the second in rank takes over after 20 s where the first is down", (t) => 
   t.deepEqual(set.primaries(), ["c"]);
 });
 
-test("a primary needs a majority: neither two of five have one, nor two of four", (t) => {
+test("electing a primary needs a majority, which two of five and two of four are not", (t) => {
   const five = replicaSet({ a: {}, b: {}, c: {}, d: {}, e: {} });
   five.run(3);
   for (const name of ["a", "b", "c"]) five.crash(name);
@@ -107,7 +110,7 @@ test("a primary needs a majority: neither two of five have one, nor two of four"
   t.deepEqual(four.primaries(), []);
 });
 
-test("an arbiter that sees a healthy primary votes for nobody of the same priority", (t) => {
+test("an arbiter that sees a healthy primary does not vote for a candidate of equal priority", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: { isArbiter: true } });
   set.run(3);
   set.cut("a", "b");
@@ -116,7 +119,7 @@ test("an arbiter that sees a healthy primary votes for nobody of the same priori
   t.true(set.marks.includes("b dry-run"));
 });
 
-test("it votes for one of a higher priority", (t) => {
+test("an arbiter votes for a candidate of higher priority", (t) => {
   const set = replicaSet({ a: { priority: 1 }, b: { priority: 2 }, c: { isArbiter: true } });
   set.run(3);
   set.cut("a", "b");
@@ -124,7 +127,7 @@ test("it votes for one of a higher priority", (t) => {
   t.deepEqual(set.primaries(), ["b"]);
 });
 
-test("a candidate with an older configuration is refused", (t) => {
+test("a candidate with an older configuration is rejected", (t) => {
   const b = { ...upTo(5, 100), configVersion: 1 };
   const c = { ...upTo(5, 100), configVersion: 2, late: 1 };
   const set = replicaSet({ a: upTo(5, 100), b, c });
@@ -135,7 +138,7 @@ test("a candidate with an older configuration is refused", (t) => {
   t.deepEqual(set.primaries(), ["c"]);
 });
 
-test("a primary stays that reaches a secondary only through another one", (t) => {
+test("a primary keeps its role if it reaches a secondary only through another one", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} });
   set.run(3);
   set.cut("a", "b");
@@ -145,7 +148,7 @@ test("a primary stays that reaches a secondary only through another one", (t) =>
   t.is(set.state("b").last, set.state("a").last);
 });
 
-test("a planned step-down lets an up-to-date secondary stand at once", (t) => {
+test("a planned step-down lets an up-to-date secondary start an election immediately", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} }, { stepDownAt: seconds(5) });
   set.run(4.9);
   t.deepEqual(set.primaries(), ["a"]);
@@ -153,7 +156,7 @@ test("a planned step-down lets an up-to-date secondary stand at once", (t) => {
   t.deepEqual(set.primaries(), ["b"]);
 });
 
-test("who is ahead of a new primary that cannot catch up takes over after 30 s", (t) => {
+test("a member that is ahead of a new primary that cannot catch up takes over after 30 s", (t) => {
   const [behind, last] = [upTo(5, 100), { ...upTo(5, 200), late: 1 }];
   const set = replicaSet(
     { a: behind, b: behind, c: { ...behind, late: 1 }, d: { ...behind, late: 1 }, e: last },

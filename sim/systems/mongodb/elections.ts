@@ -1,38 +1,43 @@
 /**
- * Elections of protocol version 1: a secondary that misses the primary first asks whether it would be elected.
- * Only then does the term rise, and everybody votes once in it, for nobody who is behind.
+ * Elections in replication protocol version 1. A secondary that stops hearing from the primary
+ * first holds a dry-run election, and increments the term only if it would win. Each member votes
+ * once per term, and never for a candidate that is behind it.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { majority } from "../../parts/quorum.ts";
-import { becomePrimary } from "./leading.ts";
 import type { MongoEffects, RequestVote, Vote } from "./messages.ts";
-import { buggy, isUp, type MemberState, otherMembers } from "./state.ts";
-import { expectPrimary, mayStand, noteTerm } from "./terms.ts";
+import { becomePrimary } from "./primary.ts";
+import { buggy, isUp, listOtherMembers, type MemberState } from "./state.ts";
+import { isElectable, noteTerm, scheduleElectionTimeout } from "./terms.ts";
 
-/** Its timer runs late on purpose: a sign of the primary in the meantime begins it anew. */
+/**
+ * The timer is not reset on each message. When it fires, it is set again if the primary has been
+ * heard from since.
+ */
 export function onElectionTimer(state: MemberState, effects: MongoEffects): void {
   const { setup, primaryAt, role } = state;
   if (role === "primary") return;
   const silence = state.at - primaryAt;
-  if (silence < setup.config.electionTimeout) return expectPrimary(state, effects, silence);
-  expectPrimary(state, effects);
-  if (role === "secondary") stand(state, effects);
+  if (silence < setup.config.electionTimeout)
+    return scheduleElectionTimeout(state, effects, silence);
+  scheduleElectionTimeout(state, effects);
+  if (role === "secondary") startDryRunElection(state, effects);
 }
 
-export function stand(state: MemberState, effects: MongoEffects): void {
-  if (!mayStand(state) || state.role !== "secondary" || state.at < state.quietUntil) return;
+export function startDryRunElection(state: MemberState, effects: MongoEffects): void {
+  if (!isElectable(state) || state.role !== "secondary" || state.at < state.quietUntil) return;
   effects.mark("dry-run");
   state.standing = { term: state.term, isDryRun: true, votes: new Set([state.self]) };
-  askForVotes(state, effects);
+  requestVotes(state, effects);
   countVotes(state, effects);
 }
 
-function askForVotes(state: MemberState, effects: MongoEffects): void {
+function requestVotes(state: MemberState, effects: MongoEffects): void {
   const { term, isDryRun } = state.standing!;
   const { last, setup } = state;
   const { configVersion } = setup;
-  for (const { address } of otherMembers(state)) {
+  for (const { address } of listOtherMembers(state)) {
     effects.send(address, { kind: "request-vote", isDryRun, term, last, configVersion });
   }
 }
@@ -50,7 +55,7 @@ export function onRequestVote(
     configVersion >= state.setup.configVersion &&
     (last >= state.last || buggy(state, "votes-for-who-is-behind")) &&
     (isDryRun || state.vote.term < term || buggy(state, "votes-twice")) &&
-    !arbiterObjects(state, from);
+    !isVetoedByArbiter(state, from);
   if (isGranted && !isDryRun) {
     state.vote = { term, for: from };
     return effects.persist({ kind: "voted", term, for: from });
@@ -58,18 +63,21 @@ export function onRequestVote(
   effects.send(from, { kind: "vote", isDryRun, term, isGranted, own: state.term });
 }
 
-/** An arbiter that sees a primary votes for nobody of the same priority, or a cut would make two take turns. */
-function arbiterObjects(state: MemberState, candidate: Address): boolean {
+/**
+ * An arbiter that sees a primary votes only for a candidate of higher priority. Otherwise a network
+ * partition would make two members take turns as primary.
+ */
+function isVetoedByArbiter(state: MemberState, candidate: Address): boolean {
   const { spec, primary, peers, setup } = state;
   if (!spec.isArbiter || primary === undefined || !isUp(state, primary)) return false;
   if (!peers.get(primary)!.isPrimary) return false;
-  const priorityOf = (member: Address): number =>
+  const getPriority = (member: Address): number =>
     setup.members.find(({ address }) => address === member)?.priority ?? 0;
-  return priorityOf(primary) >= priorityOf(candidate);
+  return getPriority(primary) >= getPriority(candidate);
 }
 
-/** A vote counts once it is on disk, or a restart could make it two. */
-export function onVoted(
+/** A vote is sent only once it is on disk, or the member could vote twice after a restart. */
+export function onVotePersisted(
   state: MemberState,
   { term, for: candidate }: { readonly term: number; readonly for: Address },
   effects: MongoEffects,
@@ -79,7 +87,7 @@ export function onVoted(
     return effects.send(candidate, { kind: "vote", isDryRun: false, term, isGranted: true, own });
   }
   if (state.standing?.term !== term || state.standing.isDryRun) return;
-  askForVotes(state, effects);
+  requestVotes(state, effects);
   countVotes(state, effects);
 }
 

@@ -3,20 +3,20 @@
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Positioned } from "../../parts/replicated-log.ts";
 import type { Change } from "./documents.ts";
-import { type OpTime, opTime } from "./optime.ts";
+import { createOpTime, type OpTime } from "./optime.ts";
 
 export interface Entry extends Positioned {
   readonly term: number;
-  /** On the clock of the primary that wrote it. */
+  /** The write time, on the clock of the primary that wrote the entry. */
   readonly at: LocalTime;
-  /** None: a no-op, written by a new primary or for a linearizable read. */
+  /** Empty for a no-op, which is written by a new primary or for a linearizable read. */
   readonly changes: readonly Change[];
 }
 
-/** Entries from here on are of this term, until another one begins. */
+/** The position of a term's first oplog entry. */
 export interface TermStart {
   readonly term: number;
   readonly first: number;
 }
 
-export const timeOf = ({ term, lsn }: Entry): OpTime => opTime(term, lsn);
+export const getEntryOpTime = ({ term, lsn }: Entry): OpTime => createOpTime(term, lsn);

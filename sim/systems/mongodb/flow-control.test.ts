@@ -1,14 +1,14 @@
 import test from "ava";
-import { replicaSet, valueIn } from "./replica-set.test-helper.ts";
+import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
-/** Writes 250 times a second, and returns how many were answered within each second. */
+/** Sends 250 writes per second and returns how many were acknowledged in each second. */
 function answeredBySecond(set: ReturnType<typeof replicaSet>, length: number): readonly number[] {
   const answers: (() => unknown)[] = [];
   let before = 0;
   return Array.from({ length }, () => {
     for (let turn = 0; turn < 250; turn += 1) {
       const ask = set.ask("a", { kind: "put", value: 1, consistency: "w:1" });
-      answers.push(() => valueIn(ask()));
+      answers.push(() => getResponseValue(ask()));
       set.run(0.004);
     }
     const now = answers.filter((answer) => answer() === 1).length;
@@ -18,7 +18,7 @@ function answeredBySecond(set: ReturnType<typeof replicaSet>, length: number): r
   });
 }
 
-test("a primary takes fewer writes while a majority is more than half of 10 s behind, and all of them later", (t) => {
+test("a primary slows writes while the majority lags by more than half of 10 s, and accepts them all later", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} });
   set.run(3);
   t.deepEqual(answeredBySecond(set, 3), [250, 250, 250]);
@@ -31,14 +31,14 @@ test("a primary takes fewer writes while a majority is more than half of 10 s be
   t.deepEqual(answeredBySecond(set, 2), [250, 250]);
 });
 
-test("without flow control a majority may be as far behind as it likes", (t) => {
+test("without flow control, majority lag is unbounded", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} }, { flowControl: false });
   set.run(3);
   set.lose("position", "a");
   t.true(answeredBySecond(set, 14).every((answered) => answered === 250));
 });
 
-test("tickets go to writes whose clients still wait, and to no others", (t) => {
+test("tickets go only to writes whose clients are still waiting", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} });
   set.run(3);
   set.lose("position", "a");
@@ -48,6 +48,6 @@ test("tickets go to writes whose clients still wait, and to no others", (t) => {
     set.run(0.004);
     return answer;
   });
-  const served = asked.filter((answer) => valueIn(answer()) === 1).length;
+  const served = asked.filter((answer) => getResponseValue(answer()) === 1).length;
   t.true(served >= 90, `${served} of 500`);
 });

@@ -1,59 +1,73 @@
 /**
- * Flow control: a primary that is far ahead of what a majority has takes fewer writes a second, so that the
- * others can catch up. Writes that find no ticket left wait for the next second, if their clients still do.
+ * Flow control: a primary that is far ahead of the majority commit point accepts fewer writes per
+ * second, so that the secondaries can catch up. A write that gets no ticket waits for the next
+ * second, as long as its client is still waiting.
  */
 
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
 import type { MongoEffects } from "./messages.ts";
-import { lsnOf } from "./optime.ts";
-import { type FlowControl, isAwaited, type KeptWrite, type MemberState } from "./state.ts";
+import { getOpTimeLsn } from "./optime.ts";
+import { type FlowControl, isAwaited, type MemberState, type WaitingRequest } from "./state.ts";
 
 const period = seconds(1);
 
-/** Parameters of the server: flowControl with ThresholdLagPercentage, DecayConstant and so on. */
-const [threshold, decay, fudge, adder, multiplier, least] = [0.5, 0.5, 0.95, 1_000, 1.05, 100];
-const most = 1_000_000_000;
+/** The server parameters flowControlThresholdLagPercentage, flowControlDecayConstant and so on. */
+const [threshold, decay, fudge, adder, multiplier, minTickets] = [0.5, 0.5, 0.95, 1_000, 1.05, 100];
+const maxTickets = 1_000_000_000;
 
-/** flowControlSamplePeriod: with fewer entries than that between, nobody counts as behind. */
-const sample = 1_000;
+/** flowControlSamplePeriod. A lag of fewer entries than this is ignored. */
+const samplePeriod = 1_000;
 
-export const unlimited = (at: LocalTime): FlowControl => ({
-  permitted: most,
-  left: most,
+export const createFlowControl = (at: LocalTime): FlowControl => ({
+  permitted: maxTickets,
+  left: maxTickets,
   since: at,
   sustained: 0,
   waiting: [],
 });
 
-/** Whether a write may go on; otherwise it is kept, and is handed back by `writesToGoOn`. */
-export function mayWrite(state: MemberState, write: KeptWrite, effects: MongoEffects): boolean {
+/**
+ * Takes a ticket and returns true if the write can proceed. Otherwise queues it for
+ * `releaseThrottledWrites`.
+ */
+export function admitWrite(
+  state: MemberState,
+  write: WaitingRequest,
+  effects: MongoEffects,
+): boolean {
   const { flow } = state.leading!;
   if (!state.setup.config.flowControl) return true;
   if (flow.waiting.length === 0) {
     refill(state, flow);
     if (takeTicket(flow)) return true;
-    wait(state, flow, effects);
+    scheduleNextPeriod(state, flow, effects);
   }
   flow.waiting = [...flow.waiting, write];
   effects.mark("write-slowed");
   return false;
 }
 
-/** The next second has begun: as many as there are tickets for, in the order in which they came. */
-export function writesToGoOn(state: MemberState, effects: MongoEffects): readonly KeptWrite[] {
+/**
+ * At the start of each second, returns as many queued writes as there are tickets, in arrival
+ * order.
+ */
+export function releaseThrottledWrites(
+  state: MemberState,
+  effects: MongoEffects,
+): readonly WaitingRequest[] {
   const flow = state.leading?.flow;
   if (flow === undefined) return [];
   refill(state, flow);
   if (!state.leading!.isWritable) {
-    if (flow.waiting.length > 0) wait(state, flow, effects);
+    if (flow.waiting.length > 0) scheduleNextPeriod(state, flow, effects);
     return [];
   }
   const awaited = flow.waiting.filter((write) => isAwaited(state, write));
   const ready = awaited.slice(0, flow.left);
   flow.left -= ready.length;
   flow.waiting = awaited.slice(ready.length);
-  if (flow.waiting.length > 0) wait(state, flow, effects);
+  if (flow.waiting.length > 0) scheduleNextPeriod(state, flow, effects);
   return ready;
 }
 
@@ -63,37 +77,46 @@ function takeTicket(flow: FlowControl): boolean {
   return true;
 }
 
-function wait({ at }: MemberState, { since }: FlowControl, effects: MongoEffects): void {
-  const rest = Math.max(1, since + period - at) as Duration;
-  effects.setTimer("flow", rest, rest);
+function scheduleNextPeriod(
+  { at }: MemberState,
+  { since }: FlowControl,
+  effects: MongoEffects,
+): void {
+  const remaining = Math.max(1, since + period - at) as Duration;
+  effects.setTimer("flow", remaining, remaining);
 }
 
 function refill(state: MemberState, flow: FlowControl): void {
   const passed = state.at - flow.since;
   if (passed < period) return;
-  const sustained = lsnOf(state.committed);
+  const sustained = getOpTimeLsn(state.committed);
   const applied = ((sustained - flow.sustained) * period) / passed;
   const used = ((flow.permitted - flow.left) * period) / passed;
-  flow.permitted = Math.max(least, permittedNow(state, flow.permitted, applied, used));
+  flow.permitted = Math.max(minTickets, computeTicketLimit(state, flow.permitted, applied, used));
   flow.left = flow.permitted;
   flow.since = state.at;
   flow.sustained = sustained;
 }
 
-function permittedNow(state: MemberState, before: number, applied: number, used: number): number {
+function computeTicketLimit(
+  state: MemberState,
+  before: number,
+  applied: number,
+  used: number,
+): number {
   const { log, committed, setup } = state;
   const timeAt = (lsn: number): number => recordAt(log, lsn)?.at ?? state.at;
   const allowed = threshold * setup.config.flowControlTarget;
-  const lag = timeAt(log.last) - timeAt(lsnOf(committed));
-  if (lag < allowed || log.last - lsnOf(committed) < sample) {
-    return Math.min(most, Math.floor((before + adder) * multiplier));
+  const lag = timeAt(log.last) - timeAt(getOpTimeLsn(committed));
+  if (lag < allowed || log.last - getOpTimeLsn(committed) < samplePeriod) {
+    return Math.min(maxTickets, Math.floor((before + adder) * multiplier));
   }
   if (applied === 0) return Math.floor(used / 2);
-  return Math.floor(applied * shareAt(lag / allowed - 1) * fudge);
+  return Math.floor(applied * computeDecayFactor(lag / allowed - 1) * fudge);
 }
 
-/** Half as much with each further threshold that the lag passes; in between along a straight line. */
-function shareAt(passed: number): number {
+/** The rate halves with each further threshold of lag, with linear interpolation in between. */
+function computeDecayFactor(passed: number): number {
   let share = 1;
   for (let whole = 1; whole <= passed && share > 0; whole += 1) share *= decay;
   return share * (1 - (passed % 1) * (1 - decay));

@@ -1,41 +1,47 @@
 /**
- * A planned step-down: the primary takes no more writes, waits until a secondary has all of its oplog, and tells
- * it to stand at once. Nobody has to wait for an election time-out.
+ * A planned step-down: the primary stops accepting writes, waits until a secondary has its entire
+ * oplog, and tells that secondary to start an election immediately. This avoids waiting for the
+ * election timeout.
  */
 
 import { after, seconds } from "../../kernel/time.ts";
 import type { MongoEffects } from "./messages.ts";
-import { type MemberState, otherMembers } from "./state.ts";
-import { stepDown, tellDrivers } from "./terms.ts";
+import { listOtherMembers, type MemberState } from "./state.ts";
+import { notifyDrivers, stepDown } from "./terms.ts";
 
-/** replSetStepDown: for so long the old primary does not stand again, and so long it waits for an heir. */
-const quietAfter = seconds(60);
-const patience = seconds(10);
+/**
+ * From replSetStepDown: how long the old primary stays out of elections, and how long it waits for
+ * a successor to catch up.
+ */
+const stepDownPeriod = seconds(60);
+const catchUpPeriod = seconds(10);
 
-export function onStepDownAsked(state: MemberState, effects: MongoEffects): void {
+export function onStepDownRequested(state: MemberState, effects: MongoEffects): void {
   const { leading } = state;
   if (leading?.isWritable !== true) return;
   leading.isWritable = false;
   leading.handingOverSince = state.at;
-  tellDrivers(state, effects);
-  handOver(state, effects);
+  notifyDrivers(state, effects);
+  tryHandOver(state, effects);
 }
 
-/** Asked whenever a secondary has more of the oplog. */
-export function handOver(state: MemberState, effects: MongoEffects): void {
+/**
+ * Hands over to a secondary that has caught up. Called whenever a secondary's position advances.
+ */
+export function tryHandOver(state: MemberState, effects: MongoEffects): void {
   const { leading, last } = state;
   if (leading?.handingOverSince === undefined) return;
-  const heir = otherMembers(state).find(
+  const successor = listOtherMembers(state).find(
     ({ address, priority }) => priority > 0 && leading.positions.get(address) === last,
   );
-  if (heir !== undefined) {
+  if (successor !== undefined) {
     effects.mark("handed-over");
     stepDown(state, effects);
-    state.quietUntil = after(state.at, quietAfter);
-    return effects.send(heir.address, { kind: "stand-now" });
+    state.quietUntil = after(state.at, stepDownPeriod);
+    return effects.send(successor.address, { kind: "stand-now" });
   }
-  if (state.at - leading.handingOverSince < patience) return;
+  if (state.at - leading.handingOverSince < catchUpPeriod) return;
   leading.handingOverSince = undefined;
   leading.isWritable = true;
-  tellDrivers(state, effects);
+  notifyDrivers(state, effects);
 }

@@ -1,36 +1,36 @@
-/** Every two seconds each member asks each other one how it is. */
+/** Every two seconds, each member sends a heartbeat to every other member. */
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
-import { learnCommitted } from "./following.ts";
 import type { Heartbeat, MongoEffects, Status } from "./messages.ts";
+import { learnCommitted } from "./oplog-fetcher.ts";
 import {
+  getPrimarySighting,
   hasLostData,
   isCatchingUp,
+  listOtherMembers,
   type MemberState,
-  otherMembers,
-  primarySeenBy,
 } from "./state.ts";
 import { notePrimary, noteTerm } from "./terms.ts";
 
 export function sendHeartbeats(state: MemberState, effects: MongoEffects): void {
-  const status = statusOf(state);
-  for (const { address } of otherMembers(state)) {
+  const status = createStatus(state);
+  for (const { address } of listOtherMembers(state)) {
     effects.send(address, { kind: "heartbeat", ...status }, heartbeatBytes);
   }
 }
 
 const heartbeatBytes = 200;
 
-function statusOf(state: MemberState): Status {
+function createStatus(state: MemberState): Status {
   const { term, setup, leading, last, log, committed } = state;
   return {
     term,
     configVersion: setup.configVersion,
     isPrimary: leading !== undefined,
     isCatchingUp: isCatchingUp(state),
-    primary: primarySeenBy(state),
+    primary: getPrimarySighting(state),
     last,
     lastAt: recordAt(log, log.last)?.at ?? (0 as LocalTime),
     committed,
@@ -46,10 +46,10 @@ export function onHeartbeat(
 ): void {
   noteTerm(state, status.term, effects);
   if (status.kind === "heartbeat") {
-    effects.send(from, { kind: "heartbeat-reply", ...statusOf(state) }, heartbeatBytes);
-    // A new primary: ask it at once, and not only with the next round.
+    effects.send(from, { kind: "heartbeat-reply", ...createStatus(state) }, heartbeatBytes);
+    // Send a heartbeat to a new primary immediately instead of waiting for the next round.
     if (status.isPrimary && status.term === state.term && state.primary !== from) {
-      effects.send(from, { kind: "heartbeat", ...statusOf(state) }, heartbeatBytes);
+      effects.send(from, { kind: "heartbeat", ...createStatus(state) }, heartbeatBytes);
     }
     return;
   }

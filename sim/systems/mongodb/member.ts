@@ -1,36 +1,54 @@
 /**
- * A member of a replica set. Which function answers what: read this first, then `requests.ts` for what clients
- * ask, `writing.ts` and `following.ts` for how the oplog spreads, `elections.ts` for who writes it.
+ * A member of a replica set. This file dispatches events to their handlers. Read it first, then
+ * `requests.ts` for client requests, `oplog-fetcher.ts` for replication, and `elections.ts` for
+ * elections.
  */
 
 import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { emptyWindow } from "../../parts/replay-window.ts";
 import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
-import { askForCopy, onAskCopy, onCheckpointed, onCopy } from "./copying.ts";
 import { describe } from "./describe.ts";
-import { onElectionTimer, onRequestVote, onVote, onVoted, stand } from "./elections.ts";
-import { follow, followLater, onBatch, report } from "./following.ts";
-import { handOver, onStepDownAsked } from "./hand-over.ts";
+import {
+  onElectionTimer,
+  onRequestVote,
+  onVote,
+  onVotePersisted,
+  startDryRunElection,
+} from "./elections.ts";
+import { onStepDownRequested, tryHandOver } from "./hand-over.ts";
 import { onHeartbeat, sendHeartbeats } from "./heartbeats.ts";
-import { flush, noteCheckpointed, noteJournaled, readBack } from "./journal.ts";
-import { beginToWrite, catchUp, onMajorityTimer } from "./leading.ts";
+import { onCheckpointed, onCopy, onCopyRequest, requestInitialSyncCopy } from "./initial-sync.ts";
+import { flushJournal, noteCheckpointed, noteJournaled, replayDiskRecord } from "./journal.ts";
 import type { MemberMessage, MongoEffects, MongoMessage, MongoRecord } from "./messages.ts";
 import { applyUpTo } from "./oplog.ts";
-import { beginning, termOf } from "./optime.ts";
-import { answerParked, onAsk, onFlowTimer } from "./requests.ts";
-import { onCannotTail, onUndone } from "./rollback.ts";
-import { balance, onSizeTold } from "./sharding/balancing.ts";
-import { onAskMap, onMoveOver } from "./sharding/config-servers.ts";
-import { onMoveTimer, onPartKept } from "./sharding/donating.ts";
-import { askForMap, onMapTold, onMovePart, onNewerMap, tellSize } from "./sharding/ownership.ts";
-import { deleteLeftovers } from "./sharding/receiving.ts";
+import {
+  checkSyncSource,
+  onBatch,
+  reportOplogPosition,
+  scheduleSyncSourceCheck,
+} from "./oplog-fetcher.ts";
+import { advanceCommitPoint, onPosition, writePeriodicNoop } from "./oplog-writer.ts";
+import { getOpTimeTerm, zeroOpTime } from "./optime.ts";
+import { catchUp, onMajorityTimer, startAcceptingWrites } from "./primary.ts";
+import { onClientRequest, onFlowTimer, resumeWaitingRequests } from "./requests.ts";
+import { onCannotTail, onRollbackPersisted } from "./rollback.ts";
+import { onShardSize, startBalancerRound } from "./sharding/balancer.ts";
+import { onMapRequest, onMoveOver } from "./sharding/config-servers.ts";
+import { onMoveTimer, onPartResponse } from "./sharding/migration-donor.ts";
+import { deleteOrphans } from "./sharding/migration-recipient.ts";
+import {
+  onMapResponse,
+  onMovePart,
+  onNewerMap,
+  reportShardSize,
+  requestClusterMap,
+} from "./sharding/ownership.ts";
 import type { MemberSetup, MemberState } from "./state.ts";
-import { keepAlive, onResend, onTail } from "./tailing.ts";
+import { keepAlive, onResend, onTail } from "./sync-source.ts";
 import { onTakeoverTimer, planTakeover } from "./takeovers.ts";
-import { expectPrimary, helloReply } from "./terms.ts";
-import { endOldTransactions } from "./transactions.ts";
-import { advance, keepOplogMoving, onPosition } from "./writing.ts";
+import { createHelloReply, scheduleElectionTimeout } from "./terms.ts";
+import { abortExpiredTransactions } from "./transactions.ts";
 
 type Handler<Message> = (
   state: MemberState,
@@ -39,13 +57,13 @@ type Handler<Message> = (
   effects: MongoEffects,
 ) => void;
 
-const messages: {
+const messageHandlers: {
   readonly [Kind in MemberMessage["kind"]]: Handler<
     Extract<MemberMessage, { readonly kind: Kind }>
   >;
 } = {
-  ask: onAsk,
-  hello: (state, from, _message, effects) => effects.send(from, helloReply(state)),
+  ask: onClientRequest,
+  hello: (state, from, _message, effects) => effects.send(from, createHelloReply(state)),
   tail: (state, from, message, effects) => onTail(state, from, message, effects),
   "stop-tailing": (state, from) => void state.tailers.delete(from),
   batch(state, from, message, effects) {
@@ -53,117 +71,119 @@ const messages: {
     catchUp(state, effects);
   },
   "cannot-tail"(state, from, message, effects) {
-    if (from === state.source) beginToWrite(state, effects);
+    if (from === state.source) startAcceptingWrites(state, effects);
     onCannotTail(state, from, message, effects);
-    if (message.why === "behind") followLater(effects);
-    else follow(state, effects);
+    if (message.why === "behind") scheduleSyncSourceCheck(effects);
+    else checkSyncSource(state, effects);
   },
   position(state, from, message, effects) {
     onPosition(state, from, message, effects);
-    handOver(state, effects);
+    tryHandOver(state, effects);
   },
   heartbeat: onHeartbeat,
   "heartbeat-reply"(state, from, message, effects) {
     onHeartbeat(state, from, message, effects);
-    follow(state, effects);
+    checkSyncSource(state, effects);
     catchUp(state, effects);
   },
   "request-vote": onRequestVote,
   vote: onVote,
   "stand-now"(state, _from, _message, effects) {
-    // The operator asks once. On a slow clock this member's own timer would repeat the request.
+    // The operator requests the step-down once. On a slow clock, this member's own timer would
+    // repeat it.
     effects.cancelTimer("step-down");
-    stand(state, effects);
+    startDryRunElection(state, effects);
   },
-  "ask-copy": (state, from, _message, effects) => onAskCopy(state, from, effects),
+  "ask-copy": (state, from, _message, effects) => onCopyRequest(state, from, effects),
   copy: (state, _from, message, effects) => onCopy(state, message, effects),
-  "ask-map": onAskMap,
-  "cluster-map": (state, _from, message, effects) => onMapTold(state, message, effects),
-  // Of a config server: it has just become the primary.
-  "hello-reply": (state, _from, _message, effects) => askForMap(state, effects),
-  "ask-size": (state, from, _message, effects) => tellSize(state, from, effects),
-  size: onSizeTold,
+  "ask-map": onMapRequest,
+  "cluster-map": (state, _from, message, effects) => onMapResponse(state, message, effects),
+  // Sent by a config server that has just become the primary.
+  "hello-reply": (state, _from, _message, effects) => requestClusterMap(state, effects),
+  "ask-size": (state, from, _message, effects) => reportShardSize(state, from, effects),
+  size: onShardSize,
   "move-part": onMovePart,
-  "part-kept": onPartKept,
-  "part-refused": onPartKept,
+  "part-kept": onPartResponse,
+  "part-refused": onPartResponse,
   "move-over": onMoveOver,
   "newer-map": (state, _from, message, effects) => onNewerMap(state, message, effects),
 };
 
-const timers: Readonly<Record<string, (state: MemberState, effects: MongoEffects) => void>> = {
-  heartbeats(state, effects) {
-    heartbeat(state, effects);
-    follow(state, effects);
-    catchUp(state, effects);
-    askForCopy(state, effects);
-    keepAlive(state, effects);
-    planTakeover(state, effects);
-    keepOplogMoving(state, effects);
-    handOver(state, effects);
-    endOldTransactions(state, effects);
-    deleteLeftovers(state, effects);
-  },
-  election: onElectionTimer,
-  "majority-lost": onMajorityTimer,
-  follow,
-  takeover: onTakeoverTimer,
-  found: stand,
-  "step-down": onStepDownAsked,
-  resend: (state, effects) => onResend(state, effects),
-  flow: onFlowTimer,
-  "ask-map": askForMap,
-  balance,
-  move: onMoveTimer,
-  journal(state, effects) {
-    state.journal.isTimed = false;
-    flush(state, effects);
-  },
-  apply(state) {
-    state.isApplying = false;
-    applyUpTo(state, state.last);
-  },
-};
+const timerHandlers: Readonly<Record<string, (state: MemberState, effects: MongoEffects) => void>> =
+  {
+    heartbeats(state, effects) {
+      startHeartbeatRound(state, effects);
+      checkSyncSource(state, effects);
+      catchUp(state, effects);
+      requestInitialSyncCopy(state, effects);
+      keepAlive(state, effects);
+      planTakeover(state, effects);
+      writePeriodicNoop(state, effects);
+      tryHandOver(state, effects);
+      abortExpiredTransactions(state, effects);
+      deleteOrphans(state, effects);
+    },
+    election: onElectionTimer,
+    "majority-lost": onMajorityTimer,
+    follow: checkSyncSource,
+    takeover: onTakeoverTimer,
+    found: startDryRunElection,
+    "step-down": onStepDownRequested,
+    resend: (state, effects) => onResend(state, effects),
+    flow: onFlowTimer,
+    "ask-map": requestClusterMap,
+    balance: startBalancerRound,
+    move: onMoveTimer,
+    journal(state, effects) {
+      state.journal.isTimed = false;
+      flushJournal(state, effects);
+    },
+    apply(state) {
+      state.isApplying = false;
+      applyUpTo(state, state.last);
+    },
+  };
 
 export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> = {
   name: "member",
   describe,
 
   start(self, setup, { records, restarted }, at, effects) {
-    const state = newMember(self, setup, at);
-    for (const record of records) readBack(state, record);
-    state.term = Math.max(state.vote.term, termOf(state.last));
+    const state = createMemberState(self, setup, at);
+    for (const record of records) replayDiskRecord(state, record);
+    state.term = Math.max(state.vote.term, getOpTimeTerm(state.last));
     if (restarted && records.length === 0) state.role = "initial-sync";
-    // A new replica set: whoever it was founded on stands at once.
-    if (!restarted && self === setup.first) effects.setTimer("found", soon, soon);
+    // In a new replica set, the founding member starts an election immediately.
+    if (!restarted && self === setup.first) effects.setTimer("found", immediately, immediately);
     const { stepDownAt } = setup.config;
     if (!restarted && stepDownAt > 0) effects.setTimer("step-down", stepDownAt, stepDownAt);
-    heartbeat(state, effects);
-    balance(state, effects);
-    expectPrimary(state, effects);
+    startHeartbeatRound(state, effects);
+    startBalancerRound(state, effects);
+    scheduleElectionTimeout(state, effects);
     return state;
   },
 
   handle(state, event, effects) {
     const { at } = event;
-    // A clock that is set back must not make silence look short.
+    // Keep a monotonic clock, so that setting the clock back does not shorten a measured silence.
     state.at = (state.at + Math.max(0, at - state.clock)) as LocalTime;
     state.clock = at;
     if (event.kind === "message") {
       const { from, message } = event;
-      const handler = messages[message.kind as MemberMessage["kind"]] as Handler<unknown>;
+      const handler = messageHandlers[message.kind as MemberMessage["kind"]] as Handler<unknown>;
       handler?.(state, from, message, effects);
     } else if (event.kind === "timer") {
-      timers[event.timer]!(state, effects);
+      timerHandlers[event.timer]!(state, effects);
     } else if (event.kind === "persisted") {
       onPersisted(state, event.record, effects);
     }
-    answerParked(state, effects);
+    resumeWaitingRequests(state, effects);
   },
 };
 
-const soon = 1 as Duration;
+const immediately = 1 as Duration;
 
-function newMember(self: Address, setup: MemberSetup, at: LocalTime): MemberState {
+function createMemberState(self: Address, setup: MemberSetup, at: LocalTime): MemberState {
   const spec = setup.members.find(({ address }) => address === self)!;
   return {
     self,
@@ -176,13 +196,13 @@ function newMember(self: Address, setup: MemberSetup, at: LocalTime): MemberStat
     vote: { term: 0, for: self },
     log: emptyLog(1 as Lsn),
     terms: [],
-    last: beginning,
-    applied: beginning,
-    committed: beginning,
+    last: zeroOpTime,
+    applied: zeroOpTime,
+    committed: zeroOpTime,
     documents: new Map(),
     journal: {
       asked: 0,
-      has: beginning,
+      has: zeroOpTime,
       isBusy: false,
       isWanted: false,
       isTimed: false,
@@ -206,11 +226,11 @@ function newMember(self: Address, setup: MemberSetup, at: LocalTime): MemberStat
     turns: emptyWindow(),
     ...(setup.cluster === undefined
       ? {}
-      : { cluster: { map: undefined, readAt: beginning, kept: [] } }),
+      : { cluster: { map: undefined, readAt: zeroOpTime, kept: [] } }),
   };
 }
 
-function heartbeat(state: MemberState, effects: MongoEffects): void {
+function startHeartbeatRound(state: MemberState, effects: MongoEffects): void {
   const { heartbeatEvery } = state.setup.config;
   sendHeartbeats(state, effects);
   effects.setTimer("heartbeats", heartbeatEvery, heartbeatEvery);
@@ -219,20 +239,20 @@ function heartbeat(state: MemberState, effects: MongoEffects): void {
 function onPersisted(state: MemberState, record: MongoRecord, effects: MongoEffects): void {
   switch (record.kind) {
     case "voted":
-      return onVoted(state, record, effects);
+      return onVotePersisted(state, record, effects);
     case "entries":
       noteJournaled(state, record.entries, effects);
-      if (state.leading === undefined) report(state, effects);
-      else advance(state, effects);
+      if (state.leading === undefined) reportOplogPosition(state, effects);
+      else advanceCommitPoint(state, effects);
       return;
     case "undone":
-      onUndone(state, record);
-      return follow(state, effects);
+      onRollbackPersisted(state, record);
+      return checkSyncSource(state, effects);
     case "checkpoint":
       noteCheckpointed(state, record.entries);
       onCheckpointed(state);
-      if (state.leading === undefined) report(state, effects);
-      else advance(state, effects);
-      return follow(state, effects);
+      if (state.leading === undefined) reportOplogPosition(state, effects);
+      else advanceCommitPoint(state, effects);
+      return checkSyncSource(state, effects);
   }
 }

@@ -1,4 +1,4 @@
-/** What members of a replica set and drivers say to one another, and what members write to disk. */
+/** Messages between replica set members and drivers, and the records that members write to disk. */
 
 import type { Request, Response, SessionRequest } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
@@ -8,52 +8,58 @@ import type { Entry, TermStart } from "./entry.ts";
 import type { OpTime } from "./optime.ts";
 import type { ClusterMessage } from "./sharding/messages.ts";
 
-/** By itself, or of a transaction. */
-export type Asked = Request | SessionRequest;
+/** A standalone request or a step of a transaction. */
+export type MongoRequest = Request | SessionRequest;
 
-/** A client's request, on its way from its driver to a member. */
-export interface Ask {
+/** A client's request, sent from its driver to a member. */
+export interface RoutedMongoRequest {
   readonly kind: "ask";
-  /** Rises with each message of this driver: a copy that the network makes has an old one. */
+  /** The driver's sequence number, which is used to detect network duplicates. */
   readonly turn: number;
   readonly client: Address;
-  readonly request: Asked;
-  /** A read that a secondary may answer. */
+  readonly request: MongoRequest;
+  /** Set for a read that a secondary may serve. */
   readonly mayBeSecondary?: true;
-  /** The answer goes to the driver, which keeps a session. */
+  /** Set if the response must go through the driver, which tracks the session. */
   readonly isInSession?: true;
-  /** What the session has seen: a read has to show all up to there. */
+  /** The optime that the session has seen. A read must reflect everything up to it. */
   readonly after?: OpTime;
-  /** Of a router: the version of the shard's ranges by which it asks. Absent: of no matter. */
+  /**
+   * From a router: the version of the shard's ranges that it used for routing. Absent if it does
+   * not matter.
+   */
   readonly shardVersion?: number;
-  /** Other shards are asked the same: the answer says which question it is to. */
+  /** Set if the request also went to other shards, so the response must identify the request. */
   readonly isPart?: true;
 }
 
-/** The receiver may not answer this: it is no primary, or not yet ready. Nothing was done. */
-export interface NotPrimary extends Omit<Ask, "kind"> {
+/** The member is not the primary or is not ready yet. The request had no effect. */
+export interface NotPrimary extends Omit<RoutedMongoRequest, "kind"> {
   readonly kind: "not-primary";
   readonly term: number;
 }
 
-/** A router sent it by an old map of the cluster. Nothing was done. */
-export interface StaleConfig extends Omit<Ask, "kind"> {
+/** The router used a stale cluster map. The request had no effect. */
+export interface StaleConfig extends Omit<RoutedMongoRequest, "kind"> {
   readonly kind: "stale-config";
-  /** The map that the shard goes by. */
+  /** The version of the shard's map. */
   readonly known: number;
 }
 
-/** An answer to a request of a session, by way of its driver. */
-export interface Answer {
+/** A response to a session's request, sent through its driver. */
+export interface SessionResponse {
   readonly kind: "answer";
   readonly client: Address;
   readonly response: Response;
   readonly at: OpTime;
-  /** Of a part: that of the question. */
+  /** For a partial response: the request's `turn`. */
   readonly turn?: number;
 }
 
-/** Asked by drivers, who so find the primary; a member also tells them when it becomes one. */
+/**
+ * Drivers send this to discover the primary. A member also sends an unsolicited reply when it
+ * becomes the primary.
+ */
 export interface Hello {
   readonly kind: "hello";
 }
@@ -62,27 +68,27 @@ export interface HelloReply {
   readonly kind: "hello-reply";
   readonly term: number;
   readonly isPrimary: boolean;
-  /** Whether it has data that it may show. */
+  /** True if the member can serve reads. */
   readonly isReadable: boolean;
-  /** When the newest entry that it shows was written, by the clock of the primary that wrote it. */
+  /** The write time of the newest applied entry, on the clock of the primary that wrote it. */
   readonly lastAt: LocalTime;
 }
 
-/** Send me the oplog from behind this entry, and go on sending. */
+/** Requests a continuous stream of the oplog entries after this one. */
 export interface Tail {
   readonly kind: "tail";
   readonly after: OpTime;
 }
 
-/** I read from somebody else now. */
+/** The sender has switched to another sync source. */
 export interface StopTailing {
   readonly kind: "stop-tailing";
 }
 
-/** Entries of the oplog, in order; none: the sender tells what is committed, and that it is alive. */
+/** Oplog entries in order. An empty batch reports the commit point and serves as a keepalive. */
 export interface Batch {
   readonly kind: "batch";
-  /** The entry before the first one. */
+  /** The optime of the entry before the first one. */
   readonly after: OpTime;
   readonly entries: readonly Entry[];
   readonly committed: OpTime;
@@ -92,45 +98,53 @@ export interface Batch {
   readonly wantsPosition?: true;
 }
 
-/** Whom a member takes for the primary, and how long ago somebody has heard of him. */
+/**
+ * The member that the sender believes to be the primary, and how long ago any member heard from it.
+ */
 export interface PrimarySeen {
   readonly member: Address | undefined;
   readonly ago: number;
 }
 
-/** The sender's oplog does not have the entry that was asked for. */
+/** The sender's oplog does not contain the requested entry. */
 export interface CannotTail {
   readonly kind: "cannot-tail";
-  /** It is behind; or has another history; or has forgotten that part. */
+  /** The sender is behind, has a different history, or has truncated that part of its oplog. */
   readonly why: "behind" | "diverged" | "forgotten";
   readonly last: OpTime;
-  /** From where on it has entries of which term, so that the common point can be found at once. */
+  /**
+   * The first position of each term in the sender's oplog, so that the common point can be found in
+   * one step.
+   */
   readonly terms: readonly TermStart[];
 }
 
-/** So much of the oplog this member has; passed on towards the primary. */
+/** A member's oplog position, which is forwarded toward the primary. */
 export interface Position {
   readonly kind: "position";
   readonly member: Address;
   readonly has: OpTime;
-  /** How many members have passed it on. */
+  /** The number of members that have forwarded the message. */
   readonly passed: number;
   /** The member's term, if it is later than the term of `has`. */
   readonly term?: number;
 }
 
-/** How a member is, and what it knows. */
+/** A member's state, as reported in heartbeats. */
 export interface Status {
   readonly term: number;
   readonly configVersion: number;
   readonly isPrimary: boolean;
-  /** Of a new primary: it fetches what others have, and takes no writes yet. */
+  /**
+   * True for a new primary that is still fetching entries from others and does not accept writes
+   * yet.
+   */
   readonly isCatchingUp: boolean;
   /** It restarted with an empty disk and has not yet copied the data. */
   readonly hasLostData?: true;
   readonly primary: PrimarySeen;
   readonly last: OpTime;
-  /** When its newest entry was written, by the clock of the primary that wrote it. */
+  /** The write time of the newest entry, on the clock of the primary that wrote it. */
   readonly lastAt: LocalTime;
   readonly committed: OpTime;
 }
@@ -141,7 +155,9 @@ export interface Heartbeat extends Status {
 
 export interface RequestVote {
   readonly kind: "request-vote";
-  /** Whether the sender only wants to know if it would be elected: no term rises. */
+  /**
+   * True if the sender is only checking whether it would win. A dry run does not increase the term.
+   */
   readonly isDryRun: boolean;
   readonly term: number;
   readonly last: OpTime;
@@ -151,40 +167,43 @@ export interface RequestVote {
 export interface Vote {
   readonly kind: "vote";
   readonly isDryRun: boolean;
-  /** That of the request. */
+  /** The term of the request. */
   readonly term: number;
   readonly isGranted: boolean;
-  /** The voter's own, which may be higher. */
+  /** The voter's own term, which may be higher. */
   readonly own: number;
 }
 
-/** The primary steps down, and you have all that it has. */
-export interface StandNow {
+/**
+ * The primary is stepping down and the recipient has its entire oplog, so it should start an
+ * election.
+ */
+export interface StepUpRequest {
   readonly kind: "stand-now";
 }
 
-/** A member without data asks for all of it. */
-export interface AskCopy {
+/** A member in initial sync requests a snapshot of all data. */
+export interface InitialSyncRequest {
   readonly kind: "ask-copy";
 }
 
-export interface Copy {
+export interface InitialSyncData {
   readonly kind: "copy";
   readonly term: number;
-  readonly data: DataCopy;
+  readonly data: DataSnapshot;
   /** The oplog after `data`. */
   readonly entries?: readonly Entry[];
 }
 
-/** All documents as one entry left them. */
-export interface DataCopy {
+/** A snapshot of all documents at one optime. */
+export interface DataSnapshot {
   readonly at: OpTime;
   readonly documents: readonly (readonly [string, Version])[];
   readonly terms: readonly TermStart[];
 }
 
 export type MemberMessage =
-  | Ask
+  | RoutedMongoRequest
   | Hello
   | HelloReply
   | Tail
@@ -195,23 +214,29 @@ export type MemberMessage =
   | Heartbeat
   | RequestVote
   | Vote
-  | StandNow
-  | AskCopy
-  | Copy
+  | StepUpRequest
+  | InitialSyncRequest
+  | InitialSyncData
   | ClusterMessage;
 
-export type MongoMessage = MemberMessage | NotPrimary | StaleConfig | Answer | Asked | Response;
+export type MongoMessage =
+  | MemberMessage
+  | NotPrimary
+  | StaleConfig
+  | SessionResponse
+  | MongoRequest
+  | Response;
 
 export type MongoRecord =
-  /** The journal. */
+  /** Journal entries. */
   | { readonly kind: "entries"; readonly entries: readonly Entry[] }
-  /** Told to the candidate once it is on disk. */
+  /** A vote, which is sent to the candidate once it is on disk. */
   | ({ readonly kind: "voted" } & LastVote)
-  | Undone
-  /** All that a member has: it takes the place of whatever was written before. */
+  | RollbackRecord
+  /** A checkpoint of all of the member's data, which replaces all earlier records. */
   | {
       readonly kind: "checkpoint";
-      readonly data: DataCopy;
+      readonly data: DataSnapshot;
       readonly entries: readonly Entry[];
       readonly vote: LastVote;
     };
@@ -221,10 +246,10 @@ export interface LastVote {
   readonly for: Address;
 }
 
-/** A rollback, and its record: what was undone is kept for people to look at. */
-export interface Undone {
+/** A rollback record. The rolled-back entries are kept for operators to inspect. */
+export interface RollbackRecord {
   readonly kind: "undone";
-  /** The last entry that this member and the others have in common. */
+  /** The last entry that this member has in common with the others. */
   readonly after: OpTime;
   readonly entries: readonly Entry[];
 }

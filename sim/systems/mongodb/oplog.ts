@@ -1,4 +1,4 @@
-/** The oplog: every change in the order of the primary that wrote it, and how far this member has it. */
+/** The oplog records every change in the order in which the primary wrote it. */
 
 import {
   append,
@@ -7,83 +7,99 @@ import {
   trimBefore,
   truncateAfter,
 } from "../../parts/replicated-log.ts";
-import { change, takeBack } from "./documents.ts";
-import { type Entry, type TermStart, timeOf } from "./entry.ts";
-import { lsnOf, type OpTime, opTime, termOf } from "./optime.ts";
+import { applyDocumentChange, rollBackDocument } from "./documents.ts";
+import { type Entry, getEntryOpTime, type TermStart } from "./entry.ts";
+import { createOpTime, getOpTimeLsn, getOpTimeTerm, type OpTime } from "./optime.ts";
 import { buggy, type MemberState } from "./state.ts";
 
-/** The term of the entry at a position, also of one that is forgotten; undefined: there is none. */
-export function termAt({ terms, last }: MemberState, lsn: number): number | undefined {
+/**
+ * Returns the term of the entry at a position, even if it has been truncated. Returns undefined if
+ * there is no such entry.
+ */
+export function getTermAt({ terms, last }: MemberState, lsn: number): number | undefined {
   if (lsn === 0) return 0;
-  if (lsn > lsnOf(last)) return undefined;
-  for (let place = terms.length - 1; place >= 0; place -= 1) {
-    if (terms[place]!.first <= lsn) return terms[place]!.term;
+  if (lsn > getOpTimeLsn(last)) return undefined;
+  for (let index = terms.length - 1; index >= 0; index -= 1) {
+    if (terms[index]!.first <= lsn) return terms[index]!.term;
   }
   return undefined;
 }
 
-/** Whether this very entry is in the oplog, and so all that came before it. */
+/** True if this exact entry, and therefore every earlier one, is in the oplog. */
 export const hasEntry = (state: MemberState, time: OpTime): boolean =>
-  termAt(state, lsnOf(time)) === termOf(time);
+  getTermAt(state, getOpTimeLsn(time)) === getOpTimeTerm(time);
 
 export function addEntry(state: MemberState, entry: Entry): void {
   const { log, terms, setup, committed, applied } = state;
   append(log, entry);
-  state.last = timeOf(entry);
+  state.last = getEntryOpTime(entry);
   if (terms.at(-1)?.term !== entry.term) terms.push({ term: entry.term, first: entry.lsn });
   const surplus = log.last - log.first - setup.config.oplogEntries;
   if (surplus > 0)
-    trimBefore(log, Math.min(log.first + surplus, lsnOf(committed), lsnOf(applied)) as Lsn);
+    trimBefore(
+      log,
+      Math.min(log.first + surplus, getOpTimeLsn(committed), getOpTimeLsn(applied)) as Lsn,
+    );
 }
 
-/** Readers of what a majority has, and open transactions, see no further back. */
-function oldestWanted({ committed, leading }: MemberState): OpTime {
+/** Returns the oldest optime that majority reads or open transactions can still read. */
+function getOldestReadableOpTime({ committed, leading }: MemberState): OpTime {
   let oldest = committed;
   for (const { snapshot } of leading?.open.values() ?? []) if (snapshot < oldest) oldest = snapshot;
   return oldest;
 }
 
-/** Shows readers what is in the oplog up to here. */
+/** Applies the oplog to the documents up to this optime, making the changes visible to readers. */
 export function applyUpTo(state: MemberState, upTo: OpTime): void {
   const { log, documents } = state;
-  const wanted = oldestWanted(state);
-  for (let lsn = lsnOf(state.applied) + 1; lsn <= lsnOf(upTo); lsn += 1) {
+  const oldestNeeded = getOldestReadableOpTime(state);
+  for (let lsn = getOpTimeLsn(state.applied) + 1; lsn <= getOpTimeLsn(upTo); lsn += 1) {
     const entry = recordAt(log, lsn)!;
-    const time = timeOf(entry);
-    for (const each of entry.changes) change(documents, each, time, wanted);
+    const time = getEntryOpTime(entry);
+    for (const each of entry.changes) applyDocumentChange(documents, each, time, oldestNeeded);
     state.applied = time;
   }
 }
 
-/** Takes back what this member has after this entry, and shows readers the documents as they were. */
-export function undoAfter(state: MemberState, after: OpTime, undone: readonly Entry[]): void {
+/** Rolls back the oplog and the documents to this optime. */
+export function rollBackAfter(
+  state: MemberState,
+  after: OpTime,
+  rolledBack: readonly Entry[],
+): void {
   const { log, terms, documents } = state;
-  for (const { changes } of buggy(state, "documents-survive-rollback") ? [] : undone) {
-    for (const { key } of changes) takeBack(documents, key, after);
+  for (const { changes } of buggy(state, "documents-survive-rollback") ? [] : rolledBack) {
+    for (const { key } of changes) rollBackDocument(documents, key, after);
   }
-  truncateAfter(log, lsnOf(after));
-  while (terms.length > 0 && terms.at(-1)!.first > lsnOf(after)) terms.pop();
+  truncateAfter(log, getOpTimeLsn(after));
+  while (terms.length > 0 && terms.at(-1)!.first > getOpTimeLsn(after)) terms.pop();
   state.last = after;
   state.applied = Math.min(state.applied, after) as OpTime;
   const { journal } = state;
-  journal.asked = Math.min(journal.asked, lsnOf(after));
+  journal.asked = Math.min(journal.asked, getOpTimeLsn(after));
   journal.has = Math.min(journal.has, after) as OpTime;
 }
 
-/** Where the histories of two members part: the last entry that both have; undefined: they know of none. */
-export function commonPoint(
+/**
+ * Returns the last entry that two members' oplogs have in common, or undefined if none can be
+ * found.
+ */
+export function findCommonPoint(
   { terms, last }: Pick<MemberState, "terms" | "last">,
   others: readonly TermStart[],
   otherLast: OpTime,
 ): OpTime | undefined {
-  const end = (starts: readonly TermStart[], place: number, newest: OpTime): number =>
-    place + 1 < starts.length ? starts[place + 1]!.first - 1 : lsnOf(newest);
-  for (let place = terms.length - 1; place >= 0; place -= 1) {
-    const { term, first } = terms[place]!;
-    const there = others.findIndex((each) => each.term === term);
-    if (there === -1) continue;
-    const common = Math.min(end(terms, place, last), end(others, there, otherLast));
-    if (common >= first) return opTime(term, common);
+  const getTermEnd = (starts: readonly TermStart[], index: number, newest: OpTime): number =>
+    index + 1 < starts.length ? starts[index + 1]!.first - 1 : getOpTimeLsn(newest);
+  for (let index = terms.length - 1; index >= 0; index -= 1) {
+    const { term, first } = terms[index]!;
+    const otherIndex = others.findIndex((each) => each.term === term);
+    if (otherIndex === -1) continue;
+    const common = Math.min(
+      getTermEnd(terms, index, last),
+      getTermEnd(others, otherIndex, otherLast),
+    );
+    if (common >= first) return createOpTime(term, common);
   }
   const bothFromTheBeginning = (terms[0]?.first ?? 1) === 1 && (others[0]?.first ?? 1) === 1;
   return bothFromTheBeginning ? (0 as OpTime) : undefined;

@@ -1,21 +1,23 @@
 /**
- * Where in the history of a replica set an entry stands: its term, then its position. Both in one number, so
- * that of two entries the later one has the larger.
+ * An entry's position in the history of a replica set: its term, then its oplog position. Both are
+ * packed into one number, so a later entry has a larger optime.
  */
 
 import type { Lsn } from "../../parts/replicated-log.ts";
 
 export type OpTime = number & { readonly brand: "OpTime" };
 
-/** More entries than a run has; what is left of a number's 53 bits is for two million terms. */
-const positions = 0x1_0000_0000;
+/** More positions than any run needs. The rest of the 53 bits allow two million terms. */
+const positionsPerTerm = 0x1_0000_0000;
 
-export const opTime = (term: number, lsn: number): OpTime => (term * positions + lsn) as OpTime;
-export const termOf = (time: OpTime): number => Math.floor(time / positions);
-export const lsnOf = (time: OpTime): Lsn => (time % positions) as Lsn;
+export const createOpTime = (term: number, lsn: number): OpTime =>
+  (term * positionsPerTerm + lsn) as OpTime;
+export const getOpTimeTerm = (time: OpTime): number => Math.floor(time / positionsPerTerm);
+export const getOpTimeLsn = (time: OpTime): Lsn => (time % positionsPerTerm) as Lsn;
 
-/** Before the first entry. */
-export const beginning = 0 as OpTime;
+/** The optime before the first entry. */
+export const zeroOpTime = 0 as OpTime;
 
-/** "2.140": entry 140, written in term 2. */
-export const opTimeText = (time: OpTime): string => `${termOf(time)}.${lsnOf(time)}`;
+/** Formats an optime. "2.140" is entry 140, written in term 2. */
+export const formatOpTime = (time: OpTime): string =>
+  `${getOpTimeTerm(time)}.${getOpTimeLsn(time)}`;

@@ -1,6 +1,6 @@
 import test from "ava";
 import { seconds } from "../../kernel/time.ts";
-import { replicaSet, valueIn } from "./replica-set.test-helper.ts";
+import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
 const layouts = {
   "two members": { a: {}, b: { late: 1 } },
@@ -17,7 +17,7 @@ for (const [name, members] of Object.entries(layouts)) {
     set.run(30);
     const update = set.ask(set.primaries()[0]!, { kind: "update", add: 1 });
     set.run(1);
-    t.is(valueIn(update()), 2);
+    t.is(getResponseValue(update()), 2);
   });
 }
 
@@ -45,7 +45,7 @@ test("a member that has voted in a later term does not help the old primary to c
   });
   const put = set.ask("a", { kind: "put", value: 1 });
   set.run(0.1);
-  t.is(valueIn(put()), "primary-stepped-down");
+  t.is(getResponseValue(put()), "primary-stepped-down");
 });
 
 test("a short oplog keeps unapplied entries, and checkpoints acknowledge the writes they cover", (t) => {
@@ -54,7 +54,7 @@ test("a short oplog keeps unapplied entries, and checkpoints acknowledge the wri
   for (let value = 1; value <= 100; value += 1) {
     const puts = [0, value].map((each) => set.ask("a", { kind: "put", value: each }));
     set.run(0.01);
-    t.is(valueIn(puts[1]!()), value);
+    t.is(getResponseValue(puts[1]!()), value);
   }
   set.run(3);
   t.is(set.state("b").applied, set.state("a").last);
@@ -71,5 +71,5 @@ test("an idle primary learns that initial sync has copied a waiting write", (t) 
   set.run(3);
   set.wipe("b");
   set.run(6);
-  t.is(valueIn(put()), 1);
+  t.is(getResponseValue(put()), 1);
 });

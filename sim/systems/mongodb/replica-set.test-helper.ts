@@ -1,21 +1,30 @@
-/** A replica set without a kernel: messages take a millisecond, disks a tenth, timers as long as they must. */
+/**
+ * A replica set that runs without the kernel. Messages take 1 ms, disk writes take 0.1 ms, and
+ * timers take their minimum by default.
+ */
 
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../kernel/time.ts";
 import type { Lsn } from "../../parts/replicated-log.ts";
 import { member } from "./member.ts";
-import type { Ask, Asked, MongoEffects, MongoMessage, MongoRecord } from "./messages.ts";
+import type {
+  MongoEffects,
+  MongoMessage,
+  MongoRecord,
+  MongoRequest,
+  RoutedMongoRequest,
+} from "./messages.ts";
 import { type Config, configure } from "./settings.ts";
 import type { MemberState } from "./state.ts";
 
-interface Given {
-  /** The terms of its oplog, each with the last position that was written in it. Absent: it is empty. */
+interface MemberOptions {
+  /** The terms in the member's oplog, each with its last position. Defaults to an empty oplog. */
   readonly history?: readonly (readonly [term: number, last: number])[];
   readonly priority?: number;
   readonly isArbiter?: true;
   readonly configVersion?: number;
-  /** Where between least and most its timers run out, from 0 to 1. Absent: 0. */
+  /** Where the member's timers fire between their minimum (0) and maximum (1). Defaults to 0. */
   readonly late?: number;
 }
 
@@ -29,11 +38,17 @@ type Told =
 const driver = "driver" as Address;
 const reads: ReadonlySet<string> = new Set(["get", "query", "scan"]);
 
-/** Whoever is named first founds it, unless it has a history: then everybody comes back from a crash. */
-export function replicaSet(given: Readonly<Record<string, Given>>, changes: Partial<Config> = {}) {
-  const names = Object.keys(given) as Address[];
+/**
+ * The first member founds the set. If there is a history, all members start as if recovering from a
+ * crash.
+ */
+export function replicaSet(
+  memberOptions: Readonly<Record<string, MemberOptions>>,
+  changes: Partial<Config> = {},
+) {
+  const names = Object.keys(memberOptions) as Address[];
   const members = names.map((address) => {
-    const { priority, isArbiter = false } = given[address]!;
+    const { priority, isArbiter = false } = memberOptions[address]!;
     return { address, isArbiter, priority: priority ?? (isArbiter ? 0 : 1) };
   });
   const config = configure(changes);
@@ -71,7 +86,7 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
     setTimer(timer, least, most) {
       const number = ++turn;
       timers.set(`${self} ${timer}`, number);
-      later(least + (given[self]!.late ?? 0) * (most - least), () => {
+      later(least + (memberOptions[self]!.late ?? 0) * (most - least), () => {
         if (timers.get(`${self} ${timer}`) === number) tell(self, { kind: "timer", timer });
       });
     },
@@ -84,12 +99,14 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
     unhost: () => {},
   });
 
-  const isNew = names.every((name) => given[name]!.history === undefined);
+  const isNew = names.every((name) => memberOptions[name]!.history === undefined);
   for (const self of names) {
-    const { history = [], configVersion = 1 } = given[self]!;
+    const { history = [], configVersion = 1 } = memberOptions[self]!;
     const setup = { members, configVersion, first: names[0]!, drivers: [driver], config };
     const vote = { kind: "voted", term: 0, for: self } as const;
-    const records = isNew ? [] : [vote, { kind: "entries", entries: written(history) } as const];
+    const records = isNew
+      ? []
+      : [vote, { kind: "entries", entries: createHistoryEntries(history) } as const];
     const disk = { records, torn: undefined, restarted: !isNew };
     states.set(self, member.start(self, setup, disk, 0 as LocalTime, effectsOf(self)));
   }
@@ -110,7 +127,7 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
     },
     cut: (one: string, other: string): void => void cuts.add(`${one} ${other}`),
     heal: (): void => cuts.clear(),
-    /** Messages of this kind never reach that member. */
+    /** Drops all messages of this kind to that member. */
     lose: (kind: string, to: string): void => void lost.add(`${kind} ${to}`),
     find: (kind: string, to: string): void => void lost.delete(`${kind} ${to}`),
     crash: (name: string): void => void states.delete(name as Address),
@@ -124,16 +141,18 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
     deliver: (from: string, to: string, message: MongoMessage): void =>
       tell(to as Address, { kind: "message", from: from as Address, message }),
     state: (name: string): MemberState => states.get(name as Address)!,
-    /** Who takes writes. */
+    /** Returns the members that accept writes. */
     primaries: (): string[] =>
       [...states].filter(([, { leading }]) => leading?.isWritable).map(([name]) => name),
-    /** What the next question will be called, as a transaction is by what began it. */
+    /**
+     * Returns the ID of the next request. A transaction is identified by the request that began it.
+     */
     next: (): RequestId => (requests + 1) as RequestId,
-    /** Asks a member, and returns how to look at its answer. */
+    /** Sends a request to a member and returns a function that reads the response. */
     ask(
       to: string,
-      request: Partial<Asked> & Pick<Asked, "kind">,
-      more: Pick<Ask, "after"> = {},
+      request: Partial<MongoRequest> & Pick<MongoRequest, "kind">,
+      more: Pick<RoutedMongoRequest, "after"> = {},
     ): () => Response | undefined {
       const id = ++requests as RequestId;
       const asked = {
@@ -142,7 +161,7 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
         condition: undefined,
         ...request,
         request: id,
-      } as Asked;
+      } as MongoRequest;
       const message = {
         kind: "ask",
         turn: requests,
@@ -162,8 +181,8 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
   };
 }
 
-/** No-ops, written a millisecond apart. */
-function written(history: NonNullable<Given["history"]>) {
+/** Creates no-op entries written one millisecond apart. */
+function createHistoryEntries(history: NonNullable<MemberOptions["history"]>) {
   const entries = [];
   let lsn = 0;
   for (const [term, last] of history) {
@@ -175,6 +194,6 @@ function written(history: NonNullable<Given["history"]>) {
   return entries;
 }
 
-/** What the answer shows; "none" while there is none. */
-export const valueIn = (response: Response | undefined): unknown =>
+/** Returns the response's value, or "none" if there is no response yet. */
+export const getResponseValue = (response: Response | undefined): unknown =>
   response === undefined ? "none" : response.kind === "done" ? response.value : response.reason;

@@ -1,37 +1,51 @@
-/** Clients' requests, and writes by their write concern. */
+/** Handles client requests, and acknowledges writes according to their write concern. */
 
 import type { RejectReason, Response, TransactWrite, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { admitOnce } from "../../parts/replay-window.ts";
-import { answer, recipientOf } from "./answers.ts";
-import { changeBy, whyNot } from "./changing.ts";
 import type { WriteConcern } from "./concerns.ts";
-import { newest, versionAt } from "./documents.ts";
-import { mayWrite, writesToGoOn } from "./flow-control.ts";
-import type { Ask, Asked, MongoEffects } from "./messages.ts";
-import { nameOf } from "./naming.ts";
-import { readAll, writeAll } from "./one-request.ts";
-import { onRead, readyReads } from "./reading.ts";
-import { isAnswerable, takeReady } from "./sharding/ownership.ts";
-import { buggy, isAwaited, type KeptWrite, type MemberState } from "./state.ts";
-import { isTaken, onTransactional } from "./transactions.ts";
-import { answerOnce, needsDisk, usualWriteConcern, writeEntry } from "./writing.ts";
+import { computeChange, findWriteRejection } from "./document-changes.ts";
+import { formatDocumentName } from "./document-key.ts";
+import { getNewestVersion, getVersionAt } from "./documents.ts";
+import { admitWrite, releaseThrottledWrites } from "./flow-control.ts";
+import type { MongoEffects, MongoRequest, RoutedMongoRequest } from "./messages.ts";
+import {
+  getDefaultWriteConcern,
+  needsDisk,
+  respondWhenConcernMet,
+  writeEntry,
+} from "./oplog-writer.ts";
+import { onRead, takeReadyReads } from "./reads.ts";
+import { getRecipient, sendResponse } from "./responses.ts";
+import { admitByShardVersion, takeRequestsWithMap } from "./sharding/ownership.ts";
+import { runReadTransaction, runWriteTransaction } from "./single-request-transactions.ts";
+import { buggy, isAwaited, type MemberState, type WaitingRequest } from "./state.ts";
+import { isWrittenByOpenTransaction, onTransactional } from "./transactions.ts";
 
-export function onAsk(state: MemberState, from: Address, ask: Ask, effects: MongoEffects): void {
+export function onClientRequest(
+  state: MemberState,
+  from: Address,
+  ask: RoutedMongoRequest,
+  effects: MongoEffects,
+): void {
   const isNew = admitOnce(state.turns, from, ask.turn);
   if (!isNew && !buggy(state, "no-duplicate-filter")) return effects.mark("copy-ignored");
   serve(state, from, ask, effects);
 }
 
-/** After whatever happened: reads that waited until this member shows more, writes that waited for a transaction. */
-export function answerParked(state: MemberState, effects: MongoEffects): void {
+/**
+ * Runs after every event. Resumes reads that waited for the member to catch up and writes that
+ * waited for a transaction.
+ */
+export function resumeWaitingRequests(state: MemberState, effects: MongoEffects): void {
   if (state.parked.length > 0) {
-    for (const { from, ask } of readyReads(state)) serve(state, from, ask, effects);
+    for (const { from, ask } of takeReadyReads(state)) serve(state, from, ask, effects);
   }
-  for (const { from, ask } of takeReady(state)) serve(state, from, ask, effects);
+  for (const { from, ask } of takeRequestsWithMap(state)) serve(state, from, ask, effects);
   const { leading } = state;
   if (leading === undefined || leading.blocked.length === 0) return;
-  const isFree = ({ ask }: KeptWrite): boolean => !isTaken(state, nameOf(ask.request));
+  const isFree = ({ ask }: WaitingRequest): boolean =>
+    !isWrittenByOpenTransaction(state, formatDocumentName(ask.request));
   const free = leading.blocked.filter(isFree);
   if (free.length === 0) return;
   leading.blocked = leading.blocked.filter((each) => !isFree(each));
@@ -41,23 +55,28 @@ export function answerParked(state: MemberState, effects: MongoEffects): void {
   }
 }
 
-/** Flow control lets the next ones through. */
+/** Runs the next writes that flow control has released. */
 export function onFlowTimer(state: MemberState, effects: MongoEffects): void {
-  for (const { from, ask } of writesToGoOn(state, effects)) {
-    // Its range may have moved in the meantime.
-    if (!isAnswerable(state, from, ask, effects)) continue;
+  for (const { from, ask } of releaseThrottledWrites(state, effects)) {
+    // The document's range may have moved while the write was waiting.
+    if (!admitByShardVersion(state, from, ask, effects)) continue;
     write(state, from, ask, ask.request as Write | TransactWrite, effects);
   }
 }
 
-function serve(state: MemberState, from: Address, ask: Ask, effects: MongoEffects): void {
+function serve(
+  state: MemberState,
+  from: Address,
+  ask: RoutedMongoRequest,
+  effects: MongoEffects,
+): void {
   const { request, mayBeSecondary } = ask;
   const isServing =
     state.leading?.isWritable === true || (mayBeSecondary === true && state.role === "secondary");
   if (!isServing) {
     return effects.send(from, { ...ask, kind: "not-primary", term: state.term });
   }
-  if (!isAnswerable(state, from, ask, effects)) return;
+  if (!admitByShardVersion(state, from, ask, effects)) return;
   if ("transaction" in request && request.transaction !== undefined) {
     return onTransactional(state, from, ask, effects);
   }
@@ -67,12 +86,12 @@ function serve(state: MemberState, from: Address, ask: Ask, effects: MongoEffect
     case "scan":
       return onRead(state, from, ask, request, effects);
     case "transact-get":
-      return readAll(state, recipientOf(from, ask), request, effects);
+      return runReadTransaction(state, getRecipient(from, ask), request, effects);
     case "put":
     case "update":
     case "delete":
     case "transact-write":
-      if (!mayWrite(state, { from, ask, since: state.at }, effects)) return;
+      if (!admitWrite(state, { from, ask, since: state.at }, effects)) return;
       return write(state, from, ask, request, effects);
     default:
       return onTransactional(state, from, ask, effects);
@@ -82,15 +101,15 @@ function serve(state: MemberState, from: Address, ask: Ask, effects: MongoEffect
 function write(
   state: MemberState,
   from: Address,
-  ask: Ask,
+  ask: RoutedMongoRequest,
   request: Write | TransactWrite,
   effects: MongoEffects,
 ): void {
   if (request.kind !== "transact-write") return onWrite(state, from, ask, request, effects);
-  writeAll(state, recipientOf(from, ask), request, effects);
+  runWriteTransaction(state, getRecipient(from, ask), request, effects);
 }
 
-const refusal = ({ request }: Asked, reason: RejectReason): Response => ({
+const createRejection = ({ request }: MongoRequest, reason: RejectReason): Response => ({
   kind: "rejected",
   request,
   reason,
@@ -99,31 +118,32 @@ const refusal = ({ request }: Asked, reason: RejectReason): Response => ({
 function onWrite(
   state: MemberState,
   from: Address,
-  ask: Ask,
+  ask: RoutedMongoRequest,
   request: Write,
   effects: MongoEffects,
 ): void {
   const { setup, documents } = state;
-  const concern = (request.consistency as WriteConcern | undefined) ?? usualWriteConcern(setup);
-  const to = recipientOf(from, ask);
-  const key = nameOf(request);
-  if (isTaken(state, key)) {
+  const concern =
+    (request.consistency as WriteConcern | undefined) ?? getDefaultWriteConcern(setup);
+  const to = getRecipient(from, ask);
+  const key = formatDocumentName(request);
+  if (isWrittenByOpenTransaction(state, key)) {
     effects.mark("waits-for-a-transaction");
     state.leading!.blocked = [...state.leading!.blocked, { from, ask, since: state.at }];
     return;
   }
   const before = buggy(state, "conditions-see-what-is-committed")
-    ? versionAt(documents, key, state.committed)
-    : newest(documents, key);
-  const reason = whyNot(request, before);
+    ? getVersionAt(documents, key, state.committed)
+    : getNewestVersion(documents, key);
+  const reason = findWriteRejection(request, before);
   if (reason !== undefined) {
-    const response = refusal(request, reason);
-    if (concern !== "majority") return answer(to, response, state.applied, effects);
-    // What the condition saw must not be undone either.
+    const response = createRejection(request, reason);
+    if (concern !== "majority") return sendResponse(to, response, state.applied, effects);
+    // The data that the condition read must also be safe from rollback.
     const upTo = writeEntry(state, [], needsDisk(state, concern), effects);
-    return answerOnce(state, concern, { upTo, to, response }, effects);
+    return respondWhenConcernMet(state, concern, { upTo, to, response }, effects);
   }
-  const change = changeBy(request, before, request.request);
+  const change = computeChange(request, before, request.request);
   const upTo = writeEntry(state, [change], needsDisk(state, concern), effects);
   const response = {
     kind: "done",
@@ -131,5 +151,5 @@ function onWrite(
     value: change.value,
     version: upTo,
   } as const;
-  answerOnce(state, concern, { upTo, to, response }, effects);
+  respondWhenConcernMet(state, concern, { upTo, to, response }, effects);
 }

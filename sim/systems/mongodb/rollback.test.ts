@@ -1,19 +1,19 @@
-/** What is rolled back when a primary was cut off: what a majority never had. */
+/** Tests that an isolated primary rolls back the writes that never reached a majority. */
 
 import test from "ava";
 import { ms } from "../../kernel/time.ts";
-import { replicaSet, valueIn } from "./replica-set.test-helper.ts";
+import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
 const three = { a: {}, b: {}, c: { late: 1 } };
 const write = { kind: "put", value: 1 } as const;
 
-test("a write acknowledged by the primary alone is undone, and kept in a record", (t) => {
+test("a write acknowledged by only the primary is rolled back and kept in a rollback record", (t) => {
   const set = replicaSet(three);
   set.run(3);
   set.cut("a", "b");
   set.cut("a", "c");
   const answer = set.ask("a", { ...write, consistency: "w:1" });
-  t.is(valueIn(answer()), 1);
+  t.is(getResponseValue(answer()), 1);
   set.run(20);
   t.deepEqual(set.primaries(), ["b"]);
   t.is(set.state("a").documents.get("x")?.at(-1)?.value, 1);
@@ -30,19 +30,19 @@ test("a write acknowledged by the primary alone is undone, and kept in a record"
   );
 });
 
-test("a write acknowledged by a majority is there whoever is elected", (t) => {
+test("a write acknowledged by a majority survives whichever member is elected", (t) => {
   const set = replicaSet(three);
   set.run(3);
   const answer = set.ask("a", { ...write, consistency: "majority" });
-  t.is(valueIn(answer()), "none");
+  t.is(getResponseValue(answer()), "none");
   set.run(0.01);
-  t.is(valueIn(answer()), 1);
+  t.is(getResponseValue(answer()), 1);
   set.crash("a");
   set.run(20);
-  t.is(valueIn(set.ask("b", { kind: "get", consistency: "local" })()), 1);
+  t.is(getResponseValue(set.ask("b", { kind: "get", consistency: "local" })()), 1);
 });
 
-test("a new primary fetches what another member has before it writes, and only of those it reaches", (t) => {
+test("a new primary catches up from the members it can reach before it accepts writes", (t) => {
   for (const isReachable of [true, false]) {
     const set = replicaSet({
       a: {},
@@ -69,7 +69,7 @@ test("a new primary fetches what another member has before it writes, and only o
   }
 });
 
-test("a new primary asks again if its question for what others have gets lost", (t) => {
+test("a new primary retries a lost catch-up request", (t) => {
   const set = replicaSet({
     a: { history: [[1, 3]] },
     b: { history: [[1, 3]], priority: 0 },
@@ -85,14 +85,14 @@ test("a new primary asks again if its question for what others have gets lost", 
   t.is(set.state("c").rollbacks.length, 0);
 });
 
-test("a primary that is cut off takes writes until it steps down, and undoes them all", (t) => {
+test("an isolated primary accepts writes until it steps down, then rolls them all back", (t) => {
   const set = replicaSet(three);
   set.run(3);
   set.cut("a", "b");
   set.cut("a", "c");
   let taken = 0;
   for (let second = 0; second < 20; second += 1) {
-    if (valueIn(set.ask("a", { ...write, key: `${second}`, consistency: "w:1" })()) === 1)
+    if (getResponseValue(set.ask("a", { ...write, key: `${second}`, consistency: "w:1" })()) === 1)
       taken += 1;
     set.run(1);
   }
@@ -103,7 +103,7 @@ test("a primary that is cut off takes writes until it steps down, and undoes the
   t.is(undone?.entries.filter(({ changes }) => changes.length > 0).length, taken);
 });
 
-test("a rollback over more time than the limit is left to people", (t) => {
+test("a rollback that spans more than the time limit is left to the operator", (t) => {
   const set = replicaSet(three, { rollbackLimit: ms(500) });
   set.run(3);
   set.cut("a", "b");

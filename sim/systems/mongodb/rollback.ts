@@ -1,14 +1,14 @@
 /**
- * A member whose oplog is not the others' any more takes back what only it has, down to the last entry that all
- * of them share. What was undone stays in a record, for people to look at; nobody reads it back.
+ * A member whose oplog has diverged rolls back to the last entry that it shares with the others.
+ * The rolled-back entries are kept in a record for operators to inspect and are never reapplied.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { recordsBetween } from "../../parts/replicated-log.ts";
-import { beginInitialSync } from "./copying.ts";
-import type { CannotTail, MongoEffects, Undone } from "./messages.ts";
-import { commonPoint, termAt, undoAfter } from "./oplog.ts";
-import { lsnOf, type OpTime, opTime } from "./optime.ts";
+import { beginInitialSync } from "./initial-sync.ts";
+import type { CannotTail, MongoEffects, RollbackRecord } from "./messages.ts";
+import { findCommonPoint, getTermAt, rollBackAfter } from "./oplog.ts";
+import { createOpTime, getOpTimeLsn, type OpTime } from "./optime.ts";
 import { buggy, type MemberState } from "./state.ts";
 
 export function onCannotTail(
@@ -19,31 +19,31 @@ export function onCannotTail(
 ): void {
   if (from !== state.source || state.role !== "secondary") return;
   state.source = undefined;
-  // Whoever is behind is not followed; the next heartbeats show somebody else.
+  // Do not follow a source that is behind. The next heartbeats will reveal another one.
   if (why === "behind" || last < state.last) return;
-  const common = why === "diverged" ? commonPoint(state, terms, last) : undefined;
+  const common = why === "diverged" ? findCommonPoint(state, terms, last) : undefined;
   // Versions before the commit point are gone, so a rollback cannot pass it. The others can lack committed entries
   // after a crash with majorityJournaled off.
   if (common === undefined || common < state.committed) return beginInitialSync(state, effects);
   const isTooFar = buggy(state, "rolls-back-too-far") && common > 0;
-  rollBack(state, isTooFar ? entryBefore(state, common) : common, effects);
+  rollBack(state, isTooFar ? getPreviousOpTime(state, common) : common, effects);
 }
 
-function entryBefore(state: MemberState, time: OpTime): OpTime {
-  const lsn = lsnOf(time) - 1;
-  return opTime(termAt(state, lsn)!, lsn);
+function getPreviousOpTime(state: MemberState, time: OpTime): OpTime {
+  const lsn = getOpTimeLsn(time) - 1;
+  return createOpTime(getTermAt(state, lsn)!, lsn);
 }
 
-function rollBack(state: MemberState, after: Undone["after"], effects: MongoEffects): void {
+function rollBack(state: MemberState, after: RollbackRecord["after"], effects: MongoEffects): void {
   const { log, setup } = state;
-  const entries = recordsBetween(log, lsnOf(after) + 1, log.last);
+  const entries = recordsBetween(log, getOpTimeLsn(after) + 1, log.last);
   const [first] = entries;
   state.role = "rolling-back";
   if (first !== undefined && entries.at(-1)!.at - first.at > setup.config.rollbackLimit) {
     return effects.mark("rollback-refused");
   }
   effects.mark("rolled-back");
-  undoAfter(state, after, entries);
+  rollBackAfter(state, after, entries);
   for (const reader of state.tailers.keys()) {
     effects.send(reader, { kind: "cannot-tail", why: "behind", last: after, terms: [] });
   }
@@ -51,8 +51,8 @@ function rollBack(state: MemberState, after: Undone["after"], effects: MongoEffe
   effects.persist({ kind: "undone", after, entries });
 }
 
-/** The record is on disk: the member goes on from the common point. */
-export function onUndone(state: MemberState, undone: Undone): void {
-  state.rollbacks.push(undone);
+/** The rollback record is on disk, so the member resumes from the common point. */
+export function onRollbackPersisted(state: MemberState, rollback: RollbackRecord): void {
+  state.rollbacks.push(rollback);
   if (state.role === "rolling-back") state.role = "secondary";
 }

@@ -1,4 +1,7 @@
-/** Every knob of MongoDB: meaning, unit, default, source. Values are those of release 8.0. */
+/**
+ * Settings for MongoDB, each with its meaning, unit, default and source. The defaults are those of
+ * release 8.0.
+ */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
 import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
@@ -20,75 +23,76 @@ export const settings = {
     default: "implicit",
     words: ["implicit", ...writeConcerns],
     meaning:
-      "Write concern of writes that name none; implicit is majority, or w:1 where arbiters would keep that out of reach.",
+      "Default write concern. implicit means majority, or w:1 if arbiters could make a majority unreachable.",
     source: "manual, default read and write concerns; before 5.0 it was w:1",
   }),
   strongReads: choice<ReadConcern>({
     default: "linearizable",
     words: readConcerns,
-    meaning: "Read concern of reads that ask for no more than a strong one.",
+    meaning: "Read concern used for reads that only request strong consistency.",
     source: "manual, read concern linearizable",
   }),
   eventualReads: choice<ReadConcern>({
     default: "local",
     words: readConcerns,
-    meaning: "Read concern of reads that ask for no more than an eventual one.",
+    meaning: "Read concern used for reads that only request eventual consistency.",
     source: "manual, default read and write concerns",
   }),
   readPreference: choice<ReadPreference>({
     default: "primary",
     words: readPreferences,
-    meaning: "Which members answer reads; linearizable ones are always the primary's.",
-    source: "default of the drivers",
+    meaning: "Which members serve reads. Linearizable reads always go to the primary.",
+    source: "driver default",
   }),
   maxStaleness: duration({
     default: ms(0),
     meaning:
-      "maxStalenessSeconds: how far behind a secondary may be that answers reads; 0: however far.",
-    source: "default of the drivers, which accept nothing between 0 and 90 s",
+      "maxStalenessSeconds: maximum replication lag of a secondary that serves reads. 0 means no limit.",
+    source: "driver default; real drivers reject values between 0 and 90 s",
   }),
   causalSessions: onOff({
     default: false,
     meaning:
-      "Whether each client asks within a session of its own, whose reads see all that it has seen and written.",
-    source: "default of the drivers for requests that name no session",
+      "Whether each client uses a causally consistent session, whose reads reflect everything that it has read and written.",
+    source: "driver default for requests without an explicit session",
   }),
   heartbeatEvery: duration({
     default: seconds(2),
     least: ms(10),
-    meaning: "heartbeatIntervalMillis: how often members ask one another how they are.",
+    meaning: "heartbeatIntervalMillis: how often members send heartbeats to each other.",
     source: "repl_set_config.cpp",
   }),
   electionTimeout: duration({
     default: seconds(10),
     least: ms(50),
     meaning:
-      "electionTimeoutMillis: after how long without a primary a secondary stands, and without a majority a primary steps down; a secondary adds up to 15 %.",
+      "electionTimeoutMillis: how long a secondary waits without a primary before it starts an election (plus up to 15% jitter), and how long a primary waits without a majority before it steps down.",
     source: "repl_set_config.cpp",
   }),
   heartbeatTimeout: duration({
     default: seconds(10),
     least: ms(50),
-    meaning: "heartbeatTimeoutSecs: after how long without an answer a member is taken for down.",
+    meaning:
+      "heartbeatTimeoutSecs: how long a member can go without responding before it is considered down.",
     source: "repl_set_config.cpp",
   }),
   catchUpTimeout: duration({
     default: minutes(1_440),
     meaning:
-      "catchUpTimeoutMillis: how long a new primary may fetch writes that others have and it has not.",
-    source: "repl_set_config.cpp: -1, no limit; a day stands for it",
+      "catchUpTimeoutMillis: how long a new primary may spend fetching newer writes from other members.",
+    source: "repl_set_config.cpp: -1 (no limit), modeled as one day",
   }),
   catchUpTakeover: duration({
     default: seconds(30),
     meaning:
-      "catchUpTakeoverDelayMillis: how long a secondary that is ahead of a new primary lets it catch up.",
+      "catchUpTakeoverDelayMillis: how long a secondary that is ahead of a new primary waits for it to catch up before taking over.",
     source: "repl_set_config.cpp",
   }),
   stepDownAt: duration({
     default: ms(0),
     meaning:
-      "When an operator tells the primary to step down, from the start of the run; 0: never.",
-    source: "a scenario's choice; replSetStepDown",
+      "Time from the start of the run at which an operator tells the primary to step down. 0 means never.",
+    source: "chosen by the scenario; replSetStepDown",
   }),
   chaining: onOff({
     default: true,
@@ -98,26 +102,28 @@ export const settings = {
   majorityJournaled: onOff({
     default: true,
     meaning:
-      "writeConcernMajorityJournalDefault: whether a member counts as having a write only once its journal is on disk.",
+      "writeConcernMajorityJournalDefault: whether a member counts toward a majority only after the write is in its on-disk journal.",
     source: "manual, replica set configuration",
   }),
   noopEvery: duration({
     default: seconds(10),
     least: ms(10),
-    meaning: "periodicNoopIntervalSecs: after how long without writes a primary writes a no-op.",
+    meaning: "periodicNoopIntervalSecs: how long a primary can be idle before it writes a no-op.",
     source: "server parameter",
   }),
   journalEvery: duration({
     default: ms(100),
     least: ms(1),
-    meaning: "commitIntervalMs: how often a journal that nobody waits for is written to disk.",
+    meaning:
+      "commitIntervalMs: how often the journal is flushed to disk if no write is waiting for it.",
     source: "manual, journaling",
   }),
   applyWithin: duration({
     default: ms(1),
     meaning:
-      "How long a secondary may take from having logged a write to showing it to readers; drawn each time.",
-    source: "assumption; since 8.0 a majority has logged a write, and need not have applied it",
+      "Maximum delay on a secondary between logging a write and making it visible to readers. Each delay is random.",
+    source:
+      "assumption; since 8.0, a majority write has been logged by a majority but not necessarily applied",
   }),
   transactionLifetime: duration({
     default: seconds(60),
@@ -128,90 +134,92 @@ export const settings = {
   flowControl: onOff({
     default: true,
     meaning:
-      "enableFlowControl: whether a primary takes fewer writes while a majority is far behind it.",
+      "enableFlowControl: whether a primary slows writes while the majority commit point lags far behind.",
     source: "server parameter",
   }),
   flowControlTarget: duration({
     default: seconds(10),
     least: ms(10),
     meaning:
-      "flowControlTargetLagSeconds: how far a majority may be behind; from half of it on there are fewer writes.",
+      "flowControlTargetLagSeconds: the target for majority lag. Writes are slowed from half of this value.",
     source: "server parameter",
   }),
   shards: count({
     default: 0,
     most: 1_000,
     meaning:
-      "How many shards, each a replica set, with routers and config servers; 0: one replica set alone.",
-    source: "a scenario's choice",
+      "Number of shards, each a replica set, in a cluster with routers and config servers. 0 means a single replica set.",
+    source: "chosen by the scenario",
   }),
   shardMembers: count({
     default: 3,
     least: 1,
     most: 7,
-    meaning: "Members of each shard, each in another zone while there are zones left.",
+    meaning: "Number of members per shard. They are placed in different zones where possible.",
     source: "manual, production architecture of sharded clusters",
   }),
   filledShards: count({
     default: 0,
     most: 1_000,
     meaning:
-      "How many shards have ranges at the start; the others are new, and the balancer fills them. 0: all.",
-    source: "a scenario's choice",
+      "Number of shards that own ranges at the start. The others start empty, and the balancer fills them. 0 means all.",
+    source: "chosen by the scenario",
   }),
   rangeSize: count({
     default: 134_217_728,
     least: 1,
     meaning:
-      "Bytes of a range that the balancer moves; it moves one where two shards differ by three times as much.",
+      "Size in bytes of a range that the balancer moves. It moves one when two shards differ by three times this size.",
     source: "manual, sharded cluster balancer",
   }),
   documentsAtOnce: count({
     default: 1_000,
     least: 1,
     meaning:
-      "migrateCloneInsertionBatchSize: how many documents of a range are copied at a time while it moves.",
-    source: "assumption; the real one has no such limit, but 16 MB",
+      "migrateCloneInsertionBatchSize: number of documents copied per batch during a range migration.",
+    source: "assumption; MongoDB limits a batch only by size (16 MB)",
   }),
   balancerEvery: duration({
     default: seconds(10),
     least: ms(10),
-    meaning: "How often the balancer looks how much data each shard has.",
+    meaning: "How often the balancer checks the data size of each shard.",
     source: "balancer.cpp, kBalanceRoundDefaultInterval",
   }),
   orphansStay: duration({
     default: seconds(900),
     meaning:
-      "orphanCleanupDelaySecs: how long documents that have moved stay where they were, for readers of then.",
+      "orphanCleanupDelaySecs: how long migrated documents stay on their old shard, for reads that are still in progress.",
     source: "server parameter",
   }),
   maxTime: duration({
     default: ms(900),
     least: ms(1),
     meaning:
-      "maxTimeMS: how long a write may wait at the primary for a ticket, or for a transaction to end.",
+      "maxTimeMS: how long a write may wait on the primary for a flow control ticket or for a transaction to end.",
     source:
-      "assumption: less than clients wait; the real one is also told that a client has hung up",
+      "assumption: shorter than the client timeout; a real server also detects that a client has disconnected",
   }),
   rollbackLimit: duration({
     default: minutes(1_440),
-    meaning: "rollbackTimeLimitSecs: how long a time a member undoes without being told to.",
+    meaning:
+      "rollbackTimeLimitSecs: the longest time span of writes that a member rolls back automatically.",
     source: "server parameter, 86,400 s; before 4.0 it was 300 MB",
   }),
   serverSelection: duration({
     default: ms(900),
-    meaning: "How long a driver waits for a member that may answer before it gives a request up.",
-    source: "assumption: less than clients wait; serverSelectionTimeoutMS is 30 s",
+    meaning: "How long a driver waits for a suitable member before it fails a request.",
+    source: "assumption: shorter than the client timeout; serverSelectionTimeoutMS is 30 s",
   }),
   oplogEntries: count({
     default: 100_000,
     least: 10,
-    meaning: "How many entries the oplog keeps; who is further behind needs a copy of all data.",
-    source: "assumption; the real one is as large as 5 % of the disk",
+    meaning:
+      "Number of entries that the oplog retains. A member that falls further behind needs an initial sync.",
+    source: "assumption; a real oplog takes 5% of the disk",
   }),
 } as const;
 
-/** The settings in force, and the injected bugs that are switched on. */
+/** The active settings and the enabled bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
 export const configure = (changes: Partial<Config> = {}): Config => ({

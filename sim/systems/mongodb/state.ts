@@ -1,4 +1,4 @@
-/** What a member of a replica set knows. */
+/** The state of a replica set member. */
 
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -7,40 +7,50 @@ import type { Value } from "../../parts/condition.ts";
 import type { KeyRange } from "../../parts/key-range.ts";
 import type { ReplayWindow } from "../../parts/replay-window.ts";
 import type { ReplicatedLog } from "../../parts/replicated-log.ts";
-import type { Recipient } from "./answers.ts";
 import type { Bug } from "./bugs.ts";
 import type { WriteConcern } from "./concerns.ts";
 import type { Change, Documents } from "./documents.ts";
 import type { Entry, TermStart } from "./entry.ts";
-import type { Ask, LastVote, MongoMessage, PrimarySeen, Status, Undone } from "./messages.ts";
+import type {
+  LastVote,
+  MongoMessage,
+  PrimarySeen,
+  RollbackRecord,
+  RoutedMongoRequest,
+  Status,
+} from "./messages.ts";
 import type { OpTime } from "./optime.ts";
+import type { Recipient } from "./responses.ts";
 import type { Config } from "./settings.ts";
 import type { ClusterMap, Move } from "./sharding/cluster-map.ts";
 import type { MovePart } from "./sharding/messages.ts";
 
-/** One line of the replica set's configuration. */
+/** One member's entry in the replica set configuration. */
 export interface MemberSpec {
   readonly address: Address;
-  /** 0: it never stands. Who has a higher one than the primary takes over from it. */
+  /**
+   * A member with priority 0 never starts an election. A member with a higher priority than the
+   * primary takes over.
+   */
   readonly priority: number;
-  /** It votes, and has no data. */
+  /** An arbiter votes but has no data. */
   readonly isArbiter: boolean;
 }
 
 export interface MemberSetup {
   readonly members: readonly MemberSpec[];
   readonly configVersion: number;
-  /** Who stands at once when the set is new. */
+  /** The member that starts an election immediately when the set is new. */
   readonly first: Address;
   readonly drivers: readonly Address[];
   readonly config: Config;
-  /** Absent: the set stands alone. */
+  /** Absent if the replica set is not part of a sharded cluster. */
   readonly cluster?: Cluster;
 }
 
 /** The sharded cluster that a replica set is part of. */
 export interface Cluster {
-  /** What the set is called as a shard; undefined: its members are the config servers. */
+  /** The set's shard name, or undefined if its members are the config servers. */
   readonly shard: string | undefined;
   readonly configServers: readonly Address[];
   readonly shards: readonly ShardSpec[];
@@ -51,92 +61,103 @@ export interface ShardSpec {
   readonly members: readonly Address[];
 }
 
-/** What a member of a sharded cluster knows besides. */
+/** Additional state of a member in a sharded cluster. */
 export interface ClusterState {
-  /** The map, and the entry from which it was read. */
+  /** The parsed cluster map, and the optime of the document version that it came from. */
   map: ClusterMap | undefined;
   readAt: OpTime;
   /** Requests that wait for a newer map. */
-  kept: readonly KeptWrite[];
+  kept: readonly WaitingRequest[];
 }
 
-/** What only a shard's primary has. */
-export interface LeadingShard {
-  /** Whether it has the map from the config servers since it was elected. */
+/** State that only a shard's primary has. */
+export interface ShardPrimaryState {
+  /** True once the primary has received the map from the config servers since its election. */
   isSure: boolean;
-  /** Somebody knows this version of the map. */
+  /** The highest map version that another node is known to have. */
   wanted: number;
-  /** A range on its way to another shard. */
-  donation: Donation | undefined;
-  /** One on its way here: how many parts have come. */
+  /** The outgoing range migration, if any. */
+  donation: OutgoingMigration | undefined;
+  /** The incoming range migration, if any, and the number of parts received. */
   reception: { readonly move: Move; parts: number } | undefined;
-  /** Ranges whose documents are another shard's by now, and since when. */
-  leftovers: readonly Leftover[];
+  /** Ranges that may hold orphaned documents, which now belong to another shard, and since when. */
+  leftovers: readonly OrphanedRange[];
 }
 
-export interface Leftover extends KeyRange {
+export interface OrphanedRange extends KeyRange {
   readonly since: LocalTime;
 }
 
-export interface Donation {
+export interface OutgoingMigration {
   readonly move: Move;
-  /** How much of the move's range goes: as much as the balancer moves at a time. */
+  /** The end of the part of the range that is migrated, which is limited by `rangeSize`. */
   readonly until: string | undefined;
-  /** Writes wait while the last changes are sent, and reads, too, until the config servers have decided. */
+  /**
+   * Writes wait during "last-changes". Both reads and writes wait during "deciding", until the
+   * config servers respond.
+   */
   phase: "copying" | "last-changes" | "deciding" | "given-up";
-  /** Names of documents that are still to be sent, and of those that have changed in the meantime. */
+  /**
+   * Names of the documents that are still to be sent, and of those that changed during the
+   * migration.
+   */
   names: readonly string[];
   readonly changed: Set<string>;
-  /** The part that was sent last, and when it was first sent. */
+  /** The last part sent, and when it was first sent. */
   part: MovePart | undefined;
   sentAt: LocalTime;
 }
 
-/** What a member has last heard of another one. */
+/** The latest status received from another member. */
 export interface Peer extends Status {
   readonly heardAt: LocalTime;
 }
 
-/** A member that reads this one's oplog. */
+/** A member that tails this member's oplog. */
 export interface Tailer {
-  /** The next position to be sent to it, and the last that it is known to have. */
+  /** The next position to send, and the last position that the tailer is known to have. */
   next: number;
   has: number;
-  /** What it was last told to be committed. */
+  /** The commit point that was last sent to it. */
   told: OpTime;
-  /** Whether it was sent anything since the last heartbeats. */
+  /** True if it has been sent anything since the last heartbeat round. */
   isFresh: boolean;
-  /** What was on its way when it was last looked whether anything got lost, and how often that was so. */
+  /**
+   * The position sent as of the last retransmission check, and the number of consecutive checks
+   * that found it unacknowledged.
+   */
   checked: number;
   misses: number;
 }
 
-/** A read whose session has seen more of the oplog than this member shows. */
+/** A read that waits because its session has seen a later optime than this member has applied. */
 export interface ParkedRead {
   readonly from: Address;
-  readonly ask: Ask;
+  readonly ask: RoutedMongoRequest;
   readonly since: LocalTime;
 }
 
-/** A write that waits for a ticket, or for the transaction that has written its document. */
-export interface KeptWrite {
+/**
+ * A write that waits for a flow control ticket, or for a transaction that has written its document.
+ */
+export interface WaitingRequest {
   readonly from: Address;
-  readonly ask: Ask;
+  readonly ask: RoutedMongoRequest;
   readonly since: LocalTime;
 }
 
-/** How many writes a primary takes in this second. */
+/** A primary's write budget for the current second. */
 export interface FlowControl {
-  /** Tickets of this second, how many of them are left, and when it began. */
+  /** The tickets for this second, the number remaining, and when the second began. */
   permitted: number;
   left: number;
   since: LocalTime;
-  /** How far a majority had the oplog then. */
+  /** The majority commit position at that time. */
   sustained: number;
-  waiting: readonly KeptWrite[];
+  waiting: readonly WaitingRequest[];
 }
 
-/** A write, or a linearizable read, that is not yet answered. */
+/** A write or linearizable read that is waiting for its response to be sent. */
 export interface Waiter {
   readonly upTo: OpTime;
   readonly to: Recipient;
@@ -147,32 +168,35 @@ export interface CountingWaiter extends Waiter {
   readonly concern: WriteConcern;
 }
 
-/** What only a primary has. */
-export interface Leading {
-  /** False while it catches up with what others have. */
+/** State that only a primary has. */
+export interface PrimaryState {
+  /** False while the primary is catching up or stepping down. */
   isWritable: boolean;
   readonly electedAt: LocalTime;
-  /** Since when it takes no more writes, so that a secondary can take over. */
+  /** When it stopped accepting writes for a planned step-down. */
   handingOverSince: LocalTime | undefined;
-  /** Who has not yet said how far he is, since the election. */
+  /** Members that have not reported their position since the election. */
   readonly unheard: Set<Address>;
-  /** When somebody was last heard, also by way of others. */
+  /** When each member was last heard from, directly or through other members. */
   readonly heard: Map<Address, LocalTime>;
-  /** How much of the oplog the others have, as far as they said. */
+  /** The oplog position that each member has reported. */
   readonly positions: Map<Address, OpTime>;
-  /** For a majority, in the order of the oplog. */
+  /** Requests waiting for a majority, in oplog order. */
   readonly waiting: Waiter[];
-  /** For so many copies, or for the journal. */
+  /** Writes waiting for a number of members (w:N) or for the journal. */
   counting: CountingWaiter[];
   readonly flow: FlowControl;
-  /** Transactions, by the request that began them; and writes that wait until one of them is over. */
+  /** Open transactions by the ID of their first request, and the writes that wait for them. */
   readonly open: Map<RequestId, OpenTransaction>;
-  blocked: readonly KeptWrite[];
-  /** Absent: the set is no shard. */
-  readonly shard?: LeadingShard;
-  /** Of the primary of the config servers: how much data each shard has, as far as it has said in this round. */
+  blocked: readonly WaitingRequest[];
+  /** Absent if the set is not a shard. */
+  readonly shard?: ShardPrimaryState;
+  /**
+   * On the config servers' primary: the data size that each shard has reported in this balancer
+   * round.
+   */
   readonly sizes?: Map<string, number>;
-  /** To be sent once a majority has so much of the oplog; absent: the set stands alone. */
+  /** Messages to send once a majority has the given optime. Absent outside a sharded cluster. */
   readonly confirmations?: Confirmation[];
 }
 
@@ -183,27 +207,27 @@ export interface Confirmation {
 }
 
 export interface OpenTransaction {
-  /** Up to where in the oplog it sees. */
+  /** The optime at which the transaction reads. */
   readonly snapshot: OpTime;
   readonly since: LocalTime;
-  /** By document, what it will be; and in their order what all writes have left. */
+  /** The pending change to each document, and the result of each write in order. */
   readonly changes: Map<string, Change>;
   readonly left: (Value | undefined)[];
 }
 
-/** What only a candidate has. */
-export interface Standing {
+/** State that only a candidate has. */
+export interface CandidateState {
   readonly term: number;
   readonly isDryRun: boolean;
   readonly votes: Set<Address>;
 }
 
 export interface Journal {
-  /** Up to which position it was asked to write, and what it has on disk. */
+  /** The position up to which writes have been requested, and the optime that is on disk. */
   asked: number;
   has: OpTime;
   isBusy: boolean;
-  /** Whether somebody waits for what came while it was busy. */
+  /** True if a flush was requested while the disk was busy. */
   isWanted: boolean;
   isTimed: boolean;
   sinceCheckpoint: number;
@@ -215,7 +239,10 @@ export interface MemberState {
   readonly self: Address;
   readonly setup: MemberSetup;
   readonly spec: MemberSpec;
-  /** When it handles this event, by a clock that never goes back; and what its own clock says. */
+  /**
+   * The time of the current event on a monotonic clock (`at`) and on the member's own clock
+   * (`clock`).
+   */
   at: LocalTime;
   clock: LocalTime;
   role: "primary" | "secondary" | "arbiter" | "rolling-back" | "initial-sync";
@@ -223,33 +250,36 @@ export interface MemberState {
   vote: LastVote;
   log: ReplicatedLog<Entry>;
   terms: TermStart[];
-  /** The newest entry: written here, shown to readers, and on a majority as far as this member knows. */
+  /** The newest optime that is logged here, applied here, and known to be majority-committed. */
   last: OpTime;
   applied: OpTime;
   committed: OpTime;
   documents: Documents;
   readonly journal: Journal;
   readonly peers: Map<Address, Peer>;
-  /** Whom it takes for the primary, and when it last had a sign of him. */
+  /** The presumed primary, and when there was last evidence that it was alive. */
   primary: Address | undefined;
   primaryAt: LocalTime;
-  /** Whose oplog it reads, when it last heard of it, and when it last asked for what got lost. */
+  /**
+   * The sync source, when it was last heard from, and when missing entries were last requested
+   * again.
+   */
   source: Address | undefined;
   heardSourceAt: LocalTime;
   askedAgainAt: LocalTime;
   readonly tailers: Map<Address, Tailer>;
-  leading: Leading | undefined;
-  standing: Standing | undefined;
-  /** Whether timers run: to show readers what was logged, and to look for what its readers lack. */
+  leading: PrimaryState | undefined;
+  standing: CandidateState | undefined;
+  /** Whether the apply timer and the retransmission timer are set. */
   isApplying: boolean;
   isWatching: boolean;
   /** Initial sync has its data and waits for the checkpoint. */
   isCopied?: true;
-  /** Why it waits to stand against the primary. */
+  /** The reason for a scheduled takeover election, if any. */
   takeover: "priority" | "catch-up" | undefined;
-  /** It does not stand before. */
+  /** The member does not start an election before this time. */
   quietUntil: LocalTime;
-  readonly rollbacks: Undone[];
+  readonly rollbacks: RollbackRecord[];
   parked: readonly ParkedRead[];
   readonly turns: ReplayWindow;
   readonly cluster?: ClusterState;
@@ -257,11 +287,16 @@ export interface MemberState {
 
 export const buggy = ({ setup }: MemberState, bug: Bug): boolean => setup.config.bugs.includes(bug);
 
-/** Whether the client of a write that had to wait is still there. */
-export const isAwaited = ({ at, setup }: MemberState, { since }: KeptWrite): boolean =>
+/** True if the client of a waiting write has not timed out yet. */
+export const isAwaited = ({ at, setup }: MemberState, { since }: WaitingRequest): boolean =>
   at - since < setup.config.maxTime;
 
-export const primarySeenBy = ({ leading, primary, at, primaryAt }: MemberState): PrimarySeen => ({
+export const getPrimarySighting = ({
+  leading,
+  primary,
+  at,
+  primaryAt,
+}: MemberState): PrimarySeen => ({
   member: primary,
   ago: leading === undefined ? at - primaryAt : 0,
 });
@@ -271,10 +306,12 @@ export const isUp = ({ peers, setup, at }: MemberState, member: Address): boolea
   return peer !== undefined && at - peer.heardAt < setup.config.heartbeatTimeout;
 };
 
-export const otherMembers = ({ setup, self }: MemberState): readonly MemberSpec[] =>
+export const listOtherMembers = ({ setup, self }: MemberState): readonly MemberSpec[] =>
   setup.members.filter(({ address }) => address !== self);
 
-/** A new primary that fetches what others have, and takes no writes yet. */
+/**
+ * True for a new primary that is still fetching entries from others and does not accept writes yet.
+ */
 export const isCatchingUp = ({ leading }: MemberState): boolean =>
   leading !== undefined && !leading.isWritable && leading.handingOverSince === undefined;
 

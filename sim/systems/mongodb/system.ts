@@ -1,6 +1,6 @@
 /**
- * MongoDB, laid out: a replica set with a member on each storage machine, and a driver for the clients of each zone; or
- * a sharded cluster, with a router for them.
+ * Lays out MongoDB: either a replica set with one member per storage machine and a driver per zone,
+ * or a sharded cluster with a router per zone.
  */
 
 import { type Distribution, lognormal } from "../../kernel/random/distribution.ts";
@@ -16,13 +16,13 @@ import { type Config, configure, settings } from "./settings.ts";
 import { router } from "./sharding/router.ts";
 import type { MemberSetup, MemberSpec } from "./state.ts";
 
-/** What the replica set's configuration says of its members, by zone. */
+/** The replica set's member configuration, by zone. */
 export interface Members {
-  /** Where its first primary is; absent: in the first zone. */
+  /** The zone of the first primary. Defaults to the first zone. */
   readonly firstPrimary?: string;
-  /** Absent: 1. */
+  /** Election priorities by zone. Each defaults to 1. */
   readonly priorities?: Readonly<Record<string, number>>;
-  /** Zones whose members vote and have no data. */
+  /** Zones whose members are arbiters. */
   readonly arbiters?: readonly string[];
 }
 
@@ -31,9 +31,9 @@ export type Options = Partial<Config> & Members;
 const { shown, changed } = settingTexts<Config>(settings, bugs);
 
 /** Assumption: a flushed append to a disk with power-loss protection. */
-const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
+const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
-/** Throws a RangeError for members that make no replica set. */
+/** Throws a RangeError if the members cannot form a replica set. */
 export function mongodb(options: Options = {}): System {
   const { firstPrimary, priorities, arbiters, ...changes } = options;
   const config = configure(changes);
@@ -45,20 +45,22 @@ export function mongodb(options: Options = {}): System {
   };
 }
 
-function deploy({ zones }: Plan, config: Config, about: Members): Deployment {
+function deploy({ zones }: Plan, config: Config, memberOptions: Members): Deployment {
   const storage = zones.map(({ name: zone, machines }) =>
-    Array.from({ length: machines }, (_, index) => machineIn(zone, `storage-${zone}-${index + 1}`)),
+    Array.from({ length: machines }, (_, index) =>
+      createMachine(zone, `storage-${zone}-${index + 1}`),
+    ),
   );
   const entry = config.shards === 0 ? "driver" : "router";
   const entries = zones.map(({ name: zone }) => ({ zone, name: `${entry}-${zone}` as Address }));
   const drivers = entries.map(({ name }) => name);
-  const laidOut =
+  const layout =
     config.shards === 0
-      ? alone(storage.flat(), drivers, config, about)
-      : sharded(storage, drivers, config, about);
+      ? layOutReplicaSet(storage.flat(), drivers, config, memberOptions)
+      : layOutShardedCluster(storage, drivers, config, memberOptions);
   return {
-    machines: [...laidOut.machines, ...entries],
-    placements: laidOut.placements,
+    machines: [...layout.machines, ...entries],
+    placements: layout.placements,
     entry: Object.fromEntries(entries.map(({ zone, name }) => [zone, name])),
   };
 }
@@ -69,40 +71,40 @@ interface StorageMachine {
   readonly flush: Distribution;
 }
 
-const machineIn = (zone: string, name: string): StorageMachine => ({
+const createMachine = (zone: string, name: string): StorageMachine => ({
   zone,
   name: name as Address,
-  flush,
+  flush: flushLatency,
 });
 
-interface LaidOut {
+interface ClusterLayout {
   readonly machines: readonly StorageMachine[];
   readonly placements: readonly Placement[];
 }
 
-function alone(
+function layOutReplicaSet(
   machines: readonly StorageMachine[],
   drivers: readonly Address[],
   config: Config,
-  about: Members,
-): LaidOut {
-  const set = replicaSet(machines, drivers, config, about);
-  const setup = { members: withData(set), config };
+  memberOptions: Members,
+): ClusterLayout {
+  const set = createReplicaSetSetup(machines, drivers, config, memberOptions);
+  const setup = { members: listDataBearingMembers(set), config };
   return {
     machines,
     placements: [
-      ...placed(set),
+      ...placeMembers(set),
       ...drivers.map((address) => place({ address, machine: address, role: clientDriver, setup })),
     ],
   };
 }
 
-function replicaSet(
+function createReplicaSetSetup(
   machines: readonly StorageMachine[],
   drivers: readonly Address[],
   config: Config,
   { firstPrimary, priorities = {}, arbiters = [] }: Members,
-  /** Where none is named: its place among those that may be the first primary. */
+  /** If no first primary is named: its index among the electable members. */
   turn = 0,
 ): MemberSetup {
   const members = machines.map(({ name: address, zone }): MemberSpec => {
@@ -113,57 +115,72 @@ function replicaSet(
   const inZone = machines.find(({ zone }) => zone === firstPrimary)?.name;
   const first = inZone ?? electable[turn % electable.length]?.address;
   if (first === undefined || !electable.some(({ address }) => address === first)) {
-    throw new RangeError("expected a first primary with data and a priority above 0, got none");
+    throw new RangeError(
+      "the replica set has no valid first primary: it must be a data-bearing member with a priority above 0",
+    );
   }
   return { members, configVersion: 1, first, drivers, config };
 }
 
-const withData = ({ members }: MemberSetup): readonly Address[] =>
+const listDataBearingMembers = ({ members }: MemberSetup): readonly Address[] =>
   members.filter(({ isArbiter }) => !isArbiter).map(({ address }) => address);
 
-const placed = (setup: MemberSetup): readonly Placement[] =>
+const placeMembers = (setup: MemberSetup): readonly Placement[] =>
   setup.members.map(({ address }) => place({ address, machine: address, role: member, setup }));
 
-/** Machines are dealt out in turn, zone by zone, so that a shard's members are far from one another. */
-function sharded(
+/**
+ * Assigns machines to shards round-robin across zones, so that a shard's members are in different
+ * zones.
+ */
+function layOutShardedCluster(
   storage: readonly (readonly StorageMachine[])[],
   routers: readonly Address[],
   config: Config,
-  about: Members,
-): LaidOut {
+  memberOptions: Members,
+): ClusterLayout {
   const { shards: count, shardMembers: size } = config;
-  const most = Math.max(...storage.map(({ length }) => length));
-  const inTurn = Array.from({ length: most }, (_, index) =>
+  const maxPerZone = Math.max(...storage.map(({ length }) => length));
+  const interleaved = Array.from({ length: maxPerZone }, (_, index) =>
     storage.flatMap((machines) => machines.slice(index, index + 1)),
   ).flat();
-  if (inTurn.length < count * size) {
+  if (interleaved.length < count * size) {
     throw new RangeError(
-      `expected ${count * size} storage machines for ${count} shards of ${size}, got ${inTurn.length}`,
+      `not enough storage machines: ${count} shards of ${size} members need ${count * size}, got ${interleaved.length}`,
     );
   }
   if (config.causalSessions) {
-    throw new RangeError("expected no causal sessions in a sharded cluster: this model has none");
+    throw new RangeError(
+      "causal sessions are not supported in a sharded cluster: turn off causalSessions or set shards to 0",
+    );
   }
   const sets = Array.from({ length: count }, (_, index) => ({
     name: `shard-${index + 1}`,
-    set: replicaSet(inTurn.slice(index * size, (index + 1) * size), routers, config, about, index),
+    set: createReplicaSetSetup(
+      interleaved.slice(index * size, (index + 1) * size),
+      routers,
+      config,
+      memberOptions,
+      index,
+    ),
   }));
-  // An even number of them can lose no more than one less can.
+  // Use one or three config servers, because two tolerate no more failures than one.
   const zones = storage.length < 3 ? storage.slice(0, 1) : storage.slice(0, 3);
-  const servers = zones.map(([first]) => machineIn(first!.zone, `config-${first!.zone}`));
+  const servers = zones.map(([first]) => createMachine(first!.zone, `config-${first!.zone}`));
   const cluster = {
     configServers: servers.map(({ name }) => name),
-    shards: sets.map(({ name, set }) => ({ name, members: withData(set) })),
+    shards: sets.map(({ name, set }) => ({ name, members: listDataBearingMembers(set) })),
   };
-  // They hear at once who is the primary.
-  const askers = [...cluster.shards.flatMap(({ members }) => members), ...routers];
-  const configSet = replicaSet(servers, askers, config, {});
+  // These nodes are notified as soon as the config servers elect a primary.
+  const subscribers = [...cluster.shards.flatMap(({ members }) => members), ...routers];
+  const configSet = createReplicaSetSetup(servers, subscribers, config, {});
   const setup = { ...cluster, config };
   return {
-    machines: [...inTurn, ...servers],
+    machines: [...interleaved, ...servers],
     placements: [
-      ...sets.flatMap(({ name, set }) => placed({ ...set, cluster: { ...cluster, shard: name } })),
-      ...placed({ ...configSet, cluster: { ...cluster, shard: undefined } }),
+      ...sets.flatMap(({ name, set }) =>
+        placeMembers({ ...set, cluster: { ...cluster, shard: name } }),
+      ),
+      ...placeMembers({ ...configSet, cluster: { ...cluster, shard: undefined } }),
       ...routers.map((address) => place({ address, machine: address, role: router, setup })),
     ],
   };

@@ -1,16 +1,17 @@
 /**
- * Who stands against a primary that is there: a member of higher priority, once it is nearly as far; and one that
- * is ahead of a new primary that does not manage to catch up.
+ * Elections against a live primary. In a priority takeover, a member with a higher priority runs
+ * once it has nearly caught up. In a catch-up takeover, a member runs because it is ahead of a new
+ * primary that is failing to catch up.
  */
 
 import { type Duration, seconds } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
-import { stand } from "./elections.ts";
+import { startDryRunElection } from "./elections.ts";
 import type { MongoEffects } from "./messages.ts";
 import type { MemberState } from "./state.ts";
 
 export function planTakeover(state: MemberState, effects: MongoEffects): void {
-  const reason = reasonFor(state);
+  const reason = getTakeoverReason(state);
   if (reason === state.takeover) return;
   state.takeover = reason;
   const { setup, spec } = state;
@@ -19,22 +20,22 @@ export function planTakeover(state: MemberState, effects: MongoEffects): void {
     const { catchUpTakeover } = setup.config;
     return effects.setTimer("takeover", catchUpTakeover, catchUpTakeover);
   }
-  // Those of higher priority go first: each place in their order waits an election time-out longer.
-  const ahead = setup.members.filter(({ priority }) => priority > spec.priority).length;
-  const wait = (ahead + 1) * setup.config.electionTimeout;
+  // Higher priorities go first. Each lower rank waits one more election timeout.
+  const rank = setup.members.filter(({ priority }) => priority > spec.priority).length;
+  const wait = (rank + 1) * setup.config.electionTimeout;
   effects.setTimer("takeover", wait as Duration, Math.round(wait * 1.15) as Duration);
 }
 
 export function onTakeoverTimer(state: MemberState, effects: MongoEffects): void {
   const { takeover } = state;
   state.takeover = undefined;
-  if (takeover === undefined || reasonFor(state) !== takeover) return;
+  if (takeover === undefined || getTakeoverReason(state) !== takeover) return;
   if (takeover === "priority" && !isFreshEnough(state)) return;
   effects.mark(`${takeover}-takeover`);
-  stand(state, effects);
+  startDryRunElection(state, effects);
 }
 
-function reasonFor({
+function getTakeoverReason({
   role,
   primary,
   peers,
@@ -53,6 +54,6 @@ function reasonFor({
 const freshness = seconds(2);
 
 function isFreshEnough({ log, peers }: MemberState): boolean {
-  const own = recordAt(log, log.last)?.at ?? 0;
-  return [...peers.values()].every(({ lastAt }) => lastAt - own <= freshness);
+  const ownLastWrite = recordAt(log, log.last)?.at ?? 0;
+  return [...peers.values()].every(({ lastAt }) => lastAt - ownLastWrite <= freshness);
 }

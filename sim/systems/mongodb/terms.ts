@@ -1,10 +1,13 @@
-/** Terms number primaries: whoever hears of a later one than its own follows, and leads no longer. */
+/**
+ * Each primary has its own term. A member that learns of a later term adopts it, and steps down if
+ * it is the primary.
+ */
 
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
-import { answer } from "./answers.ts";
 import type { HelloReply, MongoEffects, PrimarySeen } from "./messages.ts";
-import { lsnOf } from "./optime.ts";
+import { getOpTimeLsn } from "./optime.ts";
+import { sendResponse } from "./responses.ts";
 import { buggy, type MemberState } from "./state.ts";
 
 export function noteTerm(state: MemberState, term: number, effects: MongoEffects): void {
@@ -14,7 +17,7 @@ export function noteTerm(state: MemberState, term: number, effects: MongoEffects
   if (state.leading !== undefined) stepDown(state, effects);
 }
 
-/** What somebody says of the primary; a sign that there is one. */
+/** Records another member's report of the primary, which is evidence that it is alive. */
 export function notePrimary(
   state: MemberState,
   { term, primary }: { readonly term: number; readonly primary: PrimarySeen },
@@ -25,7 +28,10 @@ export function notePrimary(
   state.primaryAt = Math.max(state.primaryAt, state.at - ago) as LocalTime;
 }
 
-/** Whoever waits is told that nobody knows: the next primary may have the write, or may not. */
+/**
+ * Steps down. Pending writes fail with an unknown outcome, because the next primary may or may not
+ * have them.
+ */
 export function stepDown(state: MemberState, effects: MongoEffects): void {
   const { leading } = state;
   if (leading === undefined) return;
@@ -36,38 +42,47 @@ export function stepDown(state: MemberState, effects: MongoEffects): void {
   effects.cancelTimer("majority-lost");
   for (const { to, response } of [...leading.waiting, ...leading.counting]) {
     const { request } = response;
-    answer(to, { kind: "failed", request, reason: "primary-stepped-down" }, state.applied, effects);
+    sendResponse(
+      to,
+      { kind: "failed", request, reason: "primary-stepped-down" },
+      state.applied,
+      effects,
+    );
   }
   const { term } = state;
   for (const { from, ask } of [...leading.flow.waiting, ...leading.blocked]) {
     effects.send(from, { ...ask, kind: "not-primary", term });
   }
-  tellDrivers(state, effects);
-  expectPrimary(state, effects);
+  notifyDrivers(state, effects);
+  scheduleElectionTimeout(state, effects);
 }
 
-export function tellDrivers(state: MemberState, effects: MongoEffects): void {
-  const reply = helloReply(state);
+export function notifyDrivers(state: MemberState, effects: MongoEffects): void {
+  const reply = createHelloReply(state);
   for (const driver of state.setup.drivers) effects.send(driver, reply);
 }
 
-export function helloReply({ leading, role, term, applied, log }: MemberState): HelloReply {
+export function createHelloReply({ leading, role, term, applied, log }: MemberState): HelloReply {
   const isPrimary = leading?.isWritable === true;
-  const lastAt = recordAt(log, lsnOf(applied))?.at ?? (0 as LocalTime);
+  const lastAt = recordAt(log, getOpTimeLsn(applied))?.at ?? (0 as LocalTime);
   const isReadable = isPrimary || role === "secondary";
   return { kind: "hello-reply", term, isPrimary, isReadable, lastAt };
 }
 
-/** Whoever has priority 0 votes for others. */
-export const mayStand = (state: MemberState): boolean =>
+/** A member with priority 0 votes but does not start elections. */
+export const isElectable = (state: MemberState): boolean =>
   state.spec.priority > 0 || (buggy(state, "priority-0-stands") && !state.spec.isArbiter);
 
-/** Stands if by then no sign of a primary has come. */
-export function expectPrimary(state: MemberState, effects: MongoEffects, since = 0): void {
-  if (!mayStand(state)) return;
+/** Sets the election timer, which starts an election unless the primary is heard from first. */
+export function scheduleElectionTimeout(
+  state: MemberState,
+  effects: MongoEffects,
+  since = 0,
+): void {
+  if (!isElectable(state)) return;
   const { electionTimeout } = state.setup.config;
-  const [least, most] = [electionTimeout - since, electionTimeout * (1 + jitter) - since];
-  effects.setTimer("election", Math.max(1, least) as Duration, Math.round(most) as Duration);
+  const [minDelay, maxDelay] = [electionTimeout - since, electionTimeout * (1 + jitter) - since];
+  effects.setTimer("election", Math.max(1, minDelay) as Duration, Math.round(maxDelay) as Duration);
 }
 
 /** replElectionTimeoutOffsetLimitFraction */

@@ -1,16 +1,16 @@
 import test from "ava";
 import { seconds } from "../../kernel/time.ts";
-import { replicaSet, valueIn } from "./replica-set.test-helper.ts";
+import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
-/** Questions within a transaction that has just begun; each returns what was answered by now. */
+/** Begins a transaction and returns its operations. Each returns the response received so far. */
 function begin(set: ReturnType<typeof replicaSet>) {
   const transaction = set.next();
   set.ask("a", { kind: "begin" });
   return {
     get: (key: string) =>
-      valueIn(set.ask("a", { kind: "get", key, consistency: "strong", transaction })()),
+      getResponseValue(set.ask("a", { kind: "get", key, consistency: "strong", transaction })()),
     put: (key: string, value: number) =>
-      valueIn(set.ask("a", { kind: "put", key, value, transaction })()),
+      getResponseValue(set.ask("a", { kind: "put", key, value, transaction })()),
     commit: () => set.ask("a", { kind: "commit", transaction }),
     abort: () => set.ask("a", { kind: "abort", transaction }),
   };
@@ -25,7 +25,7 @@ function started(...changes: Parameters<typeof replicaSet>[1][]) {
 
 const alone = { kind: "get", key: "x", consistency: "local" } as const;
 
-test("of two transactions that write the same document the second fails at once", (t) => {
+test("if two transactions write the same document, the second fails immediately", (t) => {
   const set = started();
   const [first, second] = [begin(set), begin(set)];
   t.is(first.put("x", 2), 2);
@@ -33,7 +33,7 @@ test("of two transactions that write the same document the second fails at once"
   t.is(second.get("x"), "no-such-transaction");
   const done = first.commit();
   set.run(0.01);
-  t.is(valueIn(set.ask("a", alone)()), 2);
+  t.is(getResponseValue(set.ask("a", alone)()), 2);
   t.deepEqual(done(), {
     kind: "done",
     request: done()!.request,
@@ -43,7 +43,7 @@ test("of two transactions that write the same document the second fails at once"
   });
 });
 
-test("a transaction sees documents as they were when it began, and what it wrote itself", (t) => {
+test("a transaction sees its starting snapshot and its own writes", (t) => {
   const set = started();
   const late = begin(set);
   for (let value = 2; value < 5; value += 1) {
@@ -53,22 +53,22 @@ test("a transaction sees documents as they were when it began, and what it wrote
   t.is(late.get("x"), 1);
   t.is(late.put("y", 7), 7);
   t.is(late.get("y"), 7);
-  t.is(valueIn(set.ask("a", { ...alone, key: "y" })()), undefined);
-  // Somebody has written it since.
+  t.is(getResponseValue(set.ask("a", { ...alone, key: "y" })()), undefined);
+  // The document has been written since the transaction began.
   t.is(late.put("x", 8), "write-conflict");
 });
 
-test("a write by itself waits until the transaction is over that has written its document", (t) => {
+test("a standalone write waits for a transaction that has written its document", (t) => {
   const set = started();
   const first = begin(set);
   first.put("x", 2);
   const write = set.ask("a", { kind: "put", key: "x", value: 3, consistency: "w:1" });
-  t.is(valueIn(write()), "none");
+  t.is(getResponseValue(write()), "none");
   first.abort();
-  t.is(valueIn(write()), 3);
+  t.is(getResponseValue(write()), 3);
 });
 
-test("a transaction that is open for more than 60 s is ended", (t) => {
+test("a transaction that is open for more than 60 s is aborted", (t) => {
   const set = started();
   const [forgotten, other] = [begin(set), begin(set)];
   forgotten.put("x", 2);
@@ -76,10 +76,13 @@ test("a transaction that is open for more than 60 s is ended", (t) => {
   t.is(other.get("x"), 1);
   set.run(4);
   t.is(other.get("x"), "no-such-transaction");
-  t.is(valueIn(set.ask("a", { kind: "put", key: "x", value: 3, consistency: "w:1" })()), 3);
+  t.is(
+    getResponseValue(set.ask("a", { kind: "put", key: "x", value: 3, consistency: "w:1" })()),
+    3,
+  );
 });
 
-test("a transaction ends with its primary", (t) => {
+test("a transaction is aborted when its primary fails", (t) => {
   const set = started({ stepDownAt: seconds(5) });
   const open = begin(set);
   open.put("x", 2);
@@ -87,5 +90,5 @@ test("a transaction ends with its primary", (t) => {
   t.deepEqual(set.primaries(), ["b"]);
   const transaction = 2;
   const commit = set.ask("b", { kind: "commit", transaction: transaction as never });
-  t.is(valueIn(commit()), "no-such-transaction");
+  t.is(getResponseValue(commit()), "no-such-transaction");
 });

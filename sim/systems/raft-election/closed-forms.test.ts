@@ -1,16 +1,16 @@
 import test from "ava";
 import {
-  firstTimerUpWithin,
-  meanElection,
-  meanFirstTimer,
-  meanTerms,
-  splitVoteShare,
+  computeFirstTimeoutProbability,
+  computeMeanElectionTime,
+  computeMeanFirstTimeout,
+  computeMeanTerms,
+  computeSplitVoteProbability,
 } from "./closed-forms.ts";
 
 const share = (members: number, failed: number, latency: number): number =>
-  splitVoteShare({ members, running: members - failed, latency });
+  computeSplitVoteProbability({ members, running: members - failed, latency });
 
-test("split votes are as common as Ongaro 2014, §9.2, says", (t) => {
+test("split vote rates match Ongaro 2014, §9.2", (t) => {
   for (const [members, failed, latency, published, digits] of [
     [5, 1, 0.01, 0.0006, 0.00005],
     [5, 1, 0.1, 0.052, 0.0005],
@@ -29,7 +29,7 @@ test("split votes are as common as Ongaro 2014, §9.2, says", (t) => {
   }
 });
 
-test("split votes are as common as another program computes them", (t) => {
+test("split vote rates match an independent implementation", (t) => {
   const latencies = [0.01, 0.05, 0.1, 0.15, 0.2, 0.3];
   for (const [members, failed, ...shares] of [
     [3, 0, 0.0003, 0.0073, 0.028, 0.0607, 0.104, 0.216],
@@ -46,30 +46,34 @@ test("split votes are as common as another program computes them", (t) => {
     for (const [index, expected] of shares.entries()) {
       const latency = latencies[index]!;
       const found = share(members, failed, latency);
-      // To four digits; the last may be rounded either way.
+      // Compare to four digits. The last digit may be rounded either way.
       const where = `${members} servers, ${failed} failed, latency ${latency}`;
       t.true(Math.abs(found - expected) < 0.000051, `${where}: ${found}, expected ${expected}`);
     }
   }
 });
 
-test("the first of four timers is up in the first quarter of the range in 68 % of elections", (t) => {
-  t.is(firstTimerUpWithin(0.25, 4).toFixed(2), "0.68");
-  t.is(meanFirstTimer(4), 1 / 5);
+test("the first of four timers fires in the first quarter of the range in 68% of elections", (t) => {
+  t.is(computeFirstTimeoutProbability(0.25, 4).toFixed(2), "0.68");
+  t.is(computeMeanFirstTimeout(4), 1 / 5);
 });
 
-test("a split vote in every fifth term makes five terms of four elections", (t) => {
-  // One server of three failed: both must vote for the same one, so (1 - latency)² do not split.
+test("a split vote in every fifth term gives five terms per four elections", (t) => {
+  // With one of three servers down, both others must vote for the same candidate, which has
+  // probability (1 - latency)².
   const situation = { members: 3, running: 2, latency: 1 - Math.sqrt(0.8) };
-  t.is(meanTerms(situation).toFixed(12), "1.250000000000");
+  t.is(computeMeanTerms(situation).toFixed(12), "1.250000000000");
 });
 
 test("five servers 35 ms apart, with timers of 300 to 600 ms, elect a leader in 425 ms", (t) => {
-  const election = meanElection({ members: 5, running: 5, latency: 35 / 300 }, 0);
+  const election = computeMeanElectionTime({ members: 5, running: 5, latency: 35 / 300 }, 0);
   t.is(Math.round(election * 300), 425);
 });
 
-test("a durable write of the voters adds its own length to an election", (t) => {
+test("the voters' durable write adds its duration to an election", (t) => {
   const situation = { members: 5, running: 4, latency: 0.1 };
-  t.is((meanElection(situation, 0.05) - meanElection(situation, 0)).toFixed(12), "0.050000000000");
+  t.is(
+    (computeMeanElectionTime(situation, 0.05) - computeMeanElectionTime(situation, 0)).toFixed(12),
+    "0.050000000000",
+  );
 });

@@ -1,30 +1,34 @@
 /**
- * What is known of Raft's elections on paper: D. Ongaro, "Consensus: Bridging Theory and Practice",
- * Stanford 2014, chapter 9. Times are in units of the range from which election timers are drawn,
- * and timers are drawn from 1 to 2; one-way latency is the same for all messages.
+ * Analytical results for Raft elections, from D. Ongaro, "Consensus: Bridging Theory and Practice",
+ * Stanford 2014, chapter 9. Times are normalized so that election timeouts are uniform from 1 to 2.
+ * All messages have the same one-way latency.
  */
 
-interface Situation {
-  /** Servers of the cluster, running or not. */
+interface ElectionModel {
+  /** The number of servers in the cluster, running or not. */
   readonly members: number;
-  /** Servers that run, and can all be elected. */
+  /** The number of running servers, all of which are electable. */
   readonly running: number;
   /** One-way latency. */
   readonly latency: number;
 }
 
-/** Probability that the first of so many timers is up within `time` after the earliest it can be. */
-export const firstTimerUpWithin = (time: number, running: number): number =>
+/**
+ * Returns the probability that the first of `running` timers fires within `time` of the minimum
+ * timeout.
+ */
+export const computeFirstTimeoutProbability = (time: number, running: number): number =>
   1 - power(1 - time, running);
 
-/** Mean of the first timer, beyond the earliest that it can be. */
-export const meanFirstTimer = (running: number): number => 1 / (running + 1);
+/** Returns the mean time by which the first timer exceeds the minimum timeout. */
+export const computeMeanFirstTimeout = (running: number): number => 1 / (running + 1);
 
 /**
- * Probability that a term ends in a split vote. Who times out first gets the votes of all that do
- * not time out before its request arrives; the vote is split when too few are left.
+ * Returns the probability that a term ends in a split vote. The first server to time out gets the
+ * votes of all that do not time out before its request arrives. The vote splits if too few of those
+ * remain.
  */
-export function splitVoteShare({ members, running, latency }: Situation): number {
+export function computeSplitVoteProbability({ members, running, latency }: ElectionModel): number {
   const tooMany = running - Math.floor(members / 2) + 1;
   let share = 0;
   for (let count = tooMany - 1; count <= running; count += 1) {
@@ -33,17 +37,19 @@ export function splitVoteShare({ members, running, latency }: Situation): number
   return share;
 }
 
-/** Terms are taken to be independent of one another. */
-export const meanTerms = (situation: Situation): number => 1 / (1 - splitVoteShare(situation));
+/** Returns the mean number of terms per election, assuming that terms are independent. */
+export const computeMeanTerms = (model: ElectionModel): number =>
+  1 / (1 - computeSplitVoteProbability(model));
 
 /**
- * Mean time until a leader is elected, from the last heartbeat: from a crash it is shorter by the
- * time between the two. `write` is the time of a durable write.
+ * Returns the mean time from the last heartbeat until a leader is elected. Measured from the crash,
+ * it is shorter by the time between that heartbeat and the crash. `write` is the duration of a
+ * durable write.
  */
-export function meanElection(situation: Situation, write: number): number {
-  const { running, latency } = situation;
-  const term = 1 + meanFirstTimer(running) + latency;
-  return term * meanTerms(situation) + latency + write;
+export function computeMeanElectionTime(model: ElectionModel, write: number): number {
+  const { running, latency } = model;
+  const term = 1 + computeMeanFirstTimeout(running) + latency;
+  return term * computeMeanTerms(model) + latency + write;
 }
 
 function choose(from: number, count: number): number {
@@ -52,7 +58,7 @@ function choose(from: number, count: number): number {
   return ways;
 }
 
-/** By multiplication: the same digits on every engine. */
+/** Uses repeated multiplication so that every JavaScript engine gives the same result. */
 function power(base: number, exponent: number): number {
   let product = 1;
   for (let factor = 0; factor < exponent; factor += 1) product *= base;

@@ -1,4 +1,4 @@
-/** A cluster, laid out: each server on a machine of its own, in a zone of its own. */
+/** Lays out a cluster with each server on its own machine in its own zone. */
 
 import type { Distribution } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -8,16 +8,19 @@ import { server } from "./server.ts";
 import type { ServerSetup } from "./state.ts";
 
 export interface ClusterOptions {
-  /** How many servers, at most 26. */
+  /** The number of servers, at most 26. */
   readonly servers: number;
   readonly electionTimer: ServerSetup["electionTimer"];
-  /** Time of one durable write. Absent: none. */
+  /** Duration of one durable write. Defaults to zero. */
   readonly flush?: Distribution;
-  /** By server, in their order. Absent: all are equally long. */
+  /** The log length of each server, in order. Defaults to equal lengths. */
   readonly logLengths?: readonly number[];
-  /** Zone of the server that stands at once. Absent: all wait for their first timers. */
+  /**
+   * The zone of the server that starts an election immediately. By default, all wait for their
+   * first timeout.
+   */
   readonly firstLeader?: string;
-  /** They ask before they stand. Absent: no. */
+  /** Enables the Pre-Vote phase. Defaults to false. */
   readonly preVote?: boolean;
 }
 
@@ -27,13 +30,14 @@ interface Cluster {
 }
 
 /**
- * Servers server-a, server-b ... on machines of the same names, in zones a, b ... Heartbeats go out
- * at half the shortest timer, as in the experiments of Ongaro 2014, §9.4.
+ * Creates servers server-a, server-b and so on, on machines with the same names in zones a, b and
+ * so on. The heartbeat interval is half the minimum election timeout, as in the experiments of
+ * Ongaro 2014, §9.4.
  */
-export function cluster(options: ClusterOptions): Cluster {
+export function createRaftCluster(options: ClusterOptions): Cluster {
   const { servers, electionTimer, flush, logLengths, firstLeader, preVote } = options;
   if (!(Number.isInteger(servers) && servers >= 1 && servers <= 26)) {
-    throw new RangeError(`expected 1 to 26 servers, got ${servers}`);
+    throw new RangeError(`a Raft cluster needs 1 to 26 servers, got ${servers}`);
   }
   const zones = Array.from({ length: servers }, (_, index) => String.fromCharCode(97 + index));
   const members = zones.map((zone) => `server-${zone}` as Address);
@@ -42,8 +46,13 @@ export function cluster(options: ClusterOptions): Cluster {
     const logLength = logLengths?.[index] ?? 0;
     const standsAtFirst = zones[index] === firstLeader;
     const setup = { members, electionTimer, heartbeatInterval, logLength, standsAtFirst };
-    const asks = preVote === true ? ({ preVote } as const) : {};
-    return place({ address, machine: address, role: server, setup: { ...setup, ...asks } });
+    const preVoteOption = preVote === true ? ({ preVote } as const) : {};
+    return place({
+      address,
+      machine: address,
+      role: server,
+      setup: { ...setup, ...preVoteOption },
+    });
   });
   const disk = flush === undefined ? {} : { flush };
   const machines = zones.map((zone) => ({ name: `server-${zone}`, zone, ...disk }));

@@ -1,7 +1,7 @@
 /**
- * Standing, voting, leading and giving way (Ongaro 2014, §3.4). When the election timer is started
- * anew decides about the figures, so it is named here in full: on standing, on giving a vote, on a
- * heartbeat of a current leader, and when a leader gives way. A newer term alone does not do it.
+ * Raft's election rules (Ongaro 2014, §3.4). The results depend on exactly when the election timer
+ * is reset: when starting an election, granting a vote, receiving a heartbeat from the current
+ * leader, or stepping down. Learning of a newer term does not reset it.
  */
 
 import { assert } from "../../kernel/assert.ts";
@@ -10,10 +10,10 @@ import type { LocalTime } from "../../kernel/time.ts";
 import {
   type Heartbeat,
   type NewerTerm,
+  nextTerm,
   type RequestVote,
   type ServerEffects,
   type Term,
-  termAfter,
   type Vote,
   type VoteRecord,
 } from "./messages.ts";
@@ -24,11 +24,17 @@ export function restartElectionTimer(state: ServerState, effects: ServerEffects)
   effects.setTimer("election", min, max);
 }
 
-/** No leader was heard for long enough, or no candidate won: stands in the next term. */
-export function stand(state: ServerState, effects: ServerEffects): void {
-  assert(state.role !== "leader", `${state.self} leads term ${state.term} and stands for another`);
+/**
+ * Starts an election in the next term, because no leader was heard from or no candidate won in
+ * time.
+ */
+export function startElection(state: ServerState, effects: ServerEffects): void {
+  assert(
+    state.role !== "leader",
+    `${state.self} started an election while it was the leader of term ${state.term}`,
+  );
   const { peers, setup } = state;
-  const term = termAfter(state.term);
+  const term = nextTerm(state.term);
   state.role = "candidate";
   state.term = term;
   state.votes = [];
@@ -39,15 +45,15 @@ export function stand(state: ServerState, effects: ServerEffects): void {
   for (const peer of peers) effects.send(peer, { kind: "request-vote", term, logLength });
 }
 
-/** The vote counts, for a peer as for the candidate itself, when it is on disk: `onVoted`. */
+/** A vote, including a candidate's own, counts only once it is on disk (see `onVotePersisted`). */
 function castVote(state: ServerState, candidate: Address, effects: ServerEffects): void {
   state.votedFor = candidate;
   effects.checkpoint({ kind: "voted", term: state.term, candidate });
 }
 
 /**
- * Gives the vote of this term to the first candidate whose log is long enough. The term is not
- * written to disk without a vote: what must not be forgotten is only who got the vote of which term.
+ * Grants this term's vote to the first candidate whose log is long enough. The term is persisted
+ * only with a vote, because only the vote of each term must survive a crash.
  */
 export function onRequestVote(
   state: ServerState,
@@ -55,16 +61,16 @@ export function onRequestVote(
   { term, logLength }: RequestVote,
   effects: ServerEffects,
 ): void {
-  if (isBehind(state, from, term, effects)) return;
-  enter(state, term, effects);
-  const isTaken = state.votedFor !== undefined && state.votedFor !== from;
-  if (isTaken || logLength < state.setup.logLength) return;
+  if (rejectIfStaleTerm(state, from, term, effects)) return;
+  adoptTerm(state, term, effects);
+  const hasVotedForOther = state.votedFor !== undefined && state.votedFor !== from;
+  if (hasVotedForOther || logLength < state.setup.logLength) return;
   castVote(state, from, effects);
   restartElectionTimer(state, effects);
 }
 
-/** A vote is on disk. It stands, even if this server has heard of a newer term since. */
-export function onVoted(
+/** A vote is on disk. It remains valid even if this server has since seen a newer term. */
+export function onVotePersisted(
   state: ServerState,
   { term, candidate }: VoteRecord,
   effects: ServerEffects,
@@ -102,9 +108,9 @@ export function onHeartbeat(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  if (isBehind(state, from, term, effects)) return;
-  enter(state, term, effects);
-  assert(state.role !== "leader", `${from} and ${state.self} both lead term ${term}`);
+  if (rejectIfStaleTerm(state, from, term, effects)) return;
+  adoptTerm(state, term, effects);
+  assert(state.role !== "leader", `two leaders in term ${term}: ${from} and ${state.self}`);
   state.role = "follower";
   state.backers = [];
   state.heardAt = at;
@@ -112,18 +118,23 @@ export function onHeartbeat(
 }
 
 export function onNewerTerm(state: ServerState, { term }: NewerTerm, effects: ServerEffects): void {
-  enter(state, term, effects);
+  adoptTerm(state, term, effects);
 }
 
-/** Whether the sender's term is over; tells it so. */
-function isBehind(state: ServerState, from: Address, term: Term, effects: ServerEffects): boolean {
+/** If the sender's term is stale, sends it the current term and returns true. */
+function rejectIfStaleTerm(
+  state: ServerState,
+  from: Address,
+  term: Term,
+  effects: ServerEffects,
+): boolean {
   if (term >= state.term) return false;
   effects.send(from, { kind: "newer-term", term: state.term });
   return true;
 }
 
-/** A newer term has a vote to give, and neither a candidate nor a leader of an older one. */
-function enter(state: ServerState, term: Term, effects: ServerEffects): void {
+/** Moves to a newer term as a follower that has not voted yet. */
+function adoptTerm(state: ServerState, term: Term, effects: ServerEffects): void {
   if (term <= state.term) return;
   if (state.role === "leader") {
     effects.mark("gave-way");

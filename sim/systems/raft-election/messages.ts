@@ -1,53 +1,55 @@
-/** What the servers of an election say to one another, and what they write to disk. */
+/** Messages between Raft servers, and the record that they write to disk. */
 
 import type { Address, Effects } from "../../kernel/role.ts";
 
-/** Counts elections: at most one leader is elected in each. 0: before the first. */
+/** A Raft term, which has at most one leader. It is 0 before the first election. */
 export type Term = number & { readonly brand: "Term" };
 
-export const termAfter = (term: Term): Term => (term + 1) as Term;
+export const nextTerm = (term: Term): Term => (term + 1) as Term;
 
-/** Candidate to all: elect me. A log shorter than the voter's own gets no vote. */
+/**
+ * Candidate to all: requests a vote. A voter does not vote for a log that is shorter than its own.
+ */
 export interface RequestVote {
   readonly kind: "request-vote";
   readonly term: Term;
   readonly logLength: number;
 }
 
-/** Voter to candidate: you have my vote, and my disk says so. */
+/** Voter to candidate: the vote is granted and is on disk. */
 export interface Vote {
   readonly kind: "vote";
   readonly term: Term;
 }
 
-/** Who would stand, to all: would you vote for me in this term? */
+/** Prospective candidate to all: asks whether they would vote for it in this term. */
 export interface PreVote {
   readonly kind: "pre-vote";
   readonly term: Term;
   readonly logLength: number;
 }
 
-/** The answer: yes. Nothing is promised by it. */
-export interface PreVoteGiven {
+/** A positive response to a pre-vote. It is not binding. */
+export interface PreVoteGranted {
   readonly kind: "pre-vote-given";
   readonly term: Term;
 }
 
-/** Leader to all: I lead. */
+/** Leader to all: asserts leadership for this term. */
 export interface Heartbeat {
   readonly kind: "heartbeat";
   readonly term: Term;
 }
 
-/** Answer to whoever is behind: that term is over. */
+/** Response to a message with a stale term, giving the current term. */
 export interface NewerTerm {
   readonly kind: "newer-term";
   readonly term: Term;
 }
 
-export type ServerMessage = RequestVote | Vote | PreVote | PreVoteGiven | Heartbeat | NewerTerm;
+export type ServerMessage = RequestVote | Vote | PreVote | PreVoteGranted | Heartbeat | NewerTerm;
 
-/** One vote a term: a later one takes the place of the earlier ones. */
+/** The server's vote in a term. Each record replaces the earlier ones. */
 export interface VoteRecord {
   readonly kind: "voted";
   readonly term: Term;

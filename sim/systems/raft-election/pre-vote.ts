@@ -1,18 +1,18 @@
 /**
- * Asking before standing (Ongaro 2014, §9.6): a server that cannot hear the leader, while others do, would raise the
- * term again and again, and depose a leader that all others are content with.
+ * The Pre-Vote phase (Ongaro 2014, §9.6). Without it, a server that cannot hear the leader would
+ * keep increasing the term and depose a leader that all other servers can reach.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
 import { majority } from "../../parts/quorum.ts";
-import { restartElectionTimer, stand } from "./election.ts";
-import { type PreVote, type PreVoteGiven, type ServerEffects, termAfter } from "./messages.ts";
+import { restartElectionTimer, startElection } from "./election.ts";
+import { nextTerm, type PreVote, type PreVoteGranted, type ServerEffects } from "./messages.ts";
 import type { ServerState } from "./state.ts";
 
-export function askFirst(state: ServerState, effects: ServerEffects): void {
+export function startPreVote(state: ServerState, effects: ServerEffects): void {
   const { peers, setup } = state;
-  const term = termAfter(state.term);
+  const term = nextTerm(state.term);
   state.backers = [state.self];
   restartElectionTimer(state, effects);
   const { logLength } = setup;
@@ -26,27 +26,27 @@ export function onPreVote(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  if (hearsLeader(state, at)) return;
+  if (hasRecentLeader(state, at)) return;
   if (term <= state.term) effects.send(from, { kind: "newer-term", term: state.term });
   else if (logLength >= state.setup.logLength) effects.send(from, { kind: "pre-vote-given", term });
 }
 
-function hearsLeader({ role, heardAt, setup }: ServerState, at: LocalTime): boolean {
+function hasRecentLeader({ role, heardAt, setup }: ServerState, at: LocalTime): boolean {
   if (role === "leader") return true;
   return heardAt !== undefined && between(heardAt, at) < setup.electionTimer.min;
 }
 
-export function onPreVoteGiven(
+export function onPreVoteGranted(
   state: ServerState,
   from: Address,
-  { term }: PreVoteGiven,
+  { term }: PreVoteGranted,
   effects: ServerEffects,
 ): void {
   const { backers, peers, role } = state;
-  const isOld = backers.length === 0 || term !== termAfter(state.term);
-  if (role === "leader" || isOld || backers.includes(from)) return;
+  const isStale = backers.length === 0 || term !== nextTerm(state.term);
+  if (role === "leader" || isStale || backers.includes(from)) return;
   backers.push(from);
   if (backers.length < majority(peers.length + 1)) return;
   state.backers = [];
-  stand(state, effects);
+  startElection(state, effects);
 }

@@ -8,11 +8,11 @@ import { pause } from "../../faults/pause.ts";
 import type { FaultSpec } from "../../faults/schedule.ts";
 import { slowDisk } from "../../faults/slow-disk.ts";
 import { constant, uniform } from "../../kernel/random/distribution.ts";
-import { type RandomStream, streamsOf } from "../../kernel/random/random.ts";
+import { createStreams, type RandomStream } from "../../kernel/random/random.ts";
 import { at, type Duration, ms, seconds } from "../../kernel/time.ts";
-import { type RunOptions, rolesOf, run } from "./run.test-helper.ts";
+import { listRoles, type RunOptions, run } from "./run.test-helper.ts";
 
-/** A dozen faults in ten seconds, none of which destroys a disk. */
+/** Generates a dozen faults in ten seconds, none of which destroys a disk. */
 function randomFaults(random: RandomStream): readonly FaultSpec[] {
   return Array.from({ length: 12 }, () => {
     const from = random.below(seconds(9)) as Duration;
@@ -37,7 +37,7 @@ const rotated = <T>(things: readonly T[], by: number): readonly T[] => [
   ...things.slice(0, by),
 ];
 
-test("no term has two leaders, whatever happens to machines and links", (t) => {
+test("no term has two leaders under random machine and network faults", (t) => {
   let elected = 0;
   for (let seed = 1; seed <= 100; seed += 1) {
     const { simulation, wins } = run(seconds(10), {
@@ -45,7 +45,7 @@ test("no term has two leaders, whatever happens to machines and links", (t) => {
       mode: "fast",
       cluster: { servers: 5, preVote: seed % 2 === 0 },
       network: { withinZone: constant(ms(1)), acrossZones: uniform({ min: ms(1), max: ms(30) }) },
-      schedule: randomFaults(streamsOf(seed)("hardships")),
+      schedule: randomFaults(createStreams(seed)("hardships")),
     });
     const winners = new Map<string, string>();
     for (const win of wins) {
@@ -56,16 +56,16 @@ test("no term has two leaders, whatever happens to machines and links", (t) => {
     elected += winners.size;
     simulation.endFaults();
     simulation.runUntil(at(seconds(20)));
-    const leaders = rolesOf(simulation).filter((role) => role.startsWith("leader"));
+    const leaders = listRoles(simulation).filter((role) => role.startsWith("leader"));
     t.is(leaders.length, 1, `seed ${seed}: one leader once all is well`);
   }
-  // Those that ask first, in every other run, hold fewer.
+  // Every other run uses Pre-Vote, which holds fewer elections.
   t.true(elected > 300, `${elected} elections`);
 });
 
-test("a run is the same in fast mode and in check mode, and another with another seed", (t) => {
+test("a run is the same in fast mode and check mode, and differs with another seed", (t) => {
   const fingerprint = (seed: number, mode: "fast" | "check") => {
-    const schedule = randomFaults(streamsOf(1)("hardships"));
+    const schedule = randomFaults(createStreams(1)("hardships"));
     const options: RunOptions = { seed, mode, cluster: { servers: 5 }, schedule };
     return run(seconds(5), options).simulation.fingerprint();
   };

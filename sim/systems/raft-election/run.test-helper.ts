@@ -1,16 +1,16 @@
-/** For tests: a cluster of a few servers, who won when, and who is what. */
+/** Test helper that runs a small cluster and reports election wins and server roles. */
 
-import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
+import { createFault, type FaultSpec } from "../../faults/schedule.ts";
 import type { Observer } from "../../kernel/observer.ts";
 import { constant } from "../../kernel/random/distribution.ts";
 import { createSimulation, type Simulation } from "../../kernel/simulation.ts";
 import type { SimulationOptions } from "../../kernel/simulation-options.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";
-import { type ClusterOptions, cluster } from "./cluster.ts";
+import { type ClusterOptions, createRaftCluster } from "./cluster.ts";
 import type { VoteRecord } from "./messages.ts";
 import { server } from "./server.ts";
 
-/** Who won when: "7 server-a 1" is server-a, at 7 ms, in term 1. */
+/** Election wins. "7 server-a 1" means that server-a won term 1 at 7 ms. */
 type Wins = string[];
 
 export interface RunOptions extends Partial<SimulationOptions> {
@@ -20,7 +20,9 @@ export interface RunOptions extends Partial<SimulationOptions> {
   readonly voted?: Readonly<Record<string, VoteRecord>>;
 }
 
-/** Three servers 1 ms apart, with writes of 5 ms and timers of 150 to 300 ms, unless said otherwise. */
+/**
+ * Defaults to three servers 1 ms apart, with 5 ms writes and election timeouts of 150 to 300 ms.
+ */
 export function build(options: RunOptions): {
   readonly simulation: Simulation;
   readonly wins: Wins;
@@ -28,7 +30,7 @@ export function build(options: RunOptions): {
   const { cluster: changes, schedule = [], voted = {}, ...others } = options;
   const electionTimer = { min: ms(150), max: ms(300) };
   const defaults = { servers: 3, electionTimer, flush: constant(ms(5)) };
-  const { machines, placements } = cluster({ ...defaults, ...changes });
+  const { machines, placements } = createRaftCluster({ ...defaults, ...changes });
   const wins: Wins = [];
   const simulation = createSimulation({
     seed: 1,
@@ -39,7 +41,7 @@ export function build(options: RunOptions): {
       const record = voted[placement.address];
       return record === undefined ? placement : { ...placement, disk: [record] };
     }),
-    faults: schedule.map(faultOf),
+    faults: schedule.map(createFault),
     observers: [listing(wins)],
     ...others,
   });
@@ -63,6 +65,6 @@ export function run(until: Duration, options: RunOptions): ReturnType<typeof bui
   return built;
 }
 
-/** "leader 3": what a server is, and its term. Servers that are down are left out. */
-export const rolesOf = (simulation: Simulation) =>
+/** Returns each running server's role and term, such as "leader 3". */
+export const listRoles = (simulation: Simulation) =>
   simulation.world.playing(server).map(({ state }) => `${state.role} ${state.term}`);

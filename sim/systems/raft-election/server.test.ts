@@ -6,17 +6,18 @@ import { constant } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import { at, ms, seconds } from "../../kernel/time.ts";
 import type { Term, VoteRecord } from "./messages.ts";
-import { build, type RunOptions, rolesOf, run } from "./run.test-helper.ts";
+import { build, listRoles, type RunOptions, run } from "./run.test-helper.ts";
 import { server } from "./server.ts";
 
-test("a vote is worth nothing before it is on disk", (t) => {
-  // Asked at 1 ms, written at 6, told at 7; the candidate's own vote is on disk at 5 ms.
+test("a vote does not count until it is on disk", (t) => {
+  // The request arrives at 1 ms, the vote is written at 6 ms and arrives at 7 ms. The candidate's
+  // own vote is on disk at 5 ms.
   const { simulation, wins } = run(seconds(2), { cluster: { firstLeader: "a" } });
   t.deepEqual(wins, ["7 server-a 1"]);
-  t.deepEqual(rolesOf(simulation), ["leader 1", "follower 1", "follower 1"]);
+  t.deepEqual(listRoles(simulation), ["leader 1", "follower 1", "follower 1"]);
 });
 
-test("a voter that loses power while it writes has not voted", (t) => {
+test("a voter that loses power during the write has not voted", (t) => {
   const [from, until] = [ms(3), seconds(3)];
   const schedule = ["server-b", "server-c"].map((machine) => crash({ machine, from, until }));
   const { wins, simulation } = run(seconds(2), { cluster: { firstLeader: "a" }, schedule });
@@ -24,7 +25,7 @@ test("a voter that loses power while it writes has not voted", (t) => {
   t.true((simulation.marks.get("election-started") ?? 0) > 5, "server-a stands again and again");
 });
 
-test("a server that voted before a crash gives nobody else its vote of that term", (t) => {
+test("a server that voted before a crash does not vote for another candidate in that term", (t) => {
   const schedule = [crash({ machine: "server-b", from: ms(0), until: seconds(3) })];
   const options = { cluster: { firstLeader: "c" }, schedule };
   const wins = (voted: RunOptions["voted"]) =>
@@ -36,7 +37,7 @@ test("a server that voted before a crash gives nobody else its vote of that term
   t.regex(first!, / server-[ac] [2-9]$/, "with a vote that server-b has");
 });
 
-test("a copy of a vote is not a second vote", (t) => {
+test("a duplicate vote is not counted twice", (t) => {
   const [from, until] = [ms(0), seconds(3)];
   const down = ["server-c", "server-d", "server-e"];
   const schedule = [
@@ -48,8 +49,8 @@ test("a copy of a vote is not a second vote", (t) => {
   t.true(simulation.world.traffic().copied > 10);
 });
 
-test("a vote that comes when its term is over does not count", (t) => {
-  // server-a stands every 150 ms; the only answer takes 400 ms.
+test("a vote that arrives after its term has ended does not count", (t) => {
+  // server-a starts an election every 150 ms, and the only response takes 400 ms.
   const { wins, simulation } = run(seconds(2), {
     cluster: { firstLeader: "a", electionTimer: { min: ms(150), max: ms(150) } },
     schedule: [crash({ machine: "server-c", from: ms(0), until: seconds(3) })],
@@ -64,28 +65,28 @@ test("a vote that comes when its term is over does not count", (t) => {
   t.deepEqual(first!.state.votes, [first!.address]);
 });
 
-test("who stands in a term that is long over is told so", (t) => {
+test("a candidate with a stale term is sent the current term", (t) => {
   const record: VoteRecord = { kind: "voted", term: 100 as Term, candidate: "server-c" as Address };
   const voted = { "server-b": record };
   const { simulation } = run(ms(10), { cluster: { firstLeader: "a" }, voted });
-  t.is(rolesOf(simulation)[0], "follower 100");
+  t.is(listRoles(simulation)[0], "follower 100");
 });
 
-test("a log shorter than a majority's does not win, though it stands first", (t) => {
+test("a candidate whose log is shorter than a majority's loses even if it starts first", (t) => {
   const { wins } = run(seconds(5), { cluster: { firstLeader: "c", logLengths: [2, 2, 1] } });
   t.is(wins.length, 1);
   t.regex(wins[0]!, / server-[ab] /);
 });
 
-test("a leader that was cut off gives way to the one elected meanwhile", (t) => {
+test("an isolated leader steps down for the leader elected in the meantime", (t) => {
   const schedule = [cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3) })];
   const { simulation, wins } = run(seconds(2), { cluster: { firstLeader: "a" }, schedule });
   t.is(wins.length, 2);
-  t.deepEqual(rolesOf(simulation).filter((role) => role.startsWith("leader")).length, 2);
+  t.deepEqual(listRoles(simulation).filter((role) => role.startsWith("leader")).length, 2);
   simulation.runUntil(at(seconds(5)));
   t.is(simulation.marks.get("gave-way"), 1);
   t.is(wins.length, 2, "the newer leader stays");
-  const [old, ...others] = rolesOf(simulation);
+  const [old, ...others] = listRoles(simulation);
   t.regex(old!, /^follower/);
   t.is(others.filter((role) => role.startsWith("leader")).length, 1);
 });

@@ -1,11 +1,11 @@
 /**
- * Raft's leader election alone, as a reference protocol: no log is replicated, no client is served.
- * It is not a system for scenarios. It is here to validate the kernel: Raft's elections have been
- * timed and analysed in print, so timers, links, disks and crashes that work as they should must
- * give those figures (`scenarios/validation/raft/table.ts`).
+ * Raft's leader election on its own, with no log replication or clients. It is not available to
+ * scenarios and exists to validate the kernel: Raft elections have published measurements and
+ * analyses, so correct timers, links, disks and crashes must reproduce those numbers
+ * (`scenarios/validation/raft/table.ts`).
  *
- * Source: D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, §3.4 and §3.6.1. Its
- * answers that only say no are left out: a candidate counts the votes that it gets.
+ * Source: D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, §3.4 and §3.6.1.
+ * Negative vote responses are omitted, because a candidate only counts the votes that it receives.
  */
 
 import { assertNever } from "../../kernel/assert.ts";
@@ -17,25 +17,25 @@ import {
   onNewerTerm,
   onRequestVote,
   onVote,
-  onVoted,
+  onVotePersisted,
   restartElectionTimer,
-  stand,
+  startElection,
 } from "./election.ts";
 import type { ServerEffects, ServerMessage, VoteRecord } from "./messages.ts";
-import { askFirst, onPreVote, onPreVoteGiven } from "./pre-vote.ts";
-import { freshState, type ServerSetup, type ServerState } from "./state.ts";
+import { onPreVote, onPreVoteGranted, startPreVote } from "./pre-vote.ts";
+import { createServerState, type ServerSetup, type ServerState } from "./state.ts";
 
 export const server: Role<ServerState, ServerMessage, VoteRecord, ServerSetup> = {
   name: "server",
 
   start(self, setup, disk, _at, effects) {
-    const state = freshState(self, setup);
+    const state = createServerState(self, setup);
     const voted = disk.records.at(-1);
     if (voted !== undefined) {
       state.term = voted.term;
       state.votedFor = voted.candidate;
     }
-    if (voted === undefined && setup.standsAtFirst) stand(state, effects);
+    if (voted === undefined && setup.standsAtFirst) startElection(state, effects);
     else restartElectionTimer(state, effects);
     return state;
   },
@@ -47,9 +47,11 @@ export const server: Role<ServerState, ServerMessage, VoteRecord, ServerSetup> =
       case "timer":
         return onTimer(state, event.timer, effects);
       case "persisted":
-        return onVoted(state, event.record, effects);
+        return onVotePersisted(state, event.record, effects);
       case "fetched":
-        throw new RangeError(`${state.self} fetches no pages, but got one`);
+        throw new RangeError(
+          `${state.self} received an unexpected "fetched" event: a Raft server never fetches pages`,
+        );
       default:
         return assertNever(event);
     }
@@ -71,7 +73,7 @@ function onMessage(
     case "pre-vote":
       return onPreVote(state, from, message, at, effects);
     case "pre-vote-given":
-      return onPreVoteGiven(state, from, message, effects);
+      return onPreVoteGranted(state, from, message, effects);
     case "heartbeat":
       return onHeartbeat(state, from, message, at, effects);
     case "newer-term":
@@ -84,10 +86,10 @@ function onMessage(
 function onTimer(state: ServerState, timer: string, effects: ServerEffects): void {
   switch (timer) {
     case "election":
-      return state.setup.preVote ? askFirst(state, effects) : stand(state, effects);
+      return state.setup.preVote ? startPreVote(state, effects) : startElection(state, effects);
     case "heartbeat":
       return onHeartbeatTimer(state, effects);
     default:
-      throw new RangeError(`a server has no timer called ${timer}`);
+      throw new RangeError(`unknown Raft server timer "${timer}"`);
   }
 }

@@ -1,22 +1,31 @@
-/** What a server knows. Plain data: the handlers beside this file change it. */
+/** The state of a Raft server. It is plain data that the handlers in this folder modify. */
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { majority } from "../../parts/quorum.ts";
 import type { Term } from "./messages.ts";
 
-/** What an operator's configuration says of one server. */
+/** A server's static configuration. */
 export interface ServerSetup {
-  /** All members of the cluster, running or not, in the same order everywhere. */
+  /** All members of the cluster, running or not, in the same order on every server. */
   readonly members: readonly Address[];
-  /** A server that hears no leader for a time drawn from this range stands for election. */
+  /** The range of the random election timeout. */
   readonly electionTimer: { readonly min: Duration; readonly max: Duration };
   readonly heartbeatInterval: Duration;
-  /** Records in its log, all of one term. Given, because nothing is replicated here. */
+  /**
+   * The number of log records, all from one term. It is configured because nothing is replicated
+   * here.
+   */
   readonly logLength: number;
-  /** Stands as soon as it starts with an empty disk, so that a run begins with a known leader. */
+  /**
+   * If true, the server starts an election as soon as it starts with an empty disk, so that a run
+   * begins with a known leader.
+   */
   readonly standsAtFirst: boolean;
-  /** Asks whether it would win before it stands, and nobody who hears a leader says so (§9.6). Absent: no. */
+  /**
+   * Enables Pre-Vote (§9.6): the server first asks whether it would win, and servers that hear a
+   * leader do not agree.
+   */
   readonly preVote?: true;
 }
 
@@ -26,19 +35,21 @@ export interface ServerState {
   /** The other members. */
   readonly peers: readonly Address[];
   role: "follower" | "candidate" | "leader";
-  /** The highest term heard of. */
+  /** The highest term seen. */
   term: Term;
-  /** Who has this server's one vote of `term`; undefined: nobody yet. */
+  /** The candidate that has this server's vote in `term`, if any. */
   votedFor: Address | undefined;
-  /** As candidate: whose votes it has, its own among them once that is on disk. */
+  /**
+   * Candidate only: the servers that have voted for it, including itself once its vote is on disk.
+   */
   votes: Address[];
-  /** Who would vote for it in the next term. */
+  /** The servers that have granted a pre-vote for the next term. */
   backers: Address[];
-  /** When it last heard a leader; undefined: never. */
+  /** When it last heard from a leader, if ever. */
   heardAt: LocalTime | undefined;
 }
 
-export function freshState(self: Address, setup: ServerSetup): ServerState {
+export function createServerState(self: Address, setup: ServerSetup): ServerState {
   return {
     self,
     setup,
@@ -52,6 +63,6 @@ export function freshState(self: Address, setup: ServerSetup): ServerState {
   };
 }
 
-/** Whether these votes elect: more than half of all members, running or not. */
+/** True if the votes are a majority of all members, running or not. */
 export const isElected = ({ votes, setup }: ServerState): boolean =>
   votes.length >= majority(setup.members.length);

@@ -1,59 +1,61 @@
 /** Injected bugs, all off by default. Each names the check that must catch it. */
 export const bugs = {
   "answer-before-the-standby": {
-    mistake: "A commit is answered before a standby has it, whatever it asked for.",
+    mistake: "A commit is acknowledged before any standby has it, regardless of its commit level.",
     caughtBy: "relational-commits-reach-their-level",
   },
   "answer-from-memory": {
-    mistake: "A commit is answered once it is in the log in memory.",
+    mistake:
+      "A commit is acknowledged as soon as it is in the in-memory log, before it is flushed.",
     caughtBy: "relational-commits-reach-their-level",
   },
   "votes-for-less-of-the-log": {
-    mistake: "A standby votes for one that has less of the log than itself.",
+    mistake: "A standby votes for a candidate whose log is behind its own.",
     caughtBy: "relational-synchronous-commits-stay",
   },
   "serves-without-its-lock": {
-    mistake: "A primary serves on when its lock has run out.",
+    mistake: "A primary keeps serving after its leader lock has expired.",
     caughtBy: "relational-newest-primary-answers",
   },
   "rows-outlive-a-rewind": {
-    mistake: "An old primary that throws commits away still shows what they wrote.",
+    mistake:
+      "A former primary that rewinds its log still returns rows written by the discarded commits.",
     caughtBy: "relational-servers-converge",
   },
   "half-a-commit-is-replayed": {
-    mistake: "A standby shows only the first row that a commit has changed.",
+    mistake: "A standby applies only the first row change of each commit.",
     caughtBy: "relational-servers-converge",
   },
   "undone-writes-stay": {
-    mistake: "What a transaction wrote stays when it is undone.",
+    mistake: "The writes of an aborted transaction are not rolled back.",
     caughtBy: "relational-servers-converge",
   },
   "locks-end-with-the-statement": {
-    mistake: "Locks are let go after each statement, not at the commit.",
+    mistake: "Locks are released after each statement instead of at commit.",
     caughtBy: "transactions-serializable",
   },
   "reads-take-no-locks": {
-    mistake: "Serializable reads of MySQL lock nothing.",
+    mistake: "Serializable reads in MySQL take no locks.",
     caughtBy: "transactions-serializable",
   },
   "writes-over-changes": {
-    mistake: "A transaction writes over what was changed after its snapshot.",
+    mistake: "A transaction overwrites a row that changed after its snapshot.",
     caughtBy: "transactions-serializable",
   },
   "a-snapshot-for-each-statement": {
-    mistake: "Each statement of a transaction sees a snapshot of its own.",
+    mistake: "Each statement in a transaction takes a new snapshot.",
     caughtBy: "transactions-serializable",
   },
   "reads-what-is-not-committed": {
-    mistake: "Reads show what others have not committed yet.",
+    mistake: "Reads return uncommitted data from other transactions.",
     caughtBy: "transactions-serializable",
   },
   "forgets-who-read-what": {
-    mistake: "Nobody notes which rows a serializable transaction of PostgreSQL has read.",
+    mistake: "PostgreSQL does not track which rows a serializable transaction has read.",
     caughtBy: "transactions-serializable",
   },
   "indexes-miss-commits": {
-    mistake: "A commit changes rows, and not their entries in the primary's indexes.",
+    mistake: "A commit updates rows but not their index entries on the primary.",
     caughtBy: "relational-indexes-never-lag",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -1,61 +1,71 @@
-/** A primary's commits: into the log, to disk and standbys, and only then visible, unlocked and answered. */
+/**
+ * The primary's commit path: a commit is logged, flushed and replicated, and only then made
+ * visible, unlocked and acknowledged.
+ */
 
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Lsn } from "../../parts/replicated-log.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
-import { decide, noteShown } from "./conflicts.ts";
-import { show, type Transaction } from "./database.ts";
-import { flush, flushSoon } from "./disk.ts";
-import { addRecord, positionOf } from "./log.ts";
+import { recordCommitDecision, recordCommitVisible } from "./conflicts.ts";
+import { publishChanges, type Transaction } from "./database.ts";
+import { flushWal, scheduleWalFlush } from "./disk.ts";
+import { addRecord, encodeWalPosition } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";
-import { cleanedBy } from "./scans.ts";
+import { computeCleanupLsn } from "./scans.ts";
 import type { CommitLevel } from "./settings.ts";
-import { buggy, type Committing, type ServerState, type Standby } from "./state.ts";
-import { noteNumber } from "./vacuum.ts";
+import { buggy, type PendingCommit, type ServerState, type Standby } from "./state.ts";
+import { trackTransactionId } from "./vacuum.ts";
 
-/** What the client is told, given where its commit is in the log. */
-export type Answer = (position: number) => Response;
+/** Builds the client's response from the commit's log position. */
+export type CommitResponder = (position: number) => Response;
 
-export interface CommitAsked {
+export interface CommitRequest {
   readonly transaction: Transaction;
   readonly client: Address;
   readonly level: CommitLevel;
-  readonly answer: Answer;
+  readonly answer: CommitResponder;
 }
 
 export function commit(
   state: ServerState,
-  { transaction, client, level, answer }: CommitAsked,
+  { transaction, client, level, answer }: CommitRequest,
   effects: ServerEffects,
-): readonly Committing[] {
+): readonly PendingCommit[] {
   const { wal, database, leading, timeline } = state;
   const lsn = (wal.log.last + 1) as Lsn;
-  const response = answer(positionOf({ timeline, lsn }));
+  const response = answer(encodeWalPosition({ timeline, lsn }));
   const changes = [...transaction.writes.values()];
-  const cleans = cleanedBy(state, changes);
+  const cleans = computeCleanupLsn(state, changes);
   const record = { lsn, timeline, changes, request: response.request, level };
   addRecord(wal, cleans === undefined ? record : { ...record, cleans });
-  noteNumber(state, effects);
+  trackTransactionId(state, effects);
   transaction.isCommitting = true;
-  decide(database, transaction.id);
-  const waits = { lsn, level, transaction: transaction.id, client, response, isShown: false };
+  recordCommitDecision(database, transaction.id);
+  const pendingCommit = {
+    lsn,
+    level,
+    transaction: transaction.id,
+    client,
+    response,
+    isShown: false,
+  };
   if (level === "off") {
-    flushSoon(state, effects);
-    return [waits];
+    scheduleWalFlush(state, effects);
+    return [pendingCommit];
   }
-  leading!.committing.push(waits);
-  flush(state, effects);
+  leading!.committing.push(pendingCommit);
+  flushWal(state, effects);
   return [];
 }
 
-/** Takes out all commits that are where they have to be. */
-export function takeConfirmed(state: ServerState): readonly Committing[] {
+/** Removes and returns the commits that have reached their commit level. */
+export function takeConfirmed(state: ServerState): readonly PendingCommit[] {
   const { leading } = state;
-  if (leading === undefined || leading.committing.length === 0) return none;
-  const confirmed = confirmedBy(state);
+  if (leading === undefined || leading.committing.length === 0) return noCommits;
+  const confirmed = createConfirmationLookup(state);
   const { committing } = leading;
-  if (committing[0]!.lsn > confirmed("local")) return none;
+  if (committing[0]!.lsn > confirmed("local")) return noCommits;
   const done = committing.filter(({ lsn, level }) => lsn <= confirmed(level));
   if (done.length > 0) {
     leading.committing = committing.filter(({ lsn, level }) => lsn > confirmed(level));
@@ -63,46 +73,52 @@ export function takeConfirmed(state: ServerState): readonly Committing[] {
   return done;
 }
 
-const none: readonly Committing[] = [];
+const noCommits: readonly PendingCommit[] = [];
 
-/** Takes what others may see from now on although it goes on waiting for standbys. */
-export function takeShown({ leading, disk, setup }: ServerState): readonly Committing[] {
+/**
+ * With MySQL's AFTER_COMMIT, returns the commits that become visible while they still wait for
+ * standbys.
+ */
+export function takeNewlyVisible({ leading, disk, setup }: ServerState): readonly PendingCommit[] {
   const { engine, waitPoint } = setup.config;
-  if (engine !== "mysql" || waitPoint !== "AFTER_COMMIT" || leading === undefined) return none;
-  const isNew = ({ lsn, isShown }: Committing): boolean => !isShown && lsn <= disk.flushed;
+  if (engine !== "mysql" || waitPoint !== "AFTER_COMMIT" || leading === undefined) return noCommits;
+  const isNew = ({ lsn, isShown }: PendingCommit): boolean => !isShown && lsn <= disk.flushed;
   const shown = leading.committing.filter(isNew);
-  if (shown.length === 0) return none;
+  if (shown.length === 0) return noCommits;
   leading.committing = leading.committing.map((each) =>
     isNew(each) ? { ...each, isShown: true } : each,
   );
   return shown;
 }
 
-/** Its client no longer wants to wait, and nobody can undo it: then its own disk is enough. */
-export function stopWaiting({ leading }: ServerState, commit: Committing): void {
+/**
+ * The client has canceled the wait. The commit cannot be rolled back, so it now needs only the
+ * local disk.
+ */
+export function stopWaiting({ leading }: ServerState, commit: PendingCommit): void {
   leading!.committing = leading!.committing.map((each) =>
     each === commit ? { ...each, level: "local" } : each,
   );
 }
 
-/** How much of the log so many standbys have that a commit may be answered. */
-export function onEnoughStandbys(
+/** Returns the log position that the required number of synchronous standbys has reached. */
+export function getStandbyQuorumLsn(
   { leading, setup, wal }: ServerState,
-  of: (standby: Standby) => number,
+  getLsn: (standby: Standby) => number,
 ): number {
   const needed = setup.config.synchronousStandbys;
   if (needed === 0) return wal.log.last;
-  const places = [...leading!.standbys.values()].map(of).sort((one, other) => other - one);
-  return places[needed - 1] ?? 0;
+  const positions = [...leading!.standbys.values()].map(getLsn).sort((one, other) => other - one);
+  return positions[needed - 1] ?? 0;
 }
 
-/** By level: how much of the log is confirmed. */
-export function confirmedBy(state: ServerState): (level: CommitLevel) => number {
+/** Returns a function that gives the confirmed log position for each commit level. */
+export function createConfirmationLookup(state: ServerState): (level: CommitLevel) => number {
   const { disk, leading } = state;
   const flushed = buggy(state, "answer-from-memory") ? state.wal.log.last : disk.flushed;
-  const onStandbys = (of: (standby: Standby) => number): number => {
-    const waitsForNobody = leading!.semiSync.isOff || buggy(state, "answer-before-the-standby");
-    return waitsForNobody ? flushed : Math.min(flushed, onEnoughStandbys(state, of));
+  const onStandbys = (getLsn: (standby: Standby) => number): number => {
+    const skipsStandbys = leading!.semiSync.isOff || buggy(state, "answer-before-the-standby");
+    return skipsStandbys ? flushed : Math.min(flushed, getStandbyQuorumLsn(state, getLsn));
   };
   const upTo = (level: CommitLevel): number => {
     switch (level) {
@@ -120,17 +136,17 @@ export function confirmedBy(state: ServerState): (level: CommitLevel) => number 
   let latest: CommitLevel = "local";
   let found = flushed;
   return (level) => {
-    // Most commits wait for the same.
+    // Cache the result, because most commits have the same level.
     if (level !== latest) [latest, found] = [level, upTo(level)];
     return found;
   };
 }
 
-/** From now on others see it. */
-export function showCommit(state: ServerState, { lsn, transaction }: Committing): void {
+/** Makes a commit visible to other transactions. */
+export function makeCommitVisible(state: ServerState, { lsn, transaction }: PendingCommit): void {
   const { database, wal } = state;
   const record = recordAt(wal.log, lsn)!;
-  const shownIn = buggy(state, "indexes-miss-commits") ? { ...database, indexes: [] } : database;
-  database.shown = show(shownIn, record.changes, positionOf(record));
-  noteShown(database, transaction);
+  const target = buggy(state, "indexes-miss-commits") ? { ...database, indexes: [] } : database;
+  database.shown = publishChanges(target, record.changes, encodeWalPosition(record));
+  recordCommitVisible(database, transaction);
 }

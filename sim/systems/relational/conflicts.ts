@@ -1,64 +1,67 @@
 /**
- * Serializable snapshots, as PostgreSQL has them (Cahill, Röhm, Fekete 2008; Ports and Grittner 2012). Somebody
- * reads a row as it was before a concurrent transaction wrote it: so the reader comes before the writer. Two such
- * steps in a row, whose last transaction commits first, are part of every circle; the one in the middle fails.
+ * Serializable snapshot isolation (SSI) as in PostgreSQL (Cahill, Röhm, Fekete 2008; Ports and
+ * Grittner 2012). If a transaction reads a row that a concurrent transaction overwrites, the reader
+ * must be ordered before the writer (an rw-antidependency). Every dependency cycle contains two
+ * consecutive such edges whose last transaction commits first. The middle transaction, the pivot,
+ * is aborted.
  */
 
-import type { Committed, Database, Tracked, Transaction } from "./database.ts";
+import type { Database, SsiCommit, SsiTransaction, Transaction } from "./database.ts";
 
-export function noteRead(database: Database, transaction: Transaction, key: string): void {
+export function trackSsiRead(database: Database, transaction: Transaction, key: string): void {
   if (!transaction.isolation.tracksReads) return;
-  const reader = trackedOf(database, transaction);
+  const reader = getOrTrack(database, transaction);
   reader.reads.add(key);
   for (const writer of database.tracked.values()) {
     if (writer === reader || !touches(writer.writes, key) || isSeenBy(reader, writer)) continue;
-    precede(database, reader, writer);
+    addRwDependency(database, reader, writer);
   }
 }
 
 /** Tracks a serializable transaction: from here on, commits of others are checked against it. */
-export function follow(database: Database, transaction: Transaction): void {
-  if (transaction.isolation.tracksReads) trackedOf(database, transaction);
+export function startSsiTracking(database: Database, transaction: Transaction): void {
+  if (transaction.isolation.tracksReads) getOrTrack(database, transaction);
 }
 
-/** What a transaction has read that looked at the whole table: rows that come are part of it too. */
-export const everything = "*";
+/** The read key for a full table scan, which also conflicts with inserted rows. */
+export const wholeTableKey = "*";
 
 const touches = (keys: ReadonlySet<string>, key: string): boolean =>
-  keys.has(key) || (key === everything && keys.size > 0);
+  keys.has(key) || (key === wholeTableKey && keys.size > 0);
 
-export function noteWrite(database: Database, transaction: Transaction, key: string): void {
+export function trackSsiWrite(database: Database, transaction: Transaction, key: string): void {
   if (!transaction.isolation.tracksReads) return;
-  const writer = trackedOf(database, transaction);
+  const writer = getOrTrack(database, transaction);
   writer.writes.add(key);
   for (const reader of database.tracked.values()) {
-    const hasRead = reader.reads.has(key) || reader.reads.has(everything);
+    const hasRead = reader.reads.has(key) || reader.reads.has(wholeTableKey);
     if (reader === writer || !hasRead || isSeenBy(writer, reader)) continue;
-    precede(database, reader, writer);
+    addRwDependency(database, reader, writer);
   }
 }
 
-/** A read by itself: it commits as it reads, and never fails. */
-export function noteSingleRead(database: Database, id: number, key: string): void {
+/** Tracks a standalone read, which commits as it reads and never fails. */
+export function trackStandaloneRead(database: Database, id: number, key: string): void {
   if (database.tracked.size === 0) return;
   const reader = track(database, id, database.shown);
   reader.reads.add(key);
   for (const writer of database.tracked.values()) {
-    if (writer.writes.has(key) && !isSeenBy(reader, writer)) precede(database, reader, writer);
+    if (writer.writes.has(key) && !isSeenBy(reader, writer))
+      addRwDependency(database, reader, writer);
   }
-  decide(database, id);
-  noteShown(database, id);
+  recordCommitDecision(database, id);
+  recordCommitVisible(database, id);
 }
 
 export const isDoomed = ({ tracked }: Database, { id }: Transaction): boolean =>
   tracked.get(id)?.isDoomed ?? false;
 
-function trackedOf(database: Database, { id, snapshot }: Transaction): Tracked {
+function getOrTrack(database: Database, { id, snapshot }: Transaction): SsiTransaction {
   return database.tracked.get(id) ?? track(database, id, snapshot ?? database.shown);
 }
 
-function track({ tracked }: Database, id: number, snapshot: number): Tracked {
-  const one: Tracked = {
+function track({ tracked }: Database, id: number, snapshot: number): SsiTransaction {
+  const entry: SsiTransaction = {
     id,
     snapshot,
     reads: new Set(),
@@ -69,29 +72,33 @@ function track({ tracked }: Database, id: number, snapshot: number): Tracked {
     committed: undefined,
     isDoomed: false,
   };
-  tracked.set(id, one);
-  // Check mode hands out a draft of it.
+  tracked.set(id, entry);
+  // Read it back, because in check mode the map returns a draft of the object.
   return tracked.get(id)!;
 }
 
-const isSeenBy = ({ snapshot }: Tracked, { committed }: Tracked): boolean =>
+const isSeenBy = ({ snapshot }: SsiTransaction, { committed }: SsiTransaction): boolean =>
   committed?.shown !== undefined && committed.shown <= snapshot;
 
-function precede({ tracked }: Database, reader: Tracked, writer: Tracked): void {
+function addRwDependency(
+  { tracked }: Database,
+  reader: SsiTransaction,
+  writer: SsiTransaction,
+): void {
   reader.writers.add(writer.id);
   writer.readers.add(reader.id);
-  for (const last of committedAfter(tracked, writer)) doomIfCircular(reader, writer, last);
+  for (const last of listCommittedWriters(tracked, writer)) abortIfDangerous(reader, writer, last);
   if (writer.committed === undefined) return;
   for (const first of reader.readers) {
     const known = tracked.get(first);
-    if (known !== undefined) doomIfCircular(known, reader, writer.committed);
+    if (known !== undefined) abortIfDangerous(known, reader, writer.committed);
   }
 }
 
-function committedAfter(
-  tracked: ReadonlyMap<number, Tracked>,
-  { writers, pastWriter }: Tracked,
-): readonly Committed[] {
+function listCommittedWriters(
+  tracked: ReadonlyMap<number, SsiTransaction>,
+  { writers, pastWriter }: SsiTransaction,
+): readonly SsiCommit[] {
   const found = pastWriter === undefined ? [] : [pastWriter];
   for (const id of writers) {
     const committed = tracked.get(id)?.committed;
@@ -100,8 +107,8 @@ function committedAfter(
   return found;
 }
 
-/** `first` comes before `pivot`, which comes before one that has committed. */
-function doomIfCircular(first: Tracked, pivot: Tracked, last: Committed): void {
+/** Aborts a transaction if `first` → `pivot` → `last` (committed) is a dangerous structure. */
+function abortIfDangerous(first: SsiTransaction, pivot: SsiTransaction, last: SsiCommit): void {
   if (pivot.committed !== undefined && pivot.committed.order < last.order) return;
   if (first.committed !== undefined) {
     if (first.committed.order < last.order) return;
@@ -112,35 +119,38 @@ function doomIfCircular(first: Tracked, pivot: Tracked, last: Committed): void {
   if (victim.committed === undefined) victim.isDoomed = true;
 }
 
-/** Its commit is in the log: from here on it is others that have to fail. */
-export function decide(database: Database, id: number): void {
+/** Records that the commit is in the log. From now on, conflicts must abort other transactions. */
+export function recordCommitDecision(database: Database, id: number): void {
   const { tracked } = database;
-  const one = tracked.get(id);
-  if (one === undefined) return;
+  const entry = tracked.get(id);
+  if (entry === undefined) return;
   database.decided += 1;
-  one.committed = { order: database.decided, shown: undefined };
-  for (const reader of one.readers) {
+  entry.committed = { order: database.decided, shown: undefined };
+  for (const reader of entry.readers) {
     const pivot = tracked.get(reader);
     for (const first of pivot?.readers ?? []) {
       const known = tracked.get(first);
-      if (known !== undefined) doomIfCircular(known, pivot!, one.committed);
+      if (known !== undefined) abortIfDangerous(known, pivot!, entry.committed);
     }
   }
 }
 
-export function noteShown(database: Database, id: number): void {
-  const one = database.tracked.get(id);
-  if (one?.committed === undefined) return;
-  one.committed = { order: one.committed.order, shown: database.shown };
-  forgetOld(database);
+export function recordCommitVisible(database: Database, id: number): void {
+  const entry = database.tracked.get(id);
+  if (entry?.committed === undefined) return;
+  entry.committed = { order: entry.committed.order, shown: database.shown };
+  pruneCommitted(database);
 }
 
-export function forgetAborted(database: Database, id: number): void {
-  if (database.tracked.delete(id)) forgetOld(database);
+export function untrackAborted(database: Database, id: number): void {
+  if (database.tracked.delete(id)) pruneCommitted(database);
 }
 
-/** Whoever committed before all that are under way began concerns them only as somebody's writer. */
-function forgetOld({ tracked }: Database): void {
+/**
+ * Drops transactions that committed before all active ones began. They remain relevant only as a
+ * `pastWriter`.
+ */
+function pruneCommitted({ tracked }: Database): void {
   let oldest = Number.POSITIVE_INFINITY;
   for (const { committed, snapshot } of tracked.values()) {
     if (committed?.shown === undefined && snapshot < oldest) oldest = snapshot;

@@ -1,75 +1,80 @@
-/** What a primary knows of its transactions: rows, locks, and what is not yet committed. */
+/** A server's database state: rows, locks and uncommitted transactions. */
 
 import type { RequestId, Scan } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
-import { changeEntries, emptyIndexes, type Index, type IndexSpec } from "./indexes.ts";
+import { createIndexes, type Index, type IndexSpec, updateIndexEntries } from "./indexes.ts";
 import type { Isolation } from "./isolation.ts";
-import { type LockTable, noLocks, unlock } from "./locks.ts";
-import type { Asked } from "./messages.ts";
-import { type Change, type Rows, showChange } from "./rows.ts";
+import { createLockTable, type LockTable, unlock } from "./locks.ts";
+import type { SqlRequest } from "./messages.ts";
+import { type Change, installRowVersion, type Rows } from "./rows.ts";
 
-/** A request, and who waits for its answer. */
+/** A request and the client that is waiting for its response. */
 export interface Statement {
   readonly client: Address;
-  readonly request: Asked;
+  readonly request: SqlRequest;
 }
 
 export interface Transaction {
   readonly id: number;
   readonly isolation: Isolation;
-  /** How many commits were shown when it first read; undefined: it has not. */
+  /** The number of visible commits when the transaction took its snapshot. Undefined until then. */
   snapshot: number | undefined;
-  /** Not yet committed, by key. */
+  /** Uncommitted writes, by key. */
   readonly writes: Map<string, Change>;
-  /** What each of its writes left, in their order. */
+  /** The result of each write, in order. */
   readonly left: (Value | undefined)[];
   readonly locked: string[];
-  /** What waits for a lock, where, and since when. */
-  waiting: Waiting | undefined;
-  /** Its commit is in the log, and nobody can undo it any more. */
+  /** The statement that is waiting for a lock, if any. */
+  waiting: LockWait | undefined;
+  /** True once the commit is in the log and can no longer be aborted. */
   isCommitting: boolean;
   heardAt: LocalTime;
 }
 
-export interface Waiting {
+export interface LockWait {
   readonly statement: Statement;
   readonly key: string;
   readonly since: LocalTime;
-  /** Whether it has looked for a deadlock, as PostgreSQL's transactions do once. */
+  /** True once the waiter has checked for a deadlock, which PostgreSQL does once per wait. */
   isChecked: boolean;
 }
 
-/** A serializable transaction of PostgreSQL: see `conflicts.ts`. */
-export interface Tracked {
+/** SSI state of a serializable PostgreSQL transaction (see `conflicts.ts`). */
+export interface SsiTransaction {
   readonly id: number;
-  /** What it sees: how many commits were shown by then. */
+  /** The number of commits visible to the transaction. */
   readonly snapshot: number;
   readonly reads: Set<string>;
   readonly writes: Set<string>;
-  /** Who read what it overwrites, and who overwrites what it read. */
+  /**
+   * Transactions that read what this one overwrites (`readers`), and that overwrite what this one
+   * read (`writers`).
+   */
   readonly readers: Set<number>;
   readonly writers: Set<number>;
-  /** Of writers that are forgotten: the first that committed. */
-  pastWriter: Committed | undefined;
-  /** Undefined: it is under way. */
-  committed: Committed | undefined;
+  /** The earliest commit among the `writers` that are no longer tracked. */
+  pastWriter: SsiCommit | undefined;
+  /** Undefined while the transaction is active. */
+  committed: SsiCommit | undefined;
   isDoomed: boolean;
 }
 
-export interface Committed {
-  /** In the order in which commits were decided. */
+export interface SsiCommit {
+  /** Position in the order of commit decisions. */
   readonly order: number;
-  /** Among the commits that were shown; undefined: not yet. */
+  /** Position in the order of visible commits, or undefined if the commit is not visible yet. */
   readonly shown: number | undefined;
 }
 
-/** A long one, which sees the rows as they were when it began. */
+/** A long-running scan, which sees a snapshot from when it began. */
 export interface RunningScan {
   readonly client: Address;
   readonly asked: Scan;
-  /** How many commits were shown by then, and up to where the log was. */
+  /**
+   * The number of visible commits (`snapshot`) and the applied log position (`sees`) at that time.
+   */
   readonly snapshot: number;
   readonly sees: number;
   readonly due: LocalTime;
@@ -78,30 +83,35 @@ export interface RunningScan {
 export interface Database {
   rows: Rows;
   indexes: readonly Index[];
-  /** Commits that were shown so far. */
+  /** The number of commits made visible so far. */
   shown: number;
   transactions: Map<number, Transaction>;
   locks: LockTable;
-  /** Serializable transactions that may still meet one another, and how many commits of such were decided. */
-  tracked: Map<number, Tracked>;
+  /**
+   * Serializable transactions that can still conflict, and the number of their commits decided so
+   * far.
+   */
+  tracked: Map<number, SsiTransaction>;
   decided: number;
-  /** There are no numbers left for transactions that write: see `vacuum.ts`. Absent: there are. */
+  /**
+   * Set if transaction IDs are exhausted, so that no new transaction can write (see `vacuum.ts`).
+   */
   isOutOfNumbers?: true;
-  /** Absent until there is one. */
+  /** Long-running scans. Absent until first used. */
   scans?: Map<RequestId, RunningScan>;
 }
 
-export const emptyDatabase = (indexes: readonly IndexSpec[] = []): Database => ({
+export const createDatabase = (indexes: readonly IndexSpec[] = []): Database => ({
   rows: new Map(),
-  indexes: emptyIndexes(indexes),
+  indexes: createIndexes(indexes),
   shown: 0,
   transactions: new Map(),
-  locks: noLocks(),
+  locks: createLockTable(),
   tracked: new Map(),
   decided: 0,
 });
 
-export function begin(
+export function beginTransaction(
   { transactions }: Database,
   id: RequestId,
   isolation: Isolation,
@@ -122,8 +132,8 @@ export function begin(
   return transaction;
 }
 
-/** Of all snapshots in use; undefined: there is none. */
-export function oldestSnapshot({ transactions, scans }: Database): number | undefined {
+/** Returns the oldest snapshot in use, or undefined if there is none. */
+export function findOldestSnapshot({ transactions, scans }: Database): number | undefined {
   let oldest: number | undefined;
   for (const { snapshot } of transactions.values()) {
     if (snapshot !== undefined && (oldest === undefined || snapshot < oldest)) oldest = snapshot;
@@ -134,19 +144,26 @@ export function oldestSnapshot({ transactions, scans }: Database): number | unde
   return oldest;
 }
 
-/** Makes a commit's changes visible, all at once. */
-export function show(database: Database, changes: readonly Change[], position: number): number {
+/** Makes all of a commit's changes visible atomically. */
+export function publishChanges(
+  database: Database,
+  changes: readonly Change[],
+  position: number,
+): number {
   const { rows, indexes, shown } = database;
-  const oldest = oldestSnapshot(database);
+  const oldest = findOldestSnapshot(database);
   for (const change of changes) {
-    changeEntries(indexes, rows, change);
-    showChange(rows, change, position, shown + 1, oldest);
+    updateIndexEntries(indexes, rows, change);
+    installRowVersion(rows, change, position, shown + 1, oldest);
   }
   return shown + 1;
 }
 
-/** It is over, one way or the other. Returns who now has the locks that he waited for. */
-export function end(
+/**
+ * Ends a committed or aborted transaction. Returns the transactions that have been granted the
+ * locks they waited for.
+ */
+export function endTransaction(
   { transactions, locks }: Database,
   { id, locked, waiting }: Transaction,
 ): readonly number[] {

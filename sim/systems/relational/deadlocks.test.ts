@@ -1,13 +1,13 @@
 /**
- * Who gives way in a deadlock, and what a lock time-out undoes. Sources: PostgreSQL manual, deadlock_timeout; MySQL
- * manual, deadlock detection and InnoDB error handling.
+ * Tests deadlock victim selection and what a lock timeout rolls back. Sources: PostgreSQL manual,
+ * deadlock_timeout; MySQL manual, deadlock detection and InnoDB error handling.
  */
 
 import test from "ava";
 import { ms, seconds } from "../../kernel/time.ts";
 import { play } from "./schedule.test-helper.ts";
 
-test("SQ-23: PostgreSQL looks for a deadlock after a second, and who looks first gives way", (t) => {
+test("SQ-23: PostgreSQL checks for a deadlock after a second and aborts the first transaction that checks", (t) => {
   const schedule = "w1(x=11) w2(y=21) w1(y=22) +300 w2(x=12)";
   const soon = play("postgresql read-committed", `${schedule} +690`);
   t.false(soon.told.some((line) => line.endsWith("deadlock")));
@@ -17,7 +17,7 @@ test("SQ-23: PostgreSQL looks for a deadlock after a second, and who looks first
 const rows = (count: number): Record<string, number> =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`k${index}`, 0]));
 
-test("SQ-25: InnoDB undoes who has changed one row, not who has changed a hundred", (t) => {
+test("SQ-25: InnoDB rolls back the transaction that changed one row, not the one that changed a hundred", (t) => {
   const hundred = Object.keys(rows(100)).map((key) => `w1(${key}=1)`);
   const { told } = play(
     "mysql repeatable-read",
@@ -28,7 +28,7 @@ test("SQ-25: InnoDB undoes who has changed one row, not who has changed a hundre
   t.true(told.includes("w2(x=12) deadlock"));
 });
 
-test("SQ-26: locks count too: one row changed and two locked, against fifty that are locked alone", (t) => {
+test("SQ-26: locks count toward the weight: one changed and two locked rows against fifty locked rows", (t) => {
   const fifty = Object.keys(rows(49)).map((key) => `r1(${key})`);
   const { told } = play(
     "mysql serializable",
@@ -39,14 +39,14 @@ test("SQ-26: locks count too: one row changed and two locked, against fifty that
   t.true(told.includes("w2(x=12) deadlock"));
 });
 
-test("SQ-27: of two alike InnoDB undoes the one that began to wait last", (t) => {
+test("SQ-27: with equal weights, InnoDB rolls back the transaction that started waiting last", (t) => {
   const { told } = play("mysql repeatable-read", "w1(x=11) w2(y=21) w1(y=22) +10 w2(x=12)");
   t.true(told.includes("w2(x=12) deadlock"));
 });
 
 const undetected = { deadlockDetection: false, idleTimeout: seconds(100) };
 
-test("SQ-28: without deadlock detection both wait, and after 50 s one statement is undone", (t) => {
+test("SQ-28: without deadlock detection both wait, and one statement is rolled back after 50 s", (t) => {
   const schedule = "w1(x=11) w2(y=21) w1(y=22) +10 w2(x=12)";
   const { told } = play("mysql repeatable-read", `${schedule} +49980`, undetected);
   t.deepEqual(told.slice(-2), ["w1(y=22) waits", "w2(x=12) waits"]);
@@ -55,7 +55,7 @@ test("SQ-28: without deadlock detection both wait, and after 50 s one statement 
   t.deepEqual(after.rows, { x: 12, y: 21 }, "what both wrote before is committed");
 });
 
-test("SQ-29: a lock time-out undoes its statement, and half a transaction can be committed", (t) => {
+test("SQ-29: a lock timeout rolls back only its statement, so half a transaction can commit", (t) => {
   const schedule = "w1(a=1) w2(x=12) w1(x=11)";
   const half = play("mysql repeatable-read", `${schedule} +50000 c1 c2`, undetected);
   t.true(half.told.includes("w1(x=11) lock-timeout"));
@@ -65,7 +65,7 @@ test("SQ-29: a lock time-out undoes its statement, and half a transaction can be
   t.deepEqual(none.rows, { x: 12, y: 20 }, "unless innodb_rollback_on_timeout is on");
 });
 
-test("SQ-31: two lock the place of a row that is not there, and both insert it (MySQL)", (t) => {
+test("SQ-31: two transactions that gap-lock a missing row and both insert it deadlock (MySQL)", (t) => {
   const schedule = "f1(m) f2(m) w1(m=1) w2(m=2) c1 c2";
   for (const level of ["repeatable-read", "serializable"]) {
     const { told } = play(`mysql ${level}`, schedule);
@@ -74,7 +74,7 @@ test("SQ-31: two lock the place of a row that is not there, and both insert it (
   }
 });
 
-test("SQ-32: without gap locks they do not: of one key the second is a duplicate (MySQL)", (t) => {
+test("SQ-32: without gap locks there is no deadlock, and the second insert is a duplicate (MySQL)", (t) => {
   const two = play("mysql read-committed", "f1(m) f2(m) i1(m=1) i2(n=2) c1 c2");
   t.deepEqual(two.rows, { x: 10, y: 20, m: 1, n: 2 });
   const { told, rows: left } = play("mysql read-committed", "f1(m) f2(m) i1(m=1) i2(m=2) c1 c2");
@@ -83,7 +83,7 @@ test("SQ-32: without gap locks they do not: of one key the second is a duplicate
   t.deepEqual(left, { x: 10, y: 20, m: 1 });
 });
 
-test("SQ-33: two that have read a row both want to write it (strict two-phase locking)", (t) => {
+test("SQ-33: two transactions that read a row and then both write it deadlock (strict two-phase locking)", (t) => {
   const { told, rows: left } = play("mysql serializable", "r1(x) r2(x) w1(x=11) w2(x=12) c1 c2");
   t.true(told.includes("w1(x=11) waits"));
   t.is(told.filter((line) => line.endsWith("deadlock")).length, 1);

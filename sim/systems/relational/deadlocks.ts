@@ -1,32 +1,34 @@
-/** Who waits for whom, and who has to give way where that is a circle. */
+/** Deadlock detection in the wait-for graph, and victim selection. */
 
 import type { Database, Transaction } from "./database.ts";
-import { awaitedAt } from "./locks.ts";
+import { findBlockingTransactions } from "./locks.ts";
 
-/** The transactions of a circle that this one is part of; undefined: it is in none. */
-export function findCircle(database: Database, start: number): readonly number[] | undefined {
+/**
+ * Returns the transactions in a wait cycle that includes `start`, or undefined if there is none.
+ */
+export function findWaitCycle(database: Database, start: number): readonly number[] | undefined {
   const { transactions, locks } = database;
-  const seen = new Set<number>();
-  const follow = (id: number, path: readonly number[]): readonly number[] | undefined => {
+  const visited = new Set<number>();
+  const visit = (id: number, path: readonly number[]): readonly number[] | undefined => {
     const waiting = transactions.get(id)?.waiting;
     if (waiting === undefined) return undefined;
-    for (const next of awaitedAt(locks, id, waiting.key)) {
+    for (const next of findBlockingTransactions(locks, id, waiting.key)) {
       if (next === start) return path;
-      if (seen.has(next)) continue;
-      seen.add(next);
-      const found = follow(next, [...path, next]);
+      if (visited.has(next)) continue;
+      visited.add(next);
+      const found = visit(next, [...path, next]);
       if (found !== undefined) return found;
     }
     return undefined;
   };
-  return follow(start, [start]);
+  return visit(start, [start]);
 }
 
 /**
- * InnoDB undoes the transaction that has changed and locked least; of some alike the last on the way round the circle
- * that ends with who closed it. (lock0wait.cc, trx0trx.h)
+ * InnoDB rolls back the transaction with the fewest changes and locks. Ties go to the last one
+ * along the cycle, which ends with the transaction that closed it (lock0wait.cc, trx0trx.h).
  */
-export function lightest(
+export function chooseDeadlockVictim(
   database: Database,
   [closing, ...others]: readonly number[],
 ): Transaction | undefined {
@@ -34,14 +36,17 @@ export function lightest(
   for (const id of [...others, closing!]) {
     const other = database.transactions.get(id);
     if (other === undefined) continue;
-    if (found === undefined || weightOf(database, other) <= weightOf(database, found))
+    if (found === undefined || computeWeight(database, other) <= computeWeight(database, found))
       found = other;
   }
   return found;
 }
 
-/** Locks on gaps are locks as well; those of a whole table come with the locks of its rows. */
-function weightOf({ locks }: Database, { id, left, locked }: Transaction): number {
+/**
+ * Gap locks count too, except for whole-table ones, which are already counted through their row
+ * locks.
+ */
+function computeWeight({ locks }: Database, { id, left, locked }: Transaction): number {
   const gaps = locks.gaps.filter(
     ({ transaction, after, before }) => transaction === id && after !== before,
   );

@@ -1,13 +1,13 @@
 import { describeOperation } from "../../client/describe.ts";
 import type { Request, Response } from "../../client/operation.ts";
-import type { Place, WalRecord } from "./log.ts";
-import type { Asked, DiskRecord, RelationalMessage } from "./messages.ts";
+import type { WalPosition, WalRecord } from "./log.ts";
+import type { DiskRecord, RelationalMessage, SqlRequest } from "./messages.ts";
 
-/** Messages and records in words, for traces: "stream 1/12 key-1=42". */
+/** Formats messages and disk records for traces, for example "stream 1/12 key-1=42". */
 export function describe(message: RelationalMessage | DiskRecord): string {
   switch (message.kind) {
     case "ask":
-      return `ask ${askedText(message.request)}`;
+      return `ask ${formatRequest(message.request)}`;
     case "cancel":
       return `cancel r${message.request}`;
     case "check":
@@ -15,9 +15,9 @@ export function describe(message: RelationalMessage | DiskRecord): string {
     case "checked":
       return `checked: ${message.isPrimary ? "primary" : "no primary"} of timeline ${message.timeline}`;
     case "stream":
-      return `stream ${recordsText(message.records) || "nothing"} after ${placeText(message.after)}`;
+      return `stream ${formatRecords(message.records) || "nothing"} after ${formatPosition(message.after)}`;
     case "received":
-      return `received ${message.written}, on disk ${message.flushed}, shown ${message.applied}`;
+      return `received ${message.written}, on disk ${message.flushed}, applied ${message.applied}`;
     case "misfit":
       return `misfit: at ${message.last}`;
     case "renew":
@@ -25,11 +25,11 @@ export function describe(message: RelationalMessage | DiskRecord): string {
     case "renewed":
       return `${message.sentAt === undefined ? "refused" : "renewed"}, timeline ${message.timeline}`;
     case "request-vote":
-      return `${message.isTrial ? "would you vote" : "request-vote"} for timeline ${message.timeline}, at ${placeText(message.end)}`;
+      return `${message.isTrial ? "would you vote" : "request-vote"} for timeline ${message.timeline}, at ${formatPosition(message.end)}`;
     case "vote":
       return `vote ${message.isGranted ? "yes" : "no"}, timeline ${message.timeline}`;
     case "records":
-      return `write ${recordsText(message.records)}`;
+      return `write ${formatRecords(message.records)}`;
     case "voted":
       return `voted for ${message.for} in timeline ${message.timeline}`;
     case "locked":
@@ -42,13 +42,13 @@ export function describe(message: RelationalMessage | DiskRecord): string {
     case "commit":
     case "abort":
     case "change-where":
-      return askedText(message);
+      return formatRequest(message);
     default:
       return describeOperation(message as Request | Response);
   }
 }
 
-function askedText(request: Asked): string {
+function formatRequest(request: SqlRequest): string {
   switch (request.kind) {
     case "begin":
     case "commit":
@@ -64,13 +64,13 @@ function askedText(request: Asked): string {
   }
 }
 
-const placeText = ({ timeline, lsn }: Place): string => `${timeline}/${lsn}`;
+const formatPosition = ({ timeline, lsn }: WalPosition): string => `${timeline}/${lsn}`;
 
-function recordsText(records: readonly WalRecord[]): string {
+function formatRecords(records: readonly WalRecord[]): string {
   const [first] = records;
   if (first === undefined) return "";
-  if (records.length > 1) return `${placeText(first)} to ${records.at(-1)!.lsn}`;
+  if (records.length > 1) return `${formatPosition(first)} to ${records.at(-1)!.lsn}`;
   const changes = first.changes.map(({ key, value }) => ` ${key}=${value ?? "nothing"}`).join("");
   const other = first.freezes === undefined ? " a primary begins" : ` frozen to ${first.freezes}`;
-  return `${placeText(first)}${changes || other}`;
+  return `${formatPosition(first)}${changes || other}`;
 }

@@ -1,85 +1,96 @@
-/** The log on disk. One write takes all commits that have come since the last one. */
+/** Writes the log to disk. With group commit, one write covers all commits since the last one. */
 
 import { ms } from "../../kernel/time.ts";
 import { recordsBetween } from "../../parts/replicated-log.ts";
-import { show } from "./database.ts";
-import { emptyIndexes } from "./indexes.ts";
-import { addRecord, bytesOf, cutAfter, hasPlace, positionOf, type WalRecord } from "./log.ts";
+import { publishChanges } from "./database.ts";
+import { createIndexes } from "./indexes.ts";
+import {
+  addRecord,
+  computeWalBytes,
+  encodeWalPosition,
+  hasWalPosition,
+  truncateWalAfter,
+  type WalRecord,
+} from "./log.ts";
 import type { DiskRecord, ServerEffects } from "./messages.ts";
 import { cancelScans } from "./scans.ts";
 import { buggy, type ServerState } from "./state.ts";
 
-export function flush({ disk, wal, setup }: ServerState, effects: ServerEffects): void {
+export function flushWal({ disk, wal, setup }: ServerState, effects: ServerEffects): void {
   if (disk.isBusy || disk.asked >= wal.log.last) return;
   const upTo = setup.config.groupCommit ? wal.log.last : disk.asked + 1;
   const records = recordsBetween(wal.log, disk.asked + 1, upTo);
   disk.asked = upTo;
   disk.isBusy = true;
-  effects.persist({ kind: "records", records }, bytesOf(records));
+  effects.persist({ kind: "records", records }, computeWalBytes(records));
 }
 
-/** wal_writer_delay: commits that wait for no disk. */
+/** wal_writer_delay: the flush interval for commits that do not wait for the disk. */
 const writerDelay = ms(200);
 
-export function flushSoon(state: ServerState, effects: ServerEffects): void {
+export function scheduleWalFlush(state: ServerState, effects: ServerEffects): void {
   if (state.isWritingSoon) return;
   state.isWritingSoon = true;
   effects.setTimer("write-log", writerDelay, writerDelay);
 }
 
-/** These are on disk; they count unless they have been thrown away since. */
+/** Records that these records are on disk. They count unless they have been discarded since. */
 export function noteFlushed(state: ServerState, records: readonly WalRecord[]): void {
   const { disk, wal } = state;
   disk.isBusy = false;
   const last = records.at(-1)!;
-  if (hasPlace(wal, last)) disk.flushed = Math.max(disk.flushed, last.lsn);
+  if (hasWalPosition(wal, last)) disk.flushed = Math.max(disk.flushed, last.lsn);
 }
 
-/** Throws away what is behind this place of the log. */
-export function rewind(state: ServerState, after: number, effects: ServerEffects): void {
+/** Discards the log after this position. */
+export function rewindWal(state: ServerState, after: number, effects: ServerEffects): void {
   const { disk, wal } = state;
-  const lost = cutAfter(wal, after);
+  const lost = truncateWalAfter(wal, after);
   disk.asked = Math.min(disk.asked, after);
   disk.flushed = Math.min(disk.flushed, after);
-  // It begins anew with what it has left.
+  // The server restarts from the remaining log, which cancels its scans.
   if (state.applied > after) cancelScans(state, Number.POSITIVE_INFINITY, effects);
-  if (state.applied > after && !buggy(state, "rows-outlive-a-rewind")) rebuild(state, after);
+  if (state.applied > after && !buggy(state, "rows-outlive-a-rewind")) rebuildRows(state, after);
   effects.mark("rewound");
   effects.persist({ kind: "rewound", after, lost });
 }
 
-/** Rows as the log has them up to this place, and nothing else. */
-export function rebuild(state: ServerState, upTo: number): void {
+/** Rebuilds the rows from the log up to this position. */
+export function rebuildRows(state: ServerState, upTo: number): void {
   const { database, setup } = state;
   database.rows = new Map();
-  database.indexes = emptyIndexes(setup.indexes);
+  database.indexes = createIndexes(setup.indexes);
   state.applied = 0;
-  apply(state, upTo);
+  applyWal(state, upTo);
 }
 
-/** Shows readers what the log has. */
-export function apply(state: ServerState, upTo: number): void {
+/** Applies the log up to this position, making it visible to readers. */
+export function applyWal(state: ServerState, upTo: number): void {
   const { wal, database } = state;
-  const most = buggy(state, "half-a-commit-is-replayed") ? 1 : Number.POSITIVE_INFINITY;
+  const maxChanges = buggy(state, "half-a-commit-is-replayed") ? 1 : Number.POSITIVE_INFINITY;
   for (const record of recordsBetween(wal.log, state.applied + 1, upTo)) {
-    database.shown = show(database, record.changes.slice(0, most), positionOf(record));
+    database.shown = publishChanges(
+      database,
+      record.changes.slice(0, maxChanges),
+      encodeWalPosition(record),
+    );
   }
   state.applied = Math.max(state.applied, Math.min(upTo, wal.log.last));
 }
 
-/** Carries out a record found on disk at the start. */
-export function readBack(state: ServerState, record: DiskRecord): void {
+/** Replays one disk record at startup. */
+export function replayDiskRecord(state: ServerState, record: DiskRecord): void {
   const { wal } = state;
   switch (record.kind) {
     case "records":
       for (const each of record.records) {
-        // Where a rewind was not on disk yet, what came after it says the same.
-        if (each.lsn <= wal.log.last) cutAfter(wal, each.lsn - 1);
+        // If a rewind was not persisted, the records that overwrite the same positions imply it.
+        if (each.lsn <= wal.log.last) truncateWalAfter(wal, each.lsn - 1);
         addRecord(wal, each);
       }
       break;
     case "rewound":
-      cutAfter(wal, record.after);
+      truncateWalAfter(wal, record.after);
       break;
     case "voted":
       state.timeline = Math.max(state.timeline, record.timeline);

@@ -1,22 +1,23 @@
-import type { Driver, Promised } from "../../client/driver.ts";
+import type { ConsistencyGuarantee, Driver } from "../../client/driver.ts";
 import type { SettingInForce } from "../../kernel/system.ts";
-import { type Engine, levels } from "./isolation.ts";
+import { type Engine, isolationLevels } from "./isolation.ts";
 
 /**
- * What its clients know of it: levels of isolation by their names, and what a commit may wait for, as writes' levels.
- * What they promise depends on the settings: without a synchronous standby no commit is safe.
+ * Describes the database to clients: its isolation levels, and its commit levels as write
+ * consistency levels. Their guarantees depend on the settings. Without a synchronous standby, no
+ * commit is safe from a failover.
  */
 export function relationalDriver(settings: readonly SettingInForce[]): Driver {
-  const of = (name: string) => settings.find((each) => each.name === name)?.value;
+  const getSetting = (name: string) => settings.find((each) => each.name === name)?.value;
   const isSafe =
-    of("synchronousStandbys") !== "0" &&
-    of("fencing") === "on" &&
-    of("synchronousMode") === "on" &&
-    // MySQL waits for standbys only for so long, and PostgreSQL until its client cancels.
-    of("engine") === "postgresql" &&
-    of("queryTimeout") === "0s";
-  const safe: Promised = isSafe ? "linearizable" : "weaker";
-  const isWaiting = ["on", "remote_apply"].includes(of("synchronousCommit") ?? "");
+    getSetting("synchronousStandbys") !== "0" &&
+    getSetting("fencing") === "on" &&
+    getSetting("synchronousMode") === "on" &&
+    // MySQL stops waiting for standbys after a timeout, and PostgreSQL stops if the client cancels.
+    getSetting("engine") === "postgresql" &&
+    getSetting("queryTimeout") === "0s";
+  const safe: ConsistencyGuarantee = isSafe ? "linearizable" : "weaker";
+  const isWaiting = ["on", "remote_apply"].includes(getSetting("synchronousCommit") ?? "");
   return {
     reads: { strong: isWaiting ? safe : "weaker", eventual: "weaker" },
     writes: {
@@ -27,7 +28,7 @@ export function relationalDriver(settings: readonly SettingInForce[]): Driver {
       remote_apply: safe,
     },
     isolation: Object.fromEntries(
-      Object.keys(levels[of("engine") as Engine]).map((name) => [
+      Object.keys(isolationLevels[getSetting("engine") as Engine]).map((name) => [
         name,
         name === "serializable" ? safe : "weaker",
       ]),

@@ -1,19 +1,25 @@
-/** Why a statement had no effect, as PostgreSQL names it where both databases have it. */
-export type Refusal =
+/**
+ * The reason a statement had no effect. PostgreSQL's name is used where both databases have the
+ * error.
+ */
+export type SqlErrorReason =
   | "condition-failed"
   | "unsupported"
-  /** Another transaction came first: only a new one can do it. */
+  /** A concurrent transaction won. The client must retry in a new transaction. */
   | "serialization-failure"
-  /** Transactions waited for one another; this one was undone so that the others can go on. */
+  /**
+   * Transactions were waiting for each other, and this one was aborted so that the others can
+   * continue.
+   */
   | "deadlock"
   | "lock-timeout"
-  /** Its client no longer wanted to wait for it. */
+  /** The client canceled the statement. */
   | "query-canceled"
-  /** A standby had to show a commit that removed what this scan still needed. */
+  /** A standby had to apply a commit that removed row versions that this scan still needed. */
   | "conflict-with-recovery"
-  /** Nobody may write until old rows are frozen. */
+  /** Transaction IDs are exhausted, and writes are blocked until old rows are frozen. */
   | "out-of-transaction-numbers"
-  /** The transaction was undone before this statement came. */
+  /** The transaction was aborted before this statement arrived. */
   | "transaction-aborted"
-  /** Some statement of a transaction sent as a whole did not do; `reasons` says which. */
+  /** A statement in a single-request transaction failed. `reasons` identifies it. */
   | "rolled-back";

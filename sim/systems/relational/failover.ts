@@ -1,52 +1,55 @@
 /**
- * Fail-over: the servers keep a lock for the primary, as etcd does for Patroni. While a majority keeps it nobody
- * else can have it. Who wants to be the next primary needs a majority too, and at least as much of the log as
- * each of them.
+ * Failover. The servers jointly hold a leader lock for the primary, as etcd does for Patroni. While
+ * a majority holds the lock for one server, no other can take it. A new primary needs the votes of
+ * a majority and a log at least as complete as each voter's.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { majority } from "../../parts/quorum.ts";
 import type { Lsn } from "../../parts/replicated-log.ts";
-import { confirmedBy } from "./commits.ts";
-import { emptyDatabase } from "./database.ts";
-import { apply, flush, rebuild } from "./disk.ts";
-import { addRecord, endOf, type Place } from "./log.ts";
+import { createConfirmationLookup } from "./commits.ts";
+import { createDatabase } from "./database.ts";
+import { applyWal, flushWal, rebuildRows } from "./disk.ts";
+import { addRecord, getWalEnd, type WalPosition } from "./log.ts";
 import type { Renew, Renewed, RequestVote, ServerEffects, Vote } from "./messages.ts";
-import { newStandbys, requestLog } from "./replication.ts";
+import { createStandbyStates, requestLog } from "./replication.ts";
 import { cancelScans } from "./scans.ts";
-import { buggy, others, type ServerSetup, type ServerState } from "./state.ts";
+import { buggy, listOtherServers, type ServerSetup, type ServerState } from "./state.ts";
 
-/** What clocks may differ by while a lock lasts: an assumption. */
+/** Assumed clock drift over the lifetime of a lock, as a fraction. */
 const clockMargin = 0.05;
 
-export function onLoop(state: ServerState, at: LocalTime, effects: ServerEffects): void {
-  if (state.leading === undefined) standIfFree(state, at, effects);
-  else renew(state, at, effects);
+export function onFailoverLoop(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+  if (state.leading === undefined) startTrialIfLockFree(state, at, effects);
+  else renewLock(state, at, effects);
   const { renewEvery } = state.setup.config;
-  // Who has no lock yet asks sooner: an answer may be lost.
-  const every = state.leading?.isOpen === false ? Math.min(renewEvery, soon) : renewEvery;
+  // A primary that is not serving yet retries sooner, because a response may have been lost.
+  const every = state.leading?.isOpen === false ? Math.min(renewEvery, retryInterval) : renewEvery;
   effects.setTimer("loop", every as Duration, Math.round(every * 1.1) as Duration);
 }
 
-const soon = seconds(1);
+const retryInterval = seconds(1);
 
-function renew(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+function renewLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { timeline, self } = state;
   const { bytes } = state.wal;
-  for (const { address } of others(state)) {
+  for (const { address } of listOtherServers(state)) {
     effects.send(address, { kind: "renew", timeline, sentAt: at, bytes });
   }
-  keepLock(state, self, bytes, at);
-  noteGranted(state, self, at);
+  holdLockFor(state, self, bytes, at);
+  recordLockGrant(state, self, at);
 }
 
-function keepLock(state: ServerState, holder: Address, bytes: number, at: LocalTime): void {
+function holdLockFor(state: ServerState, holder: Address, bytes: number, at: LocalTime): void {
   state.lock = { holder, until: after(at, state.setup.config.lockLasts), bytes };
 }
 
-/** The lock lasts from when the renewal was asked for that a majority has granted. */
-function noteGranted(state: ServerState, from: Address, sentAt: LocalTime): void {
+/**
+ * Records a grant. The lock's lifetime starts when the latest renewal granted by a majority was
+ * sent.
+ */
+function recordLockGrant(state: ServerState, from: Address, sentAt: LocalTime): void {
   const { leading, setup } = state;
   const { granted } = leading!;
   granted.set(from, Math.max(sentAt, granted.get(from) ?? 0) as LocalTime);
@@ -66,15 +69,15 @@ export function onRenew(
   effects: ServerEffects,
 ): void {
   const { timeline, sentAt, bytes } = message;
-  hearOf(state, timeline, effects);
+  adoptTimeline(state, timeline, effects);
   const { holder, until } = state.lock;
-  // What it kept for itself is free once it has stopped.
+  // A lock that this server held for itself is free once it has stopped being the primary.
   const isOwn = holder === state.self && state.leading === undefined;
   const isTaken = holder !== from && !isOwn && at < until;
   if (timeline < state.timeline || isTaken) {
     return effects.send(from, { kind: "renewed", timeline: state.timeline, sentAt: undefined });
   }
-  keepLock(state, from, bytes, at);
+  holdLockFor(state, from, bytes, at);
   // Late votes must not promote a server that has since extended another server's lock.
   state.trial = undefined;
   // An idle primary sends no records, so it would never notice the empty disk.
@@ -84,13 +87,16 @@ export function onRenew(
     if (!state.unstoredLocks) effects.send(from, { kind: "renewed", timeline, sentAt });
     return;
   }
-  // It has to remember whose the lock is, or could give it to two.
+  // The new holder must be persisted, or the server could grant the lock twice after a restart.
   state.unstoredLocks = (state.unstoredLocks ?? 0) + 1;
   effects.persist({ kind: "locked", for: from, renew: message });
 }
 
-/** Somebody was promoted after whomever this server knew. */
-export function hearOf(state: ServerState, timeline: number, effects: ServerEffects): void {
+/**
+ * Handles learning of a later timeline, which means that another server has been promoted or is a
+ * candidate.
+ */
+export function adoptTimeline(state: ServerState, timeline: number, effects: ServerEffects): void {
   if (timeline <= state.timeline) return;
   if (state.leading !== undefined) demote(state, effects);
   state.timeline = timeline;
@@ -104,51 +110,59 @@ export function onRenewed(
   { sentAt, timeline }: Renewed,
   effects: ServerEffects,
 ): void {
-  hearOf(state, timeline, effects);
+  adoptTimeline(state, timeline, effects);
   if (state.leading === undefined || sentAt === undefined || timeline !== state.timeline) return;
-  noteGranted(state, from, sentAt);
+  recordLockGrant(state, from, sentAt);
 }
 
 /**
- * A standby wants to be the primary once nobody has the lock. It asks first whether it would be elected: who was
- * cut off or down would otherwise come back with a newer timeline, and stop a primary that serves.
+ * A standby runs for primary once the lock is free. It first holds a trial election. Otherwise a
+ * server that was isolated or down would return with a newer timeline and depose a healthy primary.
  */
-export function standIfFree(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+export function startTrialIfLockFree(
+  state: ServerState,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
   const { lock, self, isWitness, isWhole, setup, wal } = state;
-  // Who comes back with its lock need not wait for it, unless somebody has been promoted since.
-  const isStillFirst = lock.holder === self && endOf(wal).timeline === state.timeline;
-  if (isWitness || !isWhole || (at < lock.until && !isStillFirst)) return;
-  if (lacksTooMuch(state, wal.bytes)) return effects.mark("lags-too-far-behind");
-  const place = setup.servers.findIndex(({ address }) => address === self);
-  if (setup.servers[place]!.isNeverPromoted) return;
+  // A server that restarts while holding the lock need not wait for it to expire, unless another
+  // has been promoted since.
+  const isStillHolder = lock.holder === self && getWalEnd(wal).timeline === state.timeline;
+  if (isWitness || !isWhole || (at < lock.until && !isStillHolder)) return;
+  if (exceedsMaxLag(state, wal.bytes)) return effects.mark("lags-too-far-behind");
+  const serverIndex = setup.servers.findIndex(({ address }) => address === self);
+  if (setup.servers[serverIndex]!.isNeverPromoted) return;
   const { length } = setup.servers;
-  // No two servers ever stand for the same timeline.
+  // Each server uses its own timeline numbers, so no two servers ever run for the same timeline.
   let timeline = state.timeline + 1;
-  while (timeline % length !== place) timeline += 1;
+  while (timeline % length !== serverIndex) timeline += 1;
   state.trial = { timeline, votes: new Set([self]) };
-  askForVotes(state, timeline, true, effects);
-  standIfElectable(state, effects);
+  requestVotes(state, timeline, true, effects);
+  startElectionIfTrialWon(state, effects);
 }
 
-/** As far as is known: what the last primary wrote since it renewed its lock is lost all the same. */
-const lacksTooMuch = ({ lock, setup }: ServerState, bytes: number): boolean =>
+/**
+ * Lag is measured against the primary's log length at its last renewal. Anything written since then
+ * is lost regardless.
+ */
+const exceedsMaxLag = ({ lock, setup }: ServerState, bytes: number): boolean =>
   lock.bytes - bytes > setup.config.maximumLagOnFailover;
 
-function askForVotes(
+function requestVotes(
   state: ServerState,
   timeline: number,
   isTrial: boolean,
   effects: ServerEffects,
 ): void {
   const { wal } = state;
-  const end = endOf(wal);
-  for (const { address } of others(state)) {
+  const end = getWalEnd(wal);
+  for (const { address } of listOtherServers(state)) {
     const { bytes } = wal;
     effects.send(address, { kind: "request-vote", timeline, end, bytes, isTrial });
   }
 }
 
-function standIfElectable(state: ServerState, effects: ServerEffects): void {
+function startElectionIfTrialWon(state: ServerState, effects: ServerEffects): void {
   const { trial, self, setup, leading } = state;
   if (trial === undefined || !isElected(setup, trial.votes)) return;
   const { timeline } = trial;
@@ -170,10 +184,10 @@ export function onRequestVote(
 ): void {
   const { lock, isWitness, isWhole, wal } = state;
   const isFree = at >= lock.until || lock.holder === from;
-  const asksForAll = !isWitness && !buggy(state, "votes-for-less-of-the-log");
-  const lags = lacksTooMuch(state, bytes);
+  const requiresFullLog = !isWitness && !buggy(state, "votes-for-less-of-the-log");
+  const lags = exceedsMaxLag(state, bytes);
   if (lags) effects.mark("lags-too-far-behind");
-  const hasEnough = !lags && !(asksForAll && isBehind(end, endOf(wal)));
+  const hasEnough = !lags && !(requiresFullLog && isBehind(end, getWalEnd(wal)));
   if (timeline <= state.timeline || !isFree || !isWhole || !hasEnough) {
     return effects.send(from, {
       kind: "vote",
@@ -190,11 +204,11 @@ export function onRequestVote(
   effects.persist({ kind: "voted", timeline, for: from });
 }
 
-const isBehind = (one: Place, other: Place): boolean =>
+const isBehind = (one: WalPosition, other: WalPosition): boolean =>
   one.timeline < other.timeline || (one.timeline === other.timeline && one.lsn < other.lsn);
 
-/** A vote counts once it cannot be forgotten. */
-export function onVoted(
+/** A vote counts only once it is on disk. */
+export function onVotePersisted(
   state: ServerState,
   { timeline, for: candidate }: { readonly timeline: number; readonly for: Address },
   at: LocalTime,
@@ -204,8 +218,8 @@ export function onVoted(
   if (candidate !== state.self) {
     return effects.send(candidate, { kind: "vote", timeline, isGranted: true, isTrial: false });
   }
-  askForVotes(state, timeline, false, effects);
-  count(state, state.self, at, effects);
+  requestVotes(state, timeline, false, effects);
+  countVote(state, state.self, at, effects);
 }
 
 export function onVote(
@@ -217,14 +231,20 @@ export function onVote(
 ): void {
   if (isGranted && isTrial) {
     if (timeline === state.trial?.timeline) state.trial.votes.add(from);
-    return standIfElectable(state, effects);
+    return startElectionIfTrialWon(state, effects);
   }
-  if (isGranted && timeline === state.standing?.timeline) return count(state, from, at, effects);
+  if (isGranted && timeline === state.standing?.timeline)
+    return countVote(state, from, at, effects);
   // A later timeline ends this candidacy: its votes do not count for that timeline.
-  if (state.leading === undefined) hearOf(state, timeline, effects);
+  if (state.leading === undefined) adoptTimeline(state, timeline, effects);
 }
 
-function count(state: ServerState, voter: Address, at: LocalTime, effects: ServerEffects): void {
+function countVote(
+  state: ServerState,
+  voter: Address,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
   const { standing, setup } = state;
   if (standing === undefined) return;
   standing.votes.add(voter);
@@ -235,16 +255,17 @@ function isElected({ servers, config }: ServerSetup, votes: ReadonlySet<Address>
   if (votes.size < majority(servers.length)) return false;
   if (!config.synchronousMode || config.synchronousStandbys === 0) return true;
   const withData = servers.filter(({ isWitness }) => !isWitness);
-  const asked = withData.filter(({ address }) => votes.has(address)).length;
-  // Every commit is on so many standbys and its primary: one of these must be among the voters.
-  return asked >= Math.max(1, withData.length - config.synchronousStandbys);
+  const dataVoters = withData.filter(({ address }) => votes.has(address)).length;
+  // Every commit is on the primary and `synchronousStandbys` standbys, so at least one of those
+  // must be a voter.
+  return dataVoters >= Math.max(1, withData.length - config.synchronousStandbys);
 }
 
 function promote(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { wal, timeline } = state;
   state.standing = undefined;
-  const standbys = newStandbys(state);
-  apply(state, wal.log.last);
+  const standbys = createStandbyStates(state);
+  applyWal(state, wal.log.last);
   const lsn = (wal.log.last + 1) as Lsn;
   state.leading = {
     isOpen: false,
@@ -257,22 +278,32 @@ function promote(state: ServerState, at: LocalTime, effects: ServerEffects): voi
   };
   addRecord(wal, { lsn, timeline, changes: [], request: undefined, level: "on" });
   effects.mark("promoted");
-  flush(state, effects);
-  renew(state, at, effects);
+  flushWal(state, effects);
+  renewLock(state, at, effects);
 }
 
-/** It serves once it has the lock and its first record is where commits have to be. */
-export function openIfReady(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+/**
+ * A new primary starts serving once it has the lock and its first record is confirmed like a
+ * synchronous commit.
+ */
+export function startServingIfReady(
+  state: ServerState,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
   const { leading, setup } = state;
   if (leading === undefined || leading.isOpen) return;
   if (setup.config.fencing && at >= leading.lockedUntil) return;
-  if (leading.begins > confirmedBy(state)("on")) return;
+  if (leading.begins > createConfirmationLookup(state)("on")) return;
   leading.isOpen = true;
   state.applied = leading.begins;
   effects.mark("primary-serves");
 }
 
-/** Whatever was under way is over; of commits nobody knows what becomes. */
+/**
+ * Demotes the primary. Open transactions are dropped, and pending commits fail with an unknown
+ * outcome.
+ */
 export function demote(state: ServerState, effects: ServerEffects): void {
   const { leading, database, disk } = state;
   for (const { client, response } of leading!.committing) {
@@ -283,14 +314,14 @@ export function demote(state: ServerState, effects: ServerEffects): void {
     const { client, request } = waiting.statement;
     effects.send(client, { kind: "rejected", request: request.request, reason: "no-primary" });
   }
-  const { locks, tracked, transactions } = emptyDatabase();
+  const { locks, tracked, transactions } = createDatabase();
   database.transactions = transactions;
   database.locks = locks;
   database.tracked = tracked;
   state.leading = undefined;
   state.source = undefined;
   cancelScans(state, Number.POSITIVE_INFINITY, effects);
-  // It had shown commits in another order than the log's.
-  rebuild(state, disk.flushed);
+  // Rebuild the rows, because the primary may have made commits visible out of log order.
+  rebuildRows(state, disk.flushed);
   effects.mark("stepped-down");
 }

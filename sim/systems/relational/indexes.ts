@@ -1,6 +1,7 @@
 /**
- * Secondary indexes, as InnoDB has them: an entry holds an attribute's value and the row's primary key. They change
- * with their rows, in the same commit; whoever finds an entry has to look the row up after that.
+ * Secondary indexes as in InnoDB: an entry holds an attribute's value and the row's primary key.
+ * Entries change in the same commit as their rows. A query finds the entry and then looks up the
+ * row.
  */
 
 import type { PageItem, Query, Response } from "../../client/operation.ts";
@@ -10,33 +11,36 @@ import type { Change, Row, Rows } from "./rows.ts";
 
 export interface IndexSpec {
   readonly name: string;
-  /** The attribute that it is keyed by; rows without it are not in it. */
+  /** The indexed attribute. Rows without it are not in the index. */
   readonly key: string;
-  /** Absent: of the rows that name no table. */
+  /** If absent, the index covers the rows that have no table name. */
   readonly table?: string;
 }
 
 export interface Index {
   readonly spec: IndexSpec;
-  /** Names of rows by the attribute's value. */
+  /** Row names by attribute value. */
   readonly entries: Map<string, Set<string>>;
 }
 
-export const emptyIndexes = (specs: readonly IndexSpec[]): readonly Index[] =>
+export const createIndexes = (specs: readonly IndexSpec[]): readonly Index[] =>
   specs.map((spec) => ({ spec, entries: new Map() }));
 
-/** The row's value in this index; undefined: it is not in it. */
-function valueIn({ key, table }: IndexSpec, row: Change | Row | undefined): string | undefined {
+/** Returns the row's key in this index, or undefined if the row is not indexed. */
+function getIndexValue(
+  { key, table }: IndexSpec,
+  row: Change | Row | undefined,
+): string | undefined {
   if (row?.value === undefined || row.of?.table !== table) return undefined;
   const found = row.attributes?.[key];
   return found === undefined ? undefined : String(found);
 }
 
-/** To be called while the rows are as they were before the change. */
-export function changeEntries(indexes: readonly Index[], rows: Rows, change: Change): void {
+/** Updates the indexes for a change. Must be called before the change is applied to `rows`. */
+export function updateIndexEntries(indexes: readonly Index[], rows: Rows, change: Change): void {
   for (const { spec, entries } of indexes) {
-    const before = valueIn(spec, rows.get(change.key));
-    const after = valueIn(spec, change);
+    const before = getIndexValue(spec, rows.get(change.key));
+    const after = getIndexValue(spec, change);
     if (before === after) continue;
     if (before !== undefined) removeEntry(entries, before, change.key);
     if (after === undefined) continue;
@@ -52,25 +56,27 @@ function removeEntry(entries: Index["entries"], value: string, name: string): vo
   if (names?.size === 0) entries.delete(value);
 }
 
-/** Rows with one value, in the order of their primary keys: the index's order for them. */
-export function answerByIndex(
+/**
+ * Returns the rows with one index value, in primary key order, which is their order in the index.
+ */
+export function queryIndex(
   { indexes, rows }: { readonly indexes: readonly Index[]; readonly rows: Rows },
-  asked: Query,
-  most: number,
+  query: Query,
+  maxItems: number,
   effects: ServerEffects,
 ): Response {
-  const { request, key, wanted, startAfter, backwards, limit = most } = asked;
-  const index = indexes.find(({ spec }) => spec.name === asked.index && spec.table === asked.table);
+  const { request, key, wanted, startAfter, backwards, limit = maxItems } = query;
+  const index = indexes.find(({ spec }) => spec.name === query.index && spec.table === query.table);
   if (index === undefined || wanted.kind !== "all") {
     return { kind: "rejected", request, reason: "unsupported" };
   }
   effects.mark("index-searched");
   const inOrder = [...(index.entries.get(key) ?? [])].sort(inKeyOrder);
   if (backwards) inOrder.reverse();
-  const behind = inOrder.filter(
+  const remaining = inOrder.filter(
     (name) => startAfter === undefined || (backwards ? name < startAfter : name > startAfter),
   );
-  const names = behind.slice(0, Math.min(limit, most));
+  const names = remaining.slice(0, Math.min(limit, maxItems));
   const items = names.map((name): PageItem => {
     effects.mark("row-looked-up");
     const { value, bytes, position: version, of = { key: name } } = rows.get(name)!;
@@ -83,6 +89,6 @@ export function answerByIndex(
       version,
     };
   });
-  const last = names.length < behind.length ? names.at(-1) : undefined;
+  const last = names.length < remaining.length ? names.at(-1) : undefined;
   return { kind: "done", request, value: undefined, page: { items, last } };
 }

@@ -1,19 +1,19 @@
 /**
- * What each level of isolation of PostgreSQL and MySQL lets happen, by the shortest schedules that show it.
- * MySQL's "serializable" locks all that it reads until the end: strict two-phase locking.
- * Source: github.com/ept/hermitage.
+ * Tests the anomalies that each isolation level of PostgreSQL and MySQL allows, using the shortest
+ * schedules that show them. MySQL's "serializable" locks everything it reads until commit (strict
+ * two-phase locking). Source: github.com/ept/hermitage.
  */
 
 import test from "ava";
-import { type Engine, levels } from "./isolation.ts";
+import { type Engine, isolationLevels } from "./isolation.ts";
 import { play } from "./schedule.test-helper.ts";
 
 const engines = { postgresql: "PostgreSQL", mysql: "MySQL" } as const;
 
-/** What the step tells in the end, level by level. */
+/** The expected final result of a step at each level. */
 interface Expected {
-  readonly postgresql: Readonly<Record<keyof typeof levels.postgresql, string>>;
-  readonly mysql: Readonly<Record<keyof typeof levels.mysql, string>>;
+  readonly postgresql: Readonly<Record<keyof typeof isolationLevels.postgresql, string>>;
+  readonly mysql: Readonly<Record<keyof typeof isolationLevels.mysql, string>>;
 }
 
 function shows(title: string, schedule: string, step: string, expected: Expected): void {
@@ -38,8 +38,8 @@ const all = (result: string): Expected => ({
   },
 });
 
-/** The usual result, and the levels that have another one. */
-const but = (
+/** Combines the common result with the levels that differ from it. */
+const withExceptions = (
   usual: string,
   { postgresql, mysql }: { readonly [E in Engine]?: Partial<Expected[E]> },
 ): Expected => ({
@@ -51,13 +51,13 @@ const notSerializable = "serialization-failure";
 /** An earlier statement of the transaction has failed. */
 const aborted = "transaction-aborted";
 
-test("SQ-01, SQ-11: nobody writes over what is not committed", (t) => {
+test("SQ-01, SQ-11: no level allows dirty writes", (t) => {
   const schedule = "w1(x=11) w2(x=12) w1(y=21) c1 w2(y=22) c2";
   for (const engine of Object.keys(engines) as Engine[]) {
-    for (const level of Object.keys(levels[engine])) {
+    for (const level of Object.keys(isolationLevels[engine])) {
       const { told, rows } = play(`${engine} ${level}`, schedule);
       t.true(told.includes("w2(x=12) waits"), `${engine} ${level}`);
-      // PostgreSQL's snapshots fail instead of writing over a change that they do not see.
+      // PostgreSQL's snapshot levels fail instead of overwriting a change that they cannot see.
       const isLate = engine === "postgresql" && level !== "read-committed";
       t.deepEqual(rows, isLate ? { x: 11, y: 21 } : { x: 12, y: 22 }, `${engine} ${level}`);
     }
@@ -68,14 +68,14 @@ shows(
   "SQ-02: what is undone was read by nobody, but without isolation",
   "w1(x=101) r2(x) a1 c2",
   "r2(x)",
-  but("10", { mysql: { "read-uncommitted": "101" } }),
+  withExceptions("10", { mysql: { "read-uncommitted": "101" } }),
 );
 
 shows(
   "SQ-03, SQ-13: nor is a value on its way to another",
   "w1(x=101) r2(x) w1(x=11) c1 c2",
   "r2(x)",
-  but("10", { mysql: { "read-uncommitted": "101", serializable: "11" } }),
+  withExceptions("10", { mysql: { "read-uncommitted": "101", serializable: "11" } }),
 );
 
 const circular = "w1(x=11) w2(y=22) r1(y) r2(x) c1 c2";
@@ -83,13 +83,13 @@ shows(
   "SQ-04, SQ-14: two show each other what they write",
   circular,
   "r2(x)",
-  but("10", { mysql: { "read-uncommitted": "11", serializable: "deadlock" } }),
+  withExceptions("10", { mysql: { "read-uncommitted": "11", serializable: "deadlock" } }),
 );
 shows(
   "SQ-14: and both see it",
   circular,
   "r1(y)",
-  but("20", { mysql: { "read-uncommitted": "22", serializable: "20" } }),
+  withExceptions("20", { mysql: { "read-uncommitted": "22", serializable: "20" } }),
 );
 
 shows(
@@ -110,7 +110,7 @@ shows(
   "SQ-07, SQ-16: two add to what they have read; MySQL's repeatable read loses one update",
   "r1(x) r2(x) w1(x=11) w2(x=11) c1 c2",
   "w2(x=11)",
-  but("11", {
+  withExceptions("11", {
     postgresql: { "repeatable-read": notSerializable, serializable: notSerializable },
     mysql: { serializable: "deadlock" },
   }),
@@ -120,7 +120,7 @@ shows(
   "SQ-08, SQ-17: one row is read before and another after a commit of both",
   "r1(x) r2(x) r2(y) w2(x=12) w2(y=18) c2 r1(y) c1",
   "r1(y)",
-  but("20", {
+  withExceptions("20", {
     postgresql: { "read-committed": "18" },
     mysql: { "read-uncommitted": "18", "read-committed": "18" },
   }),
@@ -129,7 +129,7 @@ shows(
   "SQ-08: a transaction that writes sees the commit at MySQL's repeatable read too",
   "r1(x) w2(x=12) w2(y=18) c2 w1(y+1) c1",
   "w1(y+1)",
-  but("19", {
+  withExceptions("19", {
     postgresql: { "repeatable-read": notSerializable, serializable: notSerializable },
     mysql: { serializable: "21" },
   }),
@@ -139,21 +139,27 @@ shows(
   "SQ-09: each changes a row that the other one has read",
   "r1(x) r1(y) r2(x) r2(y) w1(x=11) w2(y=21) c1 c2",
   "c2",
-  but("done", { postgresql: { serializable: notSerializable }, mysql: { serializable: aborted } }),
+  withExceptions("done", {
+    postgresql: { serializable: notSerializable },
+    mysql: { serializable: aborted },
+  }),
 );
 
 shows(
   "SQ-10, SQ-19: each inserts a row that the other one has looked for",
   "r1(all) r2(all) w1(p=30) w2(q=42) c1 c2",
   "c2",
-  but("done", { postgresql: { serializable: notSerializable }, mysql: { serializable: aborted } }),
+  withExceptions("done", {
+    postgresql: { serializable: notSerializable },
+    mysql: { serializable: aborted },
+  }),
 );
 
 shows(
   "SQ-15: a row that was not there before",
   "r1(all) w2(z=30) c2 r1(all) c1",
   "r1(all)",
-  but("x=10,y=20", {
+  withExceptions("x=10,y=20", {
     postgresql: { "read-committed": "x=10,y=20,z=30" },
     mysql: { "read-uncommitted": "x=10,y=20,z=30", "read-committed": "x=10,y=20,z=30" },
   }),
@@ -163,12 +169,12 @@ shows(
   "SQ-20: a third that only reads makes the circle",
   "r1(all) w2(y=25) c2 r3(all) c3 w1(x=0) c1",
   "c1",
-  but("done", { postgresql: { serializable: aborted } }),
+  withExceptions("done", { postgresql: { serializable: aborted } }),
 );
 
 const missed = "r2(all) w1(all+10) d2(20) c1 r2(all) c2";
 
-test("SQ-21: a DELETE misses the row that a concurrent update has made its own (PostgreSQL)", (t) => {
+test("SQ-21: a DELETE misses a row that a concurrent update has made match its condition (PostgreSQL)", (t) => {
   t.deepEqual(play("postgresql read-committed", missed).rows, { x: 20, y: 30 });
   for (const level of ["repeatable-read", "serializable"]) {
     const { told } = play(`postgresql ${level}`, missed);
@@ -180,7 +186,8 @@ test("SQ-22: a transaction still sees what it has deleted (MySQL)", (t) => {
   const { told, rows } = play("mysql repeatable-read", missed);
   t.is(told.at(-2), "r2(all) y=20");
   t.deepEqual(rows, { y: 30 }, "what it has deleted is the row that had 20 by then");
-  // Up to MySQL 8.0 the DELETE waited for the UPDATE that waits for it: a deadlock.
+  // Up to MySQL 8.0, the DELETE waited for the UPDATE that was waiting for it, which caused a
+  // deadlock.
   const serializable = play("mysql serializable", missed);
   t.true(serializable.told.includes("r2(all) x=10"));
   t.deepEqual(serializable.rows, { x: 20 });

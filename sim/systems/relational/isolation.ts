@@ -1,4 +1,7 @@
-/** Levels of isolation, as PostgreSQL and MySQL have them: the same name does not mean the same. */
+/**
+ * The isolation levels of PostgreSQL and MySQL. Levels with the same name behave differently in the
+ * two.
+ */
 
 import type { Bug } from "./bugs.ts";
 
@@ -7,66 +10,76 @@ export type Engine = (typeof engines)[number];
 
 export interface Isolation {
   /**
-   * What a read shows: rows that others have not committed, the newest that are committed, those that were when
-   * the transaction first read, or the newest, locked so that nobody changes them.
+   * What a read returns: uncommitted rows, the latest committed rows, a snapshot from the
+   * transaction's first read, or the latest rows under a shared lock.
    */
   readonly reads: "uncommitted" | "committed" | "snapshot" | "locked";
-  /** Whether it fails that writes a row which was changed after its snapshot; else it writes over the change. */
+  /**
+   * Whether writing a row that changed after the snapshot fails. Otherwise the write overwrites the
+   * change.
+   */
   readonly failsOnChange: boolean;
-  /** Whether it is followed who has read what others write, and one fails where that can come to a circle. */
+  /**
+   * Whether read-write dependencies are tracked, so that a transaction is aborted if they could
+   * form a cycle (SSI).
+   */
   readonly tracksReads: boolean;
-  /** Whether locks also keep others from inserting rows between those that are there. */
+  /** Whether locks also prevent inserts between existing rows. */
   readonly locksGaps: boolean;
   /**
-   * Whether an UPDATE or DELETE locks every row and then looks whether it is concerned; else it looks at its beginning,
-   * and once it has the lock of a row again at that one alone.
+   * Whether an UPDATE or DELETE locks every row before it evaluates its condition. Otherwise it
+   * finds the matching rows first and rechecks each one after locking it.
    */
   readonly locksAllItSearches: boolean;
 }
 
-const plain = {
+const baseIsolation = {
   failsOnChange: false,
   tracksReads: false,
   locksGaps: false,
   locksAllItSearches: false,
 } as const;
-const inMysql = { ...plain, locksAllItSearches: true } as const;
+const mysqlBase = { ...baseIsolation, locksAllItSearches: true } as const;
 
-export const levels = {
+export const isolationLevels = {
   postgresql: {
-    "read-committed": { ...plain, reads: "committed" },
-    "repeatable-read": { ...plain, reads: "snapshot", failsOnChange: true },
-    serializable: { ...plain, reads: "snapshot", failsOnChange: true, tracksReads: true },
+    "read-committed": { ...baseIsolation, reads: "committed" },
+    "repeatable-read": { ...baseIsolation, reads: "snapshot", failsOnChange: true },
+    serializable: { ...baseIsolation, reads: "snapshot", failsOnChange: true, tracksReads: true },
   },
   mysql: {
-    "read-uncommitted": { ...inMysql, reads: "uncommitted" },
-    "read-committed": { ...inMysql, reads: "committed" },
-    "repeatable-read": { ...inMysql, reads: "snapshot", locksGaps: true },
-    serializable: { ...inMysql, reads: "locked", locksGaps: true },
+    "read-uncommitted": { ...mysqlBase, reads: "uncommitted" },
+    "read-committed": { ...mysqlBase, reads: "committed" },
+    "repeatable-read": { ...mysqlBase, reads: "snapshot", locksGaps: true },
+    serializable: { ...mysqlBase, reads: "locked", locksGaps: true },
   },
 } as const satisfies Record<Engine, Record<string, Isolation>>;
 
-/** What transactions have that name no level. */
-const usual = { postgresql: "read-committed", mysql: "repeatable-read" } as const;
+/** The default level of each engine. */
+const defaultLevels = { postgresql: "read-committed", mysql: "repeatable-read" } as const;
 
-export const isolationOf = (engine: Engine, named: string | undefined): Isolation => {
-  const known: Readonly<Record<string, Isolation>> = levels[engine];
-  return known[named ?? usual[engine]] ?? known.serializable!;
+export const resolveIsolation = (engine: Engine, levelName: string | undefined): Isolation => {
+  const known: Readonly<Record<string, Isolation>> = isolationLevels[engine];
+  return known[levelName ?? defaultLevels[engine]] ?? known.serializable!;
 };
 
-/** The level as the injected bugs leave it. */
-export function mistaken(bugs: readonly Bug[], isolation: Isolation): Isolation {
+/** Returns the isolation level as modified by the injected bugs. */
+export function applyIsolationBugs(bugs: readonly Bug[], isolation: Isolation): Isolation {
   if (bugs.length === 0) return isolation;
   const { reads, failsOnChange, tracksReads } = isolation;
   const isDirty = bugs.includes("reads-what-is-not-committed");
-  const isLoose = reads === "locked" && bugs.includes("reads-take-no-locks");
+  const skipsReadLocks = reads === "locked" && bugs.includes("reads-take-no-locks");
   return {
     ...isolation,
-    reads: isDirty ? "uncommitted" : isLoose ? "committed" : reads,
+    reads: isDirty ? "uncommitted" : skipsReadLocks ? "committed" : reads,
     failsOnChange: failsOnChange && !bugs.includes("writes-over-changes"),
     tracksReads: tracksReads && !bugs.includes("forgets-who-read-what"),
   };
 }
 
-/** A request by itself is a transaction that sees what is committed, and that never has to be asked again. */
-export const single: Isolation = { ...plain, reads: "committed", tracksReads: true };
+/** The isolation of a standalone request, which reads committed data and never needs a retry. */
+export const standaloneIsolation: Isolation = {
+  ...baseIsolation,
+  reads: "committed",
+  tracksReads: true,
+};

@@ -1,6 +1,6 @@
 /**
- * Locks on rows, and on the gaps between rows, which keep others from inserting there. Whoever has to wait
- * stands in a queue, so that nobody is overtaken for ever.
+ * Row locks, and gap locks that prevent inserts between rows. Waiters are queued so that none
+ * starves.
  */
 
 export type LockMode = "shared" | "exclusive";
@@ -15,7 +15,7 @@ interface Lock {
   queue: Claim[];
 }
 
-/** Keys between these two, neither included; undefined: no bound. */
+/** A lock on the keys strictly between `after` and `before`. An undefined bound is unlimited. */
 export interface Gap {
   readonly after: string | undefined;
   readonly before: string | undefined;
@@ -25,13 +25,13 @@ export interface Gap {
 export interface LockTable {
   readonly rows: Map<string, Lock>;
   gaps: Gap[];
-  /** Who waits to insert into somebody's gap. */
+  /** Transactions waiting to insert into a locked gap. */
   inserts: { readonly transaction: number; readonly key: string }[];
 }
 
-export const noLocks = (): LockTable => ({ rows: new Map(), gaps: [], inserts: [] });
+export const createLockTable = (): LockTable => ({ rows: new Map(), gaps: [], inserts: [] });
 
-/** "had": it held the lock already. "waits": it now stands in the queue. */
+/** Returns "had" if the transaction already held the lock, and "waits" if it has been queued. */
 export function lockRow(
   { rows }: LockTable,
   transaction: number,
@@ -44,51 +44,51 @@ export function lockRow(
     rows.set(key, { holders: [claim], queue: [] });
     return "granted";
   }
-  const own = lock.holders.find((holder) => holder.transaction === transaction);
-  if (own !== undefined && (own.mode === "exclusive" || mode === "shared")) return "had";
-  if (blockersOf(lock, claim, lock.queue).length > 0) {
+  const ownClaim = lock.holders.find((holder) => holder.transaction === transaction);
+  if (ownClaim !== undefined && (ownClaim.mode === "exclusive" || mode === "shared")) return "had";
+  if (findBlockers(lock, claim, lock.queue).length > 0) {
     lock.queue.push(claim);
     return "waits";
   }
-  hold(lock, claim);
-  return own === undefined ? "granted" : "had";
+  grant(lock, claim);
+  return ownClaim === undefined ? "granted" : "had";
 }
 
-/** Whether somebody else has this row for himself. */
+/** True if another transaction holds an exclusive lock on the row. */
 export const isHeldByOther = ({ rows }: LockTable, transaction: number, key: string): boolean =>
   rows.get(key)?.holders.some((claim) => conflicts(claim, { transaction, mode: "shared" })) ===
   true;
 
-export const heldByOthers = (table: LockTable, transaction: number): readonly string[] =>
+export const listKeysHeldByOthers = (table: LockTable, transaction: number): readonly string[] =>
   [...table.rows.keys()].filter((key) => isHeldByOther(table, transaction, key));
 
 const conflicts = (one: Claim, other: Claim): boolean =>
   one.transaction !== other.transaction && (one.mode === "exclusive" || other.mode === "exclusive");
 
 /**
- * The claims that this one has to wait for: those that hold the lock, and those before it in the queue. To upgrade a
- * shared lock to an exclusive one, a transaction passes exclusive claims in the queue, which wait for its shared lock.
- * (lock0lock.cc of MySQL 9)
+ * Returns the claims that this one must wait for: conflicting holders, and conflicting claims ahead
+ * of it in the queue. A transaction that upgrades a shared lock bypasses queued exclusive claims,
+ * because they wait for its shared lock (lock0lock.cc in MySQL 9).
  */
-function blockersOf({ holders }: Lock, claim: Claim, before: readonly Claim[]): readonly Claim[] {
+function findBlockers({ holders }: Lock, claim: Claim, before: readonly Claim[]): readonly Claim[] {
   const isHolder = holders.some(({ transaction }) => transaction === claim.transaction);
   const ahead = isHolder ? before.filter(({ mode }) => mode === "shared") : before;
   return [...holders, ...ahead].filter((other) => conflicts(other, claim));
 }
 
-function hold(lock: Lock, claim: Claim): void {
+function grant(lock: Lock, claim: Claim): void {
   const others = lock.holders.filter(({ transaction }) => transaction !== claim.transaction);
   lock.holders = [...others, claim];
 }
 
-/** False: somebody else has locked the gap, and the transaction now waits for him. */
+/** Returns false, and queues the insert, if another transaction has locked the gap. */
 export function mayInsert(table: LockTable, transaction: number, key: string): boolean {
-  if (table.gaps.length === 0 || gapHolders(table, transaction, key).length === 0) return true;
+  if (table.gaps.length === 0 || findGapHolders(table, transaction, key).length === 0) return true;
   table.inserts.push({ transaction, key });
   return false;
 }
 
-function gapHolders({ gaps }: LockTable, transaction: number, key: string): readonly number[] {
+function findGapHolders({ gaps }: LockTable, transaction: number, key: string): readonly number[] {
   return gaps
     .filter((gap) => gap.transaction !== transaction && isWithin(gap, key))
     .map((gap) => gap.transaction);
@@ -97,7 +97,7 @@ function gapHolders({ gaps }: LockTable, transaction: number, key: string): read
 const isWithin = ({ after, before }: Gap, key: string): boolean =>
   (after === undefined || key > after) && (before === undefined || key < before);
 
-/** Locks the place of a row that is not there. Gap locks get on with one another. */
+/** Locks the gap around a missing row. Gap locks do not conflict with each other. */
 export function lockGap(
   table: LockTable,
   transaction: number,
@@ -113,40 +113,43 @@ export function lockGap(
   table.gaps.push({ after, before, transaction });
 }
 
-/** Lets all of it go, its places in queues too. Returns who now has what he waited for. */
+/**
+ * Releases all of a transaction's locks and queue entries. Returns the transactions that have been
+ * granted a lock as a result.
+ */
 export function unlock(
   table: LockTable,
   transaction: number,
   keys: readonly string[],
   awaited: string | undefined,
 ): readonly number[] {
-  const served: number[] = [];
-  for (const key of keys) leave(table, transaction, key, served);
-  if (awaited !== undefined) leave(table, transaction, awaited, served);
-  if (table.gaps.length === 0 && table.inserts.length === 0) return served;
+  const granted: number[] = [];
+  for (const key of keys) releaseRow(table, transaction, key, granted);
+  if (awaited !== undefined) releaseRow(table, transaction, awaited, granted);
+  if (table.gaps.length === 0 && table.inserts.length === 0) return granted;
   table.gaps = table.gaps.filter((gap) => gap.transaction !== transaction);
   table.inserts = table.inserts.filter((insert) => {
     if (insert.transaction === transaction) return false;
-    if (gapHolders(table, insert.transaction, insert.key).length > 0) return true;
-    served.push(insert.transaction);
+    if (findGapHolders(table, insert.transaction, insert.key).length > 0) return true;
+    granted.push(insert.transaction);
     return false;
   });
-  return served;
+  return granted;
 }
 
-/** It no longer waits for this row, and keeps what it has. */
+/** Stops waiting for this row and keeps the locks already held. */
 export function leaveQueue(table: LockTable, transaction: number, key: string): readonly number[] {
-  const served: number[] = [];
+  const granted: number[] = [];
   const lock = table.rows.get(key);
   if (lock !== undefined) {
     lock.queue = lock.queue.filter((claim) => claim.transaction !== transaction);
-    serve(lock, served);
+    grantWaiters(lock, granted);
   }
   table.inserts = table.inserts.filter((insert) => insert.transaction !== transaction);
-  return served;
+  return granted;
 }
 
-function leave(table: LockTable, transaction: number, key: string, served: number[]): void {
+function releaseRow(table: LockTable, transaction: number, key: string, granted: number[]): void {
   const lock = table.rows.get(key);
   if (lock === undefined) return;
   if (lock.queue.length === 0 && lock.holders.length === 1) {
@@ -155,33 +158,41 @@ function leave(table: LockTable, transaction: number, key: string, served: numbe
   }
   lock.holders = lock.holders.filter((claim) => claim.transaction !== transaction);
   lock.queue = lock.queue.filter((claim) => claim.transaction !== transaction);
-  serve(lock, served);
+  grantWaiters(lock, granted);
   if (lock.holders.length === 0) table.rows.delete(key);
 }
 
-function serve(lock: Lock, served: number[]): void {
-  for (let place = 0; place < lock.queue.length; ) {
-    const claim = lock.queue[place]!;
-    if (blockersOf(lock, claim, lock.queue.slice(0, place)).length > 0) {
-      place += 1;
+function grantWaiters(lock: Lock, granted: number[]): void {
+  for (let position = 0; position < lock.queue.length; ) {
+    const claim = lock.queue[position]!;
+    if (findBlockers(lock, claim, lock.queue.slice(0, position)).length > 0) {
+      position += 1;
       continue;
     }
-    lock.queue.splice(place, 1);
-    hold(lock, claim);
-    served.push(claim.transaction);
+    lock.queue.splice(position, 1);
+    grant(lock, claim);
+    granted.push(claim.transaction);
   }
 }
 
-/** For whom this transaction waits at this key: at a lock, or at somebody's gap. */
-export function awaitedAt(table: LockTable, transaction: number, key: string): readonly number[] {
+/**
+ * Returns the transactions that this one waits for at this key, because of a row lock or a gap
+ * lock.
+ */
+export function findBlockingTransactions(
+  table: LockTable,
+  transaction: number,
+  key: string,
+): readonly number[] {
   const lock = table.rows.get(key);
-  const place = lock?.queue.findIndex((claim) => claim.transaction === transaction) ?? -1;
-  if (lock === undefined || place < 0) {
-    // A transaction that has just got its lock waits for nobody, though its statement has not gone on yet.
+  const position = lock?.queue.findIndex((claim) => claim.transaction === transaction) ?? -1;
+  if (lock === undefined || position < 0) {
+    // A transaction that has just been granted its lock is not blocked, although its statement has
+    // not resumed yet.
     const isInserting = table.inserts.some((insert) => insert.transaction === transaction);
-    return isInserting ? gapHolders(table, transaction, key) : [];
+    return isInserting ? findGapHolders(table, transaction, key) : [];
   }
-  return blockersOf(lock, lock.queue[place]!, lock.queue.slice(0, place)).map(
+  return findBlockers(lock, lock.queue[position]!, lock.queue.slice(0, position)).map(
     (other) => other.transaction,
   );
 }

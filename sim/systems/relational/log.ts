@@ -1,4 +1,7 @@
-/** The write-ahead log: commits in their order. Each promotion begins a new timeline, as PostgreSQL calls it. */
+/**
+ * The write-ahead log holds commits in order. As in PostgreSQL, each promotion starts a new
+ * timeline.
+ */
 
 import type { RequestId } from "../../client/operation.ts";
 import {
@@ -13,26 +16,29 @@ import type { CommitLevel } from "./settings.ts";
 
 export interface WalRecord {
   readonly lsn: Lsn;
-  /** Of the primary that wrote it. */
+  /** The timeline of the primary that wrote the record. */
   readonly timeline: number;
-  /** None: a primary has begun. */
+  /** Empty for a new primary's first record. */
   readonly changes: readonly Change[];
-  /** Who asked for the commit. */
+  /** The request that caused the commit. */
   readonly request: RequestId | undefined;
   readonly level: CommitLevel;
-  /** It removes rows that are needed by whoever does not see this record yet. Absent: none. */
+  /**
+   * If set, the commit removes row versions that a reader still needs if it has not applied the log
+   * up to this position.
+   */
   readonly cleans?: number;
-  /** VACUUM has frozen all rows up to there. Absent: this is no VACUUM. */
+  /** Set on a VACUUM record: all rows up to this position are frozen. */
   readonly freezes?: number;
 }
 
-/** The end of somebody's log. */
-export interface Place {
+/** A position in a log, with its timeline. */
+export interface WalPosition {
   readonly timeline: number;
   readonly lsn: number;
 }
 
-/** Where a timeline begins in a log. */
+/** The first position of a timeline in a log. */
 export interface TimelineStart {
   readonly timeline: number;
   readonly first: number;
@@ -40,65 +46,68 @@ export interface TimelineStart {
 
 export interface Wal {
   log: ReplicatedLog<WalRecord>;
-  /** How long the log is. */
+  /** The size of the log. */
   bytes: number;
-  /** Up to where rows are frozen. Absent: none is. */
+  /** Rows are frozen up to this position. Absent if none are. */
   frozen?: number;
-  /** The oldest first. */
+  /** Oldest first. */
   starts: readonly TimelineStart[];
 }
 
-/** Places of all timelines in one order, as one number: what answers have as their version. */
-export const positionOf = ({ timeline, lsn }: Place): number => timeline * 4_294_967_296 + lsn;
+/**
+ * Packs a timeline and a position into one ordered number, which responses use as their version.
+ */
+export const encodeWalPosition = ({ timeline, lsn }: WalPosition): number =>
+  timeline * 4_294_967_296 + lsn;
 
-export const lsnOf = (position: number): number => position % 4_294_967_296;
+export const decodeLsn = (position: number): number => position % 4_294_967_296;
 
-export const timelineAt = ({ starts }: Pick<Wal, "starts">, lsn: number): number =>
+export const getTimelineAt = ({ starts }: Pick<Wal, "starts">, lsn: number): number =>
   starts.findLast(({ first }) => first <= lsn)?.timeline ?? 0;
 
-export const endOf = (wal: Wal): Place => ({
+export const getWalEnd = (wal: Wal): WalPosition => ({
   timeline: wal.starts.at(-1)?.timeline ?? 0,
   lsn: wal.log.last,
 });
 
-export const hasPlace = (wal: Wal, { timeline, lsn }: Place): boolean =>
-  lsn <= wal.log.last && timelineAt(wal, lsn) === timeline;
+export const hasWalPosition = (wal: Wal, { timeline, lsn }: WalPosition): boolean =>
+  lsn <= wal.log.last && getTimelineAt(wal, lsn) === timeline;
 
 export function addRecord(wal: Wal, record: WalRecord): void {
   if (record.timeline !== (wal.starts.at(-1)?.timeline ?? 0)) {
     wal.starts = [...wal.starts, { timeline: record.timeline, first: record.lsn }];
   }
   append(wal.log, record);
-  wal.bytes += bytesOf([record]);
+  wal.bytes += computeWalBytes([record]);
   if (record.freezes !== undefined) wal.frozen = record.freezes;
 }
 
-export function cutAfter(wal: Wal, lsn: number): readonly WalRecord[] {
-  const cut: WalRecord[] = [];
-  for (let at = lsn + 1; at <= wal.log.last; at += 1) cut.push(recordAt(wal.log, at)!);
+export function truncateWalAfter(wal: Wal, lsn: number): readonly WalRecord[] {
+  const removed: WalRecord[] = [];
+  for (let at = lsn + 1; at <= wal.log.last; at += 1) removed.push(recordAt(wal.log, at)!);
   truncateAfter(wal.log, lsn as Lsn);
-  wal.bytes -= bytesOf(cut);
-  // Nobody knows any more up to where, and a VACUUM will say it again.
-  if (cut.some(({ freezes }) => freezes !== undefined)) delete wal.frozen;
+  wal.bytes -= computeWalBytes(removed);
+  // The frozen position is no longer known. The next VACUUM sets it again.
+  if (removed.some(({ freezes }) => freezes !== undefined)) delete wal.frozen;
   wal.starts = wal.starts.filter(({ first }) => first <= lsn);
-  return cut;
+  return removed;
 }
 
-/** The last place that two logs have in common, given where their timelines begin. */
-export function lastCommon(
-  own: Wal,
+/** Returns the last position that two logs have in common, using the starts of their timelines. */
+export function findLastCommonLsn(
+  localWal: Wal,
   other: { readonly starts: readonly TimelineStart[]; readonly last: number },
 ): number {
-  let lsn = Math.min(own.log.last, other.last);
-  while (lsn > 0 && timelineAt(own, lsn) !== timelineAt(other, lsn)) {
-    const begins = ({ starts }: Pick<Wal, "starts">) =>
+  let lsn = Math.min(localWal.log.last, other.last);
+  while (lsn > 0 && getTimelineAt(localWal, lsn) !== getTimelineAt(other, lsn)) {
+    const getTimelineStart = ({ starts }: Pick<Wal, "starts">) =>
       starts.findLast(({ first }) => first <= lsn)?.first ?? 1;
-    lsn = Math.max(begins(own), begins(other)) - 1;
+    lsn = Math.max(getTimelineStart(localWal), getTimelineStart(other)) - 1;
   }
   return lsn;
 }
 
-export const bytesOf = (records: readonly WalRecord[]): number => {
+export const computeWalBytes = (records: readonly WalRecord[]): number => {
   let bytes = 0;
   for (const { changes } of records) {
     bytes += overhead;
@@ -107,5 +116,5 @@ export const bytesOf = (records: readonly WalRecord[]): number => {
   return bytes;
 };
 
-/** Assumption: headers of a record and of its commit. */
+/** Assumed size of the record and commit headers. */
 const overhead = 60;

@@ -1,7 +1,7 @@
 /**
- * Which commits are gone once the primary is lost for good and a standby has taken over. Sources: PostgreSQL manual,
- * synchronous_commit and synchronous_standby_names, and syncrep.c; Patroni, replication modes; MySQL manual,
- * semisynchronous replication.
+ * Tests which commits are lost when the primary fails permanently and a standby takes over.
+ * Sources: PostgreSQL manual, synchronous_commit and synchronous_standby_names, and syncrep.c;
+ * Patroni, replication modes; MySQL manual, semisynchronous replication.
  */
 
 import test, { type ExecutionContext } from "ava";
@@ -13,7 +13,7 @@ const put = { kind: "put", value: 1 } as const;
 const asynchronous = { synchronousStandbys: 0 };
 const mysql = { engine: "mysql" } as const;
 
-/** No standby has the commit when its primary is lost. */
+/** Asserts that a commit is lost if no standby has it when the primary fails. */
 function losesWhatNoStandbyHas(t: ExecutionContext, changes: Partial<Config>): void {
   const set = cluster("a b c", changes);
   const early = set.ask("a", { ...put, key: "early" });
@@ -32,16 +32,16 @@ function losesWhatNoStandbyHas(t: ExecutionContext, changes: Partial<Config>): v
   t.is(set.shows(next!), undefined, "and lost");
 }
 
-test("SQ-34: without a synchronous standby PostgreSQL loses what no standby has", (t) =>
+test("SQ-34: without a synchronous standby, PostgreSQL loses unreplicated commits", (t) =>
   losesWhatNoStandbyHas(t, asynchronous));
 
-test("SQ-35: so it does at synchronous_commit = local, whatever standbys there are", (t) =>
+test("SQ-35: synchronous_commit = local loses unreplicated commits even with synchronous standbys", (t) =>
   losesWhatNoStandbyHas(t, { synchronousCommit: "local" }));
 
-test("SQ-45: MySQL does by default", (t) =>
+test("SQ-45: MySQL loses unreplicated commits by default", (t) =>
   losesWhatNoStandbyHas(t, { ...mysql, ...asynchronous }));
 
-test("SQ-37: remote_write loses nothing, unless the standby's machine crashes too", (t) => {
+test("SQ-37: remote_write loses nothing unless the standby's machine also crashes", (t) => {
   for (const isCrashed of [false, true]) {
     const set = cluster("a b w*", { synchronousCommit: "remote_write" });
     set.freeze("b");
@@ -58,7 +58,7 @@ test("SQ-37: remote_write loses nothing, unless the standby's machine crashes to
   }
 });
 
-test("SQ-38, SQ-39: on loses nothing, but only remote_apply lets readers of the standby see it", (t) => {
+test("SQ-38, SQ-39: synchronous_commit = on loses nothing, but only remote_apply makes the commit visible on the standby", (t) => {
   for (const synchronousCommit of ["on", "remote_apply"] as const) {
     const set = cluster("a b w*", { synchronousCommit, applyDelay: ms(200) });
     const answer = set.ask("a", put);
@@ -71,7 +71,7 @@ test("SQ-38, SQ-39: on loses nothing, but only remote_apply lets readers of the 
   }
 });
 
-test("SQ-40: without its only synchronous standby PostgreSQL waits without limit", (t) => {
+test("SQ-40: PostgreSQL waits indefinitely if its only synchronous standby is down", (t) => {
   const set = cluster("a b w*");
   set.crash("b");
   const answer = set.ask("a", put);
@@ -83,7 +83,7 @@ test("SQ-40: without its only synchronous standby PostgreSQL waits without limit
   t.is(answer(), 1);
 });
 
-test("SQ-41: a commit that is canceled while it waits for a standby is there all the same, and may be lost", (t) => {
+test("SQ-41: a commit canceled while waiting for a standby is still visible and can be lost", (t) => {
   const set = cluster("a b c", { queryTimeout: ms(500) });
   set.cut("a", "b", "c");
   const answer = set.ask("proxy", put);
@@ -99,7 +99,10 @@ test("SQ-41: a commit that is canceled while it waits for a standby is there all
   t.is(set.shows(set.primaries()[0]!), undefined);
 });
 
-/** One of two standbys has confirmed; only the other one is there when the primary is lost. */
+/**
+ * One of two standbys has confirmed the commit, and only the other is available when the primary
+ * fails.
+ */
 function anotherIsPromoted(t: ExecutionContext, changes: Partial<Config>): void {
   for (const synchronousMode of [false, true]) {
     const set = cluster("a b c v* w*", { ...changes, synchronousMode });
@@ -123,17 +126,18 @@ function anotherIsPromoted(t: ExecutionContext, changes: Partial<Config>): void 
   t.is(set.shows("b"), 1);
 }
 
-test("SQ-43: with ANY 1 (b, c) it can be lost that b confirmed, if c is promoted", (t) =>
+test("SQ-43: with ANY 1 (b, c), a commit confirmed by b can be lost if c is promoted", (t) =>
   anotherIsPromoted(t, {}));
 
-test("SQ-49: so it can with one of two replicas of MySQL", (t) => anotherIsPromoted(t, mysql));
+test("SQ-49: MySQL can lose a commit confirmed by one of two replicas", (t) =>
+  anotherIsPromoted(t, mysql));
 
-test("SQ-44: Patroni promotes who lacks at most 1 MiB, and loses besides what came since the lock was renewed", (t) => {
+test("SQ-44: Patroni promotes a standby that lags by at most 1 MiB, and also loses commits made since the last lock renewal", (t) => {
   for (const bytes of [1_000_000, 1_100_000]) {
     const set = cluster("a b c", asynchronous);
     set.lose("stream");
     const before = set.ask("a", { ...put, key: "before", bytes });
-    // A renewal is 1 s after the last one, and the next is far.
+    // A renewal comes 1 s after the previous one, and the next is much later.
     set.run(1.5);
     const since = set.ask("a", { ...put, key: "since", bytes: 5_000_000 });
     set.run(0.01);
@@ -148,7 +152,7 @@ test("SQ-44: Patroni promotes who lacks at most 1 MiB, and loses besides what ca
   }
 });
 
-test("SQ-46, SQ-47: what MySQL loses of unconfirmed commits was seen by nobody, but with AFTER_COMMIT", (t) => {
+test("SQ-46, SQ-47: unconfirmed commits that MySQL loses were never visible, except with AFTER_COMMIT", (t) => {
   for (const waitPoint of ["AFTER_SYNC", "AFTER_COMMIT"] as const) {
     const set = cluster("a b c", { ...mysql, waitPoint });
     set.cut("a", "b", "c");
@@ -166,7 +170,7 @@ test("SQ-46, SQ-47: what MySQL loses of unconfirmed commits was seen by nobody, 
   }
 });
 
-test("SQ-50: an old source that returns throws away what nobody had confirmed", (t) => {
+test("SQ-50: a former source that returns discards its unconfirmed commits", (t) => {
   const set = cluster("a b c", mysql);
   set.cut("a", "b", "c");
   set.ask("a", put);
@@ -184,7 +188,7 @@ test("SQ-50: an old source that returns throws away what nobody had confirmed", 
   t.is(set.shows("a"), 2);
 });
 
-test("after 10 s without a standby MySQL goes on without, until one has caught up", (t) => {
+test("after 10 s without a standby, MySQL replicates asynchronously until one catches up", (t) => {
   const set = cluster("a b w*", { ...mysql, lockLasts: seconds(60) });
   set.crash("b");
   const first = set.ask("a", put);

@@ -1,114 +1,119 @@
-/** What servers and proxies send one another, and what a server's disk keeps. */
+/** Messages between servers and proxies, and the records on a server's disk. */
 
 import type { Request, RequestId, Response, Scan, SessionRequest } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
-import type { Place, TimelineStart, WalRecord } from "./log.ts";
+import type { TimelineStart, WalPosition, WalRecord } from "./log.ts";
 import type { RowKey } from "./rows.ts";
 
-/** SELECT without a condition, within a transaction. */
-export type ScanWithin = Scan & { readonly transaction?: RequestId };
+/** A SELECT without a condition, optionally within a transaction. */
+export type TransactionalScan = Scan & { readonly transaction?: RequestId };
 
-/** UPDATE or DELETE of all rows that have a value. */
+/** An UPDATE or DELETE of all rows that match a value. */
 export interface ChangeWhere {
   readonly kind: "change-where";
   readonly request: RequestId;
   readonly key: "";
   readonly transaction?: RequestId;
-  /** Of one that is a transaction by itself. Absent: the usual. */
+  /**
+   * The isolation level if the statement is its own transaction. Defaults to the engine's default
+   * level.
+   */
   readonly isolation?: string;
-  /** Absent: any value. */
+  /** If absent, all rows match. */
   readonly equals?: Value;
-  /** Absent: it deletes them. */
+  /** The amount to add. If absent, the rows are deleted. */
   readonly adds?: number;
-  /** Rows that it has found and not looked at again. Absent: it has yet to begin. */
+  /** Rows that the statement has found but not processed yet. Absent until it starts. */
   readonly found?: readonly RowKey[];
 }
 
-export type Asked = Exclude<Request, Scan> | ScanWithin | SessionRequest | ChangeWhere;
+export type SqlRequest = Exclude<Request, Scan> | TransactionalScan | SessionRequest | ChangeWhere;
 
-/** A client's request, from its proxy. The server answers the client itself. */
-export interface Ask {
+/** A client's request, forwarded by its proxy. The server responds directly to `client`. */
+export interface ProxiedRequest {
   readonly kind: "ask";
-  /** Counts what this proxy sends, so that a copy is known. */
+  /** The proxy's sequence number, which is used to detect duplicates. */
   readonly turn: number;
   readonly client: Address;
-  readonly request: Asked;
+  readonly request: SqlRequest;
 }
 
-/** Its client no longer wants to wait for this statement. */
+/** The client cancels this statement. */
 export interface Cancel {
   readonly kind: "cancel";
   readonly request: RequestId;
 }
 
-/** Who is the primary? */
+/** A proxy's health check, which asks whether the server is the primary. */
 interface Check {
   readonly kind: "check";
 }
 
-export interface Checked {
+export interface HealthCheckResponse {
   readonly kind: "checked";
   readonly timeline: number;
   readonly isPrimary: boolean;
 }
 
-/** The log behind a place that the standby should have. */
+/** Log records that follow a position that the standby should already have. */
 export interface Stream {
   readonly kind: "stream";
-  /** Of the primary that sends it. */
+  /** The timeline of the sending primary. */
   readonly timeline: number;
-  readonly after: Place;
+  readonly after: WalPosition;
   readonly records: readonly WalRecord[];
-  /** Where its log ends. */
+  /** The end of the primary's log. */
   readonly end: number;
 }
 
-/** How far a standby is. */
-export interface Received {
+/** A standby's replication progress. */
+export interface StandbyStatus {
   readonly kind: "received";
   readonly timeline: number;
-  /** In its memory; on its disk. */
+  /** The positions that it has in memory (`written`) and on disk (`flushed`). */
   readonly written: number;
   readonly flushed: number;
-  /** Where its readers see it. */
+  /** The position visible to its readers. */
   readonly applied: number;
-  /** What its oldest scan sees, or a new one would; absent: the primary is not to know. */
+  /**
+   * The position that its oldest scan, or a new scan, reads at. Absent if standby feedback is off.
+   */
   readonly needs?: number;
 }
 
-/** What was sent does not fit behind what is here. */
-export interface Misfit {
+/** The streamed records do not continue the standby's log. */
+export interface LogMismatch {
   readonly kind: "misfit";
   readonly timeline: number;
   readonly starts: readonly TimelineStart[];
   readonly last: number;
 }
 
-/** The primary wants its lock for longer. */
+/** The primary requests an extension of its lock. */
 export interface Renew {
   readonly kind: "renew";
   readonly timeline: number;
   readonly sentAt: LocalTime;
-  /** How long its log is. */
+  /** The size of the primary's log. */
   readonly bytes: number;
 }
 
 export interface Renewed {
   readonly kind: "renewed";
   readonly timeline: number;
-  /** Undefined: refused. */
+  /** Undefined if the renewal was rejected. */
   readonly sentAt: LocalTime | undefined;
 }
 
 export interface RequestVote {
   readonly kind: "request-vote";
   readonly timeline: number;
-  readonly end: Place;
-  /** How long its log is. */
+  readonly end: WalPosition;
+  /** The size of the candidate's log. */
   readonly bytes: number;
-  /** Only asks whether it would get the vote: nobody's timeline changes. */
+  /** True for a trial election, which changes no server's timeline. */
   readonly isTrial: boolean;
 }
 
@@ -120,27 +125,27 @@ export interface Vote {
 }
 
 export type ServerMessage =
-  | Ask
+  | ProxiedRequest
   | Cancel
   | Check
   | Stream
-  | Received
-  | Misfit
+  | StandbyStatus
+  | LogMismatch
   | Renew
   | Renewed
   | RequestVote
   | Vote;
-export type RelationalMessage = ServerMessage | Checked | Asked | Response;
+export type RelationalMessage = ServerMessage | HealthCheckResponse | SqlRequest | Response;
 
 export type DiskRecord =
   | { readonly kind: "records"; readonly records: readonly WalRecord[] }
-  /** It votes for nobody else in this timeline. */
+  /** The server has cast its only vote in this timeline. */
   | { readonly kind: "voted"; readonly timeline: number; readonly for: Address }
-  /** It keeps the lock for this server. */
+  /** The server holds the lock for this primary. */
   | { readonly kind: "locked"; readonly for: Address; readonly renew: Renew }
-  /** It has thrown away what it had behind this place. */
+  /** The server has discarded its log after this position. */
   | { readonly kind: "rewound"; readonly after: number; readonly lost: readonly WalRecord[] }
-  /** Whether it has lost its data, or has all of it again. */
+  /** Records that the server has lost its data or has fully recovered it. */
   | { readonly kind: "data"; readonly isWhole: boolean };
 
 export type ServerEffects = Effects<RelationalMessage, DiskRecord>;

@@ -1,16 +1,19 @@
-/** The proxy of a zone's clients, as HAProxy is one: it looks which server is the primary, and passes requests on. */
+/**
+ * The proxy for one zone's clients, like HAProxy. It polls the servers to find the primary and
+ * forwards requests to it.
+ */
 
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, minutes, ms, seconds } from "../../kernel/time.ts";
 import { describe } from "./describe.ts";
-import type { Asked, Checked, RelationalMessage } from "./messages.ts";
+import type { HealthCheckResponse, RelationalMessage, SqlRequest } from "./messages.ts";
 import type { Config } from "./settings.ts";
 
 interface ProxySetup {
-  /** Those with data. */
+  /** The data-bearing servers. */
   readonly servers: readonly Address[];
-  /** The one that is nearest. */
+  /** The nearest server. */
   readonly near: Address;
   readonly config: Config;
 }
@@ -18,18 +21,18 @@ interface ProxySetup {
 interface ProxyState {
   readonly self: Address;
   readonly setup: ProxySetup;
-  /** Who answered since the last look that it is the primary, the newest timeline first. */
+  /** The server with the newest timeline among those that recently reported being the primary. */
   primary: { readonly address: Address; readonly timeline: number } | undefined;
   isHeard: boolean;
-  /** Requests taken lately: a copy that the network makes is known by its number. */
+  /** Recent request IDs, used to detect network duplicates. */
   recent: Set<number>;
   older: Set<number>;
   turn: number;
-  /** What has not been answered yet, where clients cancel what takes too long; the oldest first. */
-  readonly asked: Map<RequestId, Waiting>;
+  /** Requests without a response, oldest first. Only tracked if `queryTimeout` is set. */
+  readonly asked: Map<RequestId, TrackedRequest>;
 }
 
-interface Waiting {
+interface TrackedRequest {
   readonly client: Address;
   readonly server: Address;
   readonly since: LocalTime;
@@ -41,8 +44,8 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
   describe,
 
   start(self, setup, _disk, at, effects) {
-    look(setup, false, effects);
-    effects.setTimer("forget", rememberFor, rememberFor);
+    pollServers(setup, false, effects);
+    effects.setTimer("forget", duplicateWindow, duplicateWindow);
     return {
       self,
       setup,
@@ -50,7 +53,8 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
       isHeard: false,
       recent: new Set(),
       older: new Set(),
-      // It must not use a number twice, though it has started anew; nobody asks once a microsecond.
+      // Start at the clock value so that numbers are not reused after a restart. A proxy sends less
+      // than one request per microsecond.
       turn: Math.max(0, at),
       asked: new Map(),
     };
@@ -60,36 +64,39 @@ export const proxy: Role<ProxyState, RelationalMessage, never, ProxySetup> = {
     if (event.kind === "timer") {
       if (event.timer === "forget") {
         [state.older, state.recent] = [state.recent, new Set()];
-        return effects.setTimer("forget", rememberFor, rememberFor);
+        return effects.setTimer("forget", duplicateWindow, duplicateWindow);
       }
-      if (event.timer === "cancel") return cancelOld(state, event.at, effects);
+      if (event.timer === "cancel") return cancelSlowRequests(state, event.at, effects);
       if (!state.isHeard) state.primary = undefined;
       state.isHeard = false;
-      return look(state.setup, state.primary !== undefined, effects);
+      return pollServers(state.setup, state.primary !== undefined, effects);
     }
     if (event.kind !== "message") return;
     const { from, message } = event;
-    if (message.kind === "checked") return onChecked(state, from, message);
+    if (message.kind === "checked") return onHealthCheckResponse(state, from, message);
     if (!("request" in message)) return;
-    if (!("key" in message)) return passBack(state, message as Response, effects);
+    if (!("key" in message)) return relayResponse(state, message as Response, effects);
     const { request } = message;
     if (state.recent.has(request) || state.older.has(request)) return;
     state.recent.add(request);
-    const to = serverFor(state, message);
+    const to = selectServer(state, message);
     if (to === undefined) {
       return effects.send(from, { kind: "rejected", request, reason: "no-primary" });
     }
     state.turn += 1;
     const bytes = "bytes" in message ? message.bytes : 0;
-    const client = noteAsked(state, message, from, to, event.at, effects);
+    const client = trackRequest(state, message, from, to, event.at, effects);
     effects.send(to, { kind: "ask", turn: state.turn, client, request: message }, bytes);
   },
 };
 
-/** Returns whom the server is to answer: only who hears the answer knows for what a client still waits. */
-function noteAsked(
+/**
+ * Returns the address that the server should respond to. To cancel slow requests, the proxy must
+ * see the responses.
+ */
+function trackRequest(
   { self, asked, setup }: ProxyState,
-  { kind, request }: Asked,
+  { kind, request }: SqlRequest,
   client: Address,
   server: Address,
   at: LocalTime,
@@ -102,21 +109,21 @@ function noteAsked(
   return self;
 }
 
-function passBack(
+function relayResponse(
   { asked }: ProxyState,
-  answer: Response,
+  response: Response,
   effects: Effects<RelationalMessage, never>,
 ): void {
-  const waiting = asked.get(answer.request);
+  const waiting = asked.get(response.request);
   if (waiting === undefined) return;
-  asked.delete(answer.request);
-  effects.send(waiting.client, answer);
+  asked.delete(response.request);
+  effects.send(waiting.client, response);
 }
 
-/** Assumption: by then a server that has not answered is gone, and has closed its connections. */
-const goneAfter = minutes(1);
+/** Assumption: a server that has not responded by then is down and has closed its connections. */
+const abandonAfter = minutes(1);
 
-function cancelOld(
+function cancelSlowRequests(
   { asked, setup }: ProxyState,
   at: LocalTime,
   effects: Effects<RelationalMessage, never>,
@@ -129,7 +136,7 @@ function cancelOld(
       waiting.isCanceled = true;
       effects.send(server, { kind: "cancel", request });
     }
-    const due = since + (waiting.isCanceled ? goneAfter : queryTimeout);
+    const due = since + (waiting.isCanceled ? abandonAfter : queryTimeout);
     if (at < due) next = Math.min(next, due);
     else asked.delete(request);
   }
@@ -138,22 +145,29 @@ function cancelOld(
   effects.setTimer("cancel", wait, wait);
 }
 
-function look(
+function pollServers(
   { servers, config }: ProxySetup,
   isKnown: boolean,
   effects: Effects<RelationalMessage, never>,
 ): void {
   for (const server of servers) effects.send(server, { kind: "check" });
   const { checkEvery } = config;
-  const wait = isKnown ? checkEvery : (Math.min(checkEvery, whileUnknown) as Duration);
+  const wait = isKnown ? checkEvery : (Math.min(checkEvery, discoveryInterval) as Duration);
   effects.setTimer("look", wait, wait);
 }
 
-/** Assumptions: how often it looks while it knows of no primary, and how late a copy of a message may come. */
-const whileUnknown = ms(20);
-const rememberFor = seconds(5);
+/**
+ * Assumptions: the polling interval while no primary is known, and the maximum delay of a duplicate
+ * message.
+ */
+const discoveryInterval = ms(20);
+const duplicateWindow = seconds(5);
 
-function onChecked(state: ProxyState, from: Address, { timeline, isPrimary }: Checked): void {
+function onHealthCheckResponse(
+  state: ProxyState,
+  from: Address,
+  { timeline, isPrimary }: HealthCheckResponse,
+): void {
   const { primary } = state;
   if (!isPrimary) {
     if (primary?.address === from) state.primary = undefined;
@@ -163,8 +177,8 @@ function onChecked(state: ProxyState, from: Address, { timeline, isPrimary }: Ch
   }
 }
 
-function serverFor({ primary, setup }: ProxyState, request: Asked): Address | undefined {
+function selectServer({ primary, setup }: ProxyState, request: SqlRequest): Address | undefined {
   const isRead = request.kind === "get" || request.kind === "scan" || request.kind === "query";
-  const mayBeOld = isRead && request.consistency === "eventual";
-  return mayBeOld && setup.config.standbyReads ? setup.near : primary?.address;
+  const allowsStale = isRead && request.consistency === "eventual";
+  return allowsStale && setup.config.standbyReads ? setup.near : primary?.address;
 }

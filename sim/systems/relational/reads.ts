@@ -1,58 +1,61 @@
-/** Reads by themselves: they see what is committed, and wait for nobody. */
+/** Standalone reads, which see committed data and never block. */
 
 import type { Get, PageRequest, Response, Scan, TransactGet } from "../../client/operation.ts";
-import { pageOf, type StoredItem } from "../../parts/item-store.ts";
-import { noteSingleRead } from "./conflicts.ts";
+import { readStorePage, type StoredItem } from "../../parts/item-store.ts";
+import { trackStandaloneRead } from "./conflicts.ts";
 import type { Database } from "./database.ts";
-import { answerByIndex } from "./indexes.ts";
+import { queryIndex } from "./indexes.ts";
 import type { ServerEffects } from "./messages.ts";
-import { nameOf, type Rows, rowAt } from "./rows.ts";
+import { formatRowName, getRowAt, type Rows } from "./rows.ts";
 
 export type PlainRead = Get | PageRequest | TransactGet;
 
-/** Items on a page, at most. */
-const pageItems = 100;
+/** Maximum number of items per page. */
+const maxPageItems = 100;
 
-/** As the table was when so many commits had been shown. */
-export const answerScan = (rows: Rows, asked: Scan, snapshot: number): Response => ({
+/** Builds a scan's response from the snapshot with this many visible commits. */
+export const createScanResponse = (rows: Rows, read: Scan, snapshot: number): Response => ({
   kind: "done",
-  request: asked.request,
+  request: read.request,
   value: undefined,
-  page: pageOf({ items: itemsOf(rows, snapshot), writes: 0 }, asked, pageItems),
+  page: readStorePage({ items: collectItems(rows, snapshot), writes: 0 }, read, maxPageItems),
 });
 
-export function answerRead(database: Database, asked: PlainRead, effects: ServerEffects): Response {
-  const { request } = asked;
+export function executeRead(database: Database, read: PlainRead, effects: ServerEffects): Response {
+  const { request } = read;
   const { rows } = database;
   const done = { kind: "done", request, value: undefined } as const;
-  switch (asked.kind) {
+  switch (read.kind) {
     case "get": {
-      const key = nameOf(asked);
-      noteSingleRead(database, request, key);
+      const key = formatRowName(read);
+      trackStandaloneRead(database, request, key);
       const row = rows.get(key);
       return { kind: "done", request, value: row?.value, version: row?.position ?? 0 };
     }
     case "transact-get": {
-      const parts = asked.items.map((item) => {
-        const key = nameOf(item);
-        noteSingleRead(database, request, key);
+      const parts = read.items.map((item) => {
+        const key = formatRowName(item);
+        trackStandaloneRead(database, request, key);
         const row = rows.get(key);
         return { value: row?.value, version: row?.position ?? 0 };
       });
       return { ...done, parts };
     }
     default:
-      if (asked.kind === "query" && asked.index !== undefined) {
-        return answerByIndex(database, asked, pageItems, effects);
+      if (read.kind === "query" && read.index !== undefined) {
+        return queryIndex(database, read, maxPageItems, effects);
       }
-      return { ...done, page: pageOf({ items: itemsOf(rows), writes: 0 }, asked, pageItems) };
+      return {
+        ...done,
+        page: readStorePage({ items: collectItems(rows), writes: 0 }, read, maxPageItems),
+      };
   }
 }
 
-function itemsOf(rows: Rows, snapshot = Number.POSITIVE_INFINITY): Map<string, StoredItem> {
+function collectItems(rows: Rows, snapshot = Number.POSITIVE_INFINITY): Map<string, StoredItem> {
   const items = new Map<string, StoredItem>();
   for (const key of rows.keys()) {
-    const row = rowAt(rows, key, snapshot);
+    const row = getRowAt(rows, key, snapshot);
     if (row?.value === undefined) continue;
     const { value, bytes, position, of } = row;
     const item = { value, bytes, version: position };

@@ -1,6 +1,6 @@
 /**
- * PostgreSQL and MySQL themselves, on a socket of this machine, playing the schedules of `schedule.test-helper.ts`: one
- * session a transaction, which asks nothing new before it is answered.
+ * Runs the schedules of `schedule.test-helper.ts` on real PostgreSQL and MySQL servers over a local
+ * socket. Each transaction has its own session, which sends one statement at a time.
  */
 
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
@@ -18,7 +18,7 @@ type Row = Readonly<Record<string, unknown>>;
 
 interface Session {
   ask(sql: string): Promise<readonly Row[]>;
-  /** Whether it waits for a lock that another session has. */
+  /** True if the session is waiting for another session's lock. */
   isBlocked(): Promise<boolean>;
 }
 
@@ -33,7 +33,10 @@ export interface RealServer {
   stop(): Promise<void>;
 }
 
-/** So many schedules at a time, each in a table of its own; so many transactions in one. */
+/**
+ * The number of concurrent schedules, each with its own table, and the number of transactions per
+ * schedule.
+ */
 const places = 8;
 const mostTransactions = 3;
 
@@ -78,7 +81,7 @@ interface Started {
   connect(): Promise<Session>;
 }
 
-/** It refuses to run as root. */
+/** Starts PostgreSQL, which does not run as root. */
 async function startPostgres(directory: string): Promise<Started> {
   const isRoot = process.getuid?.() === 0;
   const [uid, gid] = ["-u", "-g"].map((which) =>
@@ -108,7 +111,8 @@ async function startPostgres(directory: string): Promise<Started> {
       client.on("error", () => {});
       await client.connect();
       const { rows } = await client.query("SELECT pg_backend_pid() AS id");
-      // Else a table of a few rows is read whole, and serializable transactions conflict on all of it.
+      // Otherwise a small table is scanned sequentially, and serializable transactions conflict on
+      // the whole table.
       await client.query("SET enable_seqscan = off; SET enable_bitmapscan = off");
       return {
         async ask(sql) {
@@ -182,10 +186,12 @@ async function retried<T>(open: () => Promise<T>): Promise<T> {
 interface Turn {
   readonly session: Session;
   readonly steps: string[];
-  /** Asked, and not answered yet. */
+  /** The statement that is waiting for a response. */
   asked: string | undefined;
   isToldToWait: boolean;
-  /** MySQL has undone the whole transaction, and would run what follows by itself. */
+  /**
+   * MySQL has rolled back the whole transaction and would run later statements in autocommit mode.
+   */
   isOver: boolean;
 }
 
@@ -212,7 +218,7 @@ async function playThere(
     });
   };
   const settled = async (isLast: boolean): Promise<void> => {
-    // Who is answered may let others go on.
+    // Each completed statement can unblock other sessions.
     for (let isMoving = true; isMoving; ) {
       isMoving = false;
       for (const turn of turns.values()) {

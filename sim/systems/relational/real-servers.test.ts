@@ -1,17 +1,20 @@
 /**
- * The simulated database beside PostgreSQL and MySQL themselves: random schedules of two or three transactions come to
- * the same answers, the same waits and the same rows at every level of isolation.
+ * Compares the simulated database with real PostgreSQL and MySQL servers. At every isolation level,
+ * random schedules of two or three transactions must give the same responses, waits and final rows.
  */
 
 import test from "ava";
 import seedrandom from "seedrandom";
-import { type Engine, levels } from "./isolation.ts";
+import { type Engine, isolationLevels } from "./isolation.ts";
 import { serverPrograms, startReal } from "./real-servers.test-helper.ts";
 import { type Played, play } from "./schedule.test-helper.ts";
 
 const schedules = 100;
 
-/** "r1(x) w2(y+7) c1 a2": one to three statements each, then a commit or, now and then, an abort. */
+/**
+ * Generates a schedule such as "r1(x) w2(y+7) c1 a2": one to three statements per transaction, then
+ * a commit or occasionally an abort.
+ */
 function randomSchedule(random: () => number): string {
   const below = (count: number): number => Math.floor(random() * count);
   const oneOf = <T>(list: readonly T[]): T => list[below(list.length)]!;
@@ -35,10 +38,10 @@ function randomSchedule(random: () => number): string {
 const failures = ["waits", "deadlock", "serialization-failure", "transaction-aborted"];
 
 /**
- * What each transaction was told, in its order. The simulated database answers a write with the new value, and says nothing
- * of an abort.
+ * Returns each transaction's responses in order, normalized because the simulated database returns
+ * the new value for a write and nothing for an abort.
  */
-function toldEach({ told, rows }: Played): unknown {
+function groupResponses({ told, rows }: Played): unknown {
   const answers = told
     .filter((line) => !line.startsWith("a"))
     .map((line) => {
@@ -54,23 +57,25 @@ function toldEach({ told, rows }: Played): unknown {
 
 const hasDeadlock = ({ told }: Played): boolean => told.some((line) => line.endsWith("deadlock"));
 
-for (const engine of Object.keys(levels) as Engine[]) {
-  test(`random schedules end as on a real server (${engine}) [needs ${serverPrograms[engine]}]`, async (t) => {
+for (const engine of Object.keys(isolationLevels) as Engine[]) {
+  test(`random schedules give the same results as a real server (${engine}) [needs ${serverPrograms[engine]}]`, async (t) => {
     const server = await startReal(engine);
     t.teardown(() => server.stop());
     const random = seedrandom("schedules");
     const drawn = Array.from({ length: schedules }, () => randomSchedule(random));
-    for (const level of Object.keys(levels[engine])) {
+    for (const level of Object.keys(isolationLevels[engine])) {
       const others = await Promise.all(
         drawn.map(async (schedule) => {
           const real = await server.play(level, schedule);
-          // A millisecond a step: PostgreSQL's transactions look for deadlocks in the order in which they began to wait.
+          // Steps are 1 ms apart, so that PostgreSQL transactions check for deadlocks in the order
+          // in which they started waiting.
           const simulated = play(`${engine} ${level}`, `${schedule.replaceAll(" ", " +1 ")} +3000`);
-          const isAlike = JSON.stringify(toldEach(real)) === JSON.stringify(toldEach(simulated));
+          const isAlike =
+            JSON.stringify(groupResponses(real)) === JSON.stringify(groupResponses(simulated));
           if (isAlike) return 0;
-          // Who gives way in a deadlock hangs on how InnoDB counts its locks, and PostgreSQL its time.
+          // The deadlock victim depends on InnoDB's lock counting and on PostgreSQL's timing.
           if (hasDeadlock(real) && hasDeadlock(simulated)) return 1;
-          t.deepEqual(toldEach(simulated), toldEach(real), `${level}: ${schedule}`);
+          t.deepEqual(groupResponses(simulated), groupResponses(real), `${level}: ${schedule}`);
           return 1;
         }),
       );

@@ -1,51 +1,55 @@
-/** A standby shows readers what is on its disk: at once, as late as it was told to, or once its scans allow it. */
+/**
+ * A standby applies its flushed log for readers: immediately, after the configured delay, or once
+ * its scans allow.
+ */
 
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
-import { apply } from "./disk.ts";
+import { applyWal } from "./disk.ts";
 import type { ServerEffects } from "./messages.ts";
-import { report } from "./replication.ts";
-import { cancelScans, firstConflict, neededByScans } from "./scans.ts";
+import { reportStandbyStatus } from "./replication.ts";
+import { cancelScans, findFirstRecoveryConflict, getOldestScanLsn } from "./scans.ts";
 import type { ServerState } from "./state.ts";
 
-export function replay(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+export function replayFlushedWal(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { disk, replays, setup } = state;
-  const isHeldUp = setup.config.applyDelay > 0 || neededByScans(state) !== undefined;
-  if (!isHeldUp && replays.length === 0) return apply(state, disk.flushed);
+  const isDelayed = setup.config.applyDelay > 0 || getOldestScanLsn(state) !== undefined;
+  if (!isDelayed && replays.length === 0) return applyWal(state, disk.flushed);
   if ((replays.at(-1)?.upTo ?? state.applied) < disk.flushed) {
     replays.push({ upTo: disk.flushed, since: at });
   }
-  goOn(state, at, effects);
+  advanceReplay(state, at, effects);
 }
 
-/** Time has passed, or a scan is over. */
+/** A delay has ended or a scan has finished. */
 export function onReplayTimer(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   if (state.leading !== undefined) {
-    // Who has been promoted has shown all of it.
+    // A promoted server has already applied its whole log.
     state.replays.length = 0;
     return;
   }
-  goOn(state, at, effects);
-  report(state, effects);
+  advanceReplay(state, at, effects);
+  reportStandbyStatus(state, effects);
 }
 
-function goOn(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+function advanceReplay(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { replays, disk, setup, wal } = state;
   const { applyDelay, maxStandbyDelay } = setup.config;
   while (replays.length > 0) {
     const { upTo, since } = replays[0]!;
-    const begins = since + applyDelay;
-    if (at < begins) return wake(begins - at, effects);
-    // Some of it may have been thrown away since.
+    const dueAt = since + applyDelay;
+    if (at < dueAt) return scheduleReplay(dueAt - at, effects);
+    // Some of these records may have been discarded since.
     const last = Math.min(upTo, disk.flushed);
-    const conflict = firstConflict(state, last);
-    apply(state, conflict === undefined ? last : conflict - 1);
+    const conflict = findFirstRecoveryConflict(state, last);
+    applyWal(state, conflict === undefined ? last : conflict - 1);
     if (conflict === undefined) replays.shift();
-    else if (at < begins + maxStandbyDelay) return wake(begins + maxStandbyDelay - at, effects);
+    else if (at < dueAt + maxStandbyDelay)
+      return scheduleReplay(dueAt + maxStandbyDelay - at, effects);
     else cancelScans(state, recordAt(wal.log, conflict)!.cleans!, effects);
   }
 }
 
-function wake(wait: number, effects: ServerEffects): void {
+function scheduleReplay(wait: number, effects: ServerEffects): void {
   effects.setTimer("replay", wait as Duration, wait as Duration);
 }

@@ -1,77 +1,89 @@
-/** Streaming replication: the primary sends what its own disk has; a standby writes it down, says so and shows it. */
+/**
+ * Streaming replication. The primary sends the records that it has flushed. A standby writes them,
+ * reports its progress and applies them.
+ */
 
 import type { Address } from "../../kernel/role.ts";
 import { type LocalTime, ms } from "../../kernel/time.ts";
 import { recordsBetween } from "../../parts/replicated-log.ts";
-import { flush, rewind } from "./disk.ts";
-import { addRecord, bytesOf, hasPlace, lastCommon, timelineAt, type WalRecord } from "./log.ts";
-import type { Misfit, Received, ServerEffects, Stream } from "./messages.ts";
-import { neededByScans } from "./scans.ts";
-import { others, type ServerState, type Standby } from "./state.ts";
+import { flushWal, rewindWal } from "./disk.ts";
+import {
+  addRecord,
+  computeWalBytes,
+  findLastCommonLsn,
+  getTimelineAt,
+  hasWalPosition,
+  type WalRecord,
+} from "./log.ts";
+import type { LogMismatch, ServerEffects, StandbyStatus, Stream } from "./messages.ts";
+import { getOldestScanLsn } from "./scans.ts";
+import { listOtherServers, type ServerState, type Standby } from "./state.ts";
 
-/** Records of one message, at most: an assumption. */
-const mostRecords = 500;
+/** Assumed maximum number of records per message. */
+const maxRecordsPerMessage = 500;
 
-/** As long as TCP waits before it sends again; a standby that stays silent is asked less often. */
+/**
+ * The retransmission interval, matching TCP's. A standby that stays silent is retried less often.
+ */
 const resendAfter = ms(200);
-const patience = 5;
+const missesBeforeBackoff = 5;
 
-/** They are taken to have all that was there before: no commit of this primary is among it. */
-export const newStandbys = (state: ServerState): Map<Address, Standby> =>
+/** Standbys are assumed to have the existing log, which contains no commit from this primary. */
+export const createStandbyStates = (state: ServerState): Map<Address, Standby> =>
   new Map(
-    others(state)
+    listOtherServers(state)
       .filter(({ isWitness }) => !isWitness)
       .map(({ address }) => {
         const { last } = state.wal.log;
-        const has = { written: last, flushed: last, applied: last };
-        return [address, { next: last + 1, ...has, checked: last, misses: 0 }];
+        const positions = { written: last, flushed: last, applied: last };
+        return [address, { next: last + 1, ...positions, checked: last, misses: 0 }];
       }),
   );
 
-/** Sends what was just flushed to everybody who has all before it, or has it on its way. */
-export function streamNew(
+/** Sends newly flushed records to every standby that has been sent all earlier records. */
+export function streamFlushedRecords(
   state: ServerState,
   records: readonly WalRecord[],
   effects: ServerEffects,
 ): void {
   const first = records[0]!.lsn;
   const last = records.at(-1)!.lsn;
-  const bytes = bytesOf(records);
+  const bytes = computeWalBytes(records);
   let message: Stream | undefined;
   for (const [to, standby] of state.leading!.standbys) {
     const { next } = standby;
     if (next < first || next > last) continue;
     standby.next = last + 1;
     if (next === first) {
-      message ??= streamBehind(state, first - 1, records);
+      message ??= createStreamMessage(state, first - 1, records);
       effects.send(to, message, bytes);
     } else {
       const rest = records.slice(next - first);
-      effects.send(to, streamBehind(state, next - 1, rest), bytesOf(rest));
+      effects.send(to, createStreamMessage(state, next - 1, rest), computeWalBytes(rest));
     }
   }
-  watchStandbys(state, effects);
+  scheduleResend(state, effects);
 }
 
-const streamBehind = (
+const createStreamMessage = (
   { wal, timeline }: ServerState,
   lsn: number,
   records: readonly WalRecord[],
 ): Stream => ({
   kind: "stream",
   timeline,
-  after: { timeline: timelineAt(wal, lsn), lsn },
+  after: { timeline: getTimelineAt(wal, lsn), lsn },
   records,
   end: wal.log.last,
 });
 
 function sendNext(state: ServerState, to: Address, standby: Standby, effects: ServerEffects): void {
   const { wal, disk } = state;
-  const upTo = Math.min(disk.flushed, standby.next + mostRecords - 1);
+  const upTo = Math.min(disk.flushed, standby.next + maxRecordsPerMessage - 1);
   const records = recordsBetween(wal.log, standby.next, upTo);
-  const message = streamBehind(state, standby.next - 1, records);
+  const message = createStreamMessage(state, standby.next - 1, records);
   standby.next += records.length;
-  effects.send(to, message, bytesOf(records));
+  effects.send(to, message, computeWalBytes(records));
 }
 
 export function onStream(
@@ -81,20 +93,20 @@ export function onStream(
   effects: ServerEffects,
 ): void {
   const { wal } = state;
-  if (!hasPlace(wal, after)) return requestLog(state, from, effects);
+  if (!hasWalPosition(wal, after)) return requestLog(state, from, effects);
   let isNew = false;
   for (const record of records) {
-    if (hasPlace(wal, record)) continue;
-    // What is here instead was written by a primary that has lost its lock.
-    if (record.lsn <= wal.log.last) rewind(state, record.lsn - 1, effects);
+    if (hasWalPosition(wal, record)) continue;
+    // The conflicting records here came from a primary that has lost its lock.
+    if (record.lsn <= wal.log.last) rewindWal(state, record.lsn - 1, effects);
     addRecord(wal, record);
     isNew = true;
   }
   const fits = Math.max(after.lsn + records.length, state.source?.fits ?? 0);
   state.source = { address: from, fits, end };
-  flush(state, effects);
+  flushWal(state, effects);
   const isAwaited = records.some(({ level }) => level === "remote_write");
-  if (!isNew || isAwaited) report(state, effects);
+  if (!isNew || isAwaited) reportStandbyStatus(state, effects);
 }
 
 /** Asks the primary to stream from the last record that both logs share. */
@@ -106,27 +118,37 @@ export function requestLog(
   effects.send(primary, { kind: "misfit", timeline, starts: [...wal.starts], last: wal.log.last });
 }
 
-/** Tells the primary how far this standby is, as far as it is known to have the same log. */
-export function report(state: ServerState, effects: ServerEffects): void {
+/**
+ * Reports this standby's progress, limited to the part of its log that is known to match the
+ * primary's.
+ */
+export function reportStandbyStatus(state: ServerState, effects: ServerEffects): void {
   const { timeline, wal, disk, applied, source, setup } = state;
   if (source === undefined) return;
   const { address, fits, end } = source;
   const flushed = Math.min(disk.flushed, fits);
   const written = Math.min(wal.log.last, fits);
-  const shown = Math.min(applied, fits);
-  const received: Received = { kind: "received", timeline, written, flushed, applied: shown };
-  // A scan may begin before the primary hears of it: it will see what is shown now.
-  const needs = setup.config.standbyFeedback ? (neededByScans(state) ?? applied) : undefined;
+  const appliedLsn = Math.min(applied, fits);
+  const received: StandbyStatus = {
+    kind: "received",
+    timeline,
+    written,
+    flushed,
+    applied: appliedLsn,
+  };
+  // A scan can start before the primary learns of it, and it will read at the current applied
+  // position.
+  const needs = setup.config.standbyFeedback ? (getOldestScanLsn(state) ?? applied) : undefined;
   effects.send(address, needs === undefined ? received : { ...received, needs });
   if (state.isWhole || flushed < end) return;
   state.isWhole = true;
   effects.persist({ kind: "data", isWhole: true });
 }
 
-export function onReceived(
+export function onStandbyStatus(
   state: ServerState,
   from: Address,
-  { timeline, written, flushed, applied, needs }: Received,
+  { timeline, written, flushed, applied, needs }: StandbyStatus,
   effects: ServerEffects,
 ): void {
   const standby = state.leading?.standbys.get(from);
@@ -141,49 +163,49 @@ export function onReceived(
   if (isIdle && standby.next <= state.disk.flushed) sendNext(state, from, standby, effects);
 }
 
-/** Goes back to where both logs are alike. */
-export function onMisfit(
+/** Restarts streaming from the last position that both logs share. */
+export function onLogMismatch(
   state: ServerState,
   from: Address,
-  misfit: Misfit,
+  mismatch: LogMismatch,
   effects: ServerEffects,
 ): void {
   const standby = state.leading?.standbys.get(from);
-  if (standby === undefined || misfit.timeline !== state.timeline) return;
-  const common = lastCommon(state.wal, misfit);
+  if (standby === undefined || mismatch.timeline !== state.timeline) return;
+  const common = findLastCommonLsn(state.wal, mismatch);
   standby.next = common + 1;
   standby.written = common;
   // The standby may have these records only in memory.
   standby.flushed = Math.min(standby.flushed, common);
   standby.applied = Math.min(standby.applied, common);
   sendNext(state, from, standby, effects);
-  watchStandbys(state, effects);
+  scheduleResend(state, effects);
 }
 
-function watchStandbys(state: ServerState, effects: ServerEffects): void {
+function scheduleResend(state: ServerState, effects: ServerEffects): void {
   if (state.isResending) return;
   state.isResending = true;
   effects.setTimer("resend", resendAfter, resendAfter);
 }
 
-/** What a standby has not said to have, though it was on its way at the last look, is sent again. */
+/** Resends the records that were in flight at the last check and are still unacknowledged. */
 export function onResend(state: ServerState, _at: LocalTime, effects: ServerEffects): void {
   state.isResending = false;
   const { leading, wal } = state;
   if (leading === undefined) return;
   // The report that a standby has applied a commit can be lost too.
   const toApply = leading.committing.find(({ level }) => level === "remote_apply")?.lsn ?? 0;
-  let isOpen = toApply > 0;
+  let hasUnacknowledged = toApply > 0;
   for (const [to, standby] of leading.standbys) {
     if (standby.flushed < standby.checked || standby.applied < Math.min(toApply, standby.checked)) {
       standby.misses += 1;
-      if (standby.misses <= patience || standby.misses % patience === 0) {
+      if (standby.misses <= missesBeforeBackoff || standby.misses % missesBeforeBackoff === 0) {
         standby.next = standby.flushed + 1;
         sendNext(state, to, standby, effects);
       }
     }
     standby.checked = standby.next - 1;
-    isOpen ||= standby.flushed < wal.log.last;
+    hasUnacknowledged ||= standby.flushed < wal.log.last;
   }
-  if (isOpen) watchStandbys(state, effects);
+  if (hasUnacknowledged) scheduleResend(state, effects);
 }

@@ -1,45 +1,47 @@
-/** Committed rows, each with the older versions that some snapshot may still show. */
+/** Committed rows, each with the older versions that a snapshot may still need (MVCC). */
 
 import type { Attributes, Get } from "../../client/operation.ts";
 import type { Value } from "../../parts/condition.ts";
 
-/** What names a row from outside. */
+/** A row's identifier as clients specify it. */
 export type RowKey = Pick<Get, "key" | "sort" | "table">;
 
-/** One text for it: "key-1", or "orders/customer-7/42". */
-export function nameOf({ table, key, sort }: RowKey): string {
+/** Returns the row's name as a single string, such as "key-1" or "orders/customer-7/42". */
+export function formatRowName({ table, key, sort }: RowKey): string {
   if (table === undefined && sort === undefined) return key;
-  const escaped = (part: string): string =>
+  const escapePart = (part: string): string =>
     part.includes("/") ? part.replaceAll("%", "%25").replaceAll("/", "%2F") : part;
-  const name = `${escaped(table ?? "")}/${escaped(key)}`;
-  return sort === undefined ? name : `${name}/${escaped(String(sort))}`;
+  const name = `${escapePart(table ?? "")}/${escapePart(key)}`;
+  return sort === undefined ? name : `${name}/${escapePart(String(sort))}`;
 }
 
-export const rowKeyOf = ({ table, key, sort }: RowKey): RowKey => ({
+export const toRowKey = ({ table, key, sort }: RowKey): RowKey => ({
   key,
   ...(sort === undefined ? {} : { sort }),
   ...(table === undefined ? {} : { table }),
 });
 
 export interface Row {
-  /** Undefined: it was deleted. */
+  /** Undefined if the row was deleted. */
   readonly value: Value | undefined;
   readonly bytes: number;
-  /** Where the log has the commit that made it. */
+  /** Log position of the commit that wrote this version. */
   readonly position: number;
-  /** How many commits this server had shown, this one included: what snapshots go by. */
+  /**
+   * The number of visible commits on this server, including this one. Snapshots compare against it.
+   */
   readonly shown: number;
-  /** Of a row with more than a partition key: the whole key. */
+  /** The row's full key, if it has more than a partition key. */
   readonly of: RowKey | undefined;
-  /** What indexes are keyed by; undefined: none. */
+  /** The indexed attributes, if any. */
   readonly attributes: Attributes | undefined;
-  /** What snapshots from before it see. */
+  /** The previous version, for older snapshots. */
   readonly older: Row | undefined;
 }
 
 export type Rows = Map<string, Row>;
 
-/** What a transaction leaves under a key. */
+/** A transaction's write to one row. */
 export interface Change {
   readonly key: string;
   readonly value: Value | undefined;
@@ -48,8 +50,11 @@ export interface Change {
   readonly attributes: Attributes | undefined;
 }
 
-/** `oldest`: the oldest snapshot in use; undefined: there is none. */
-export function showChange(
+/**
+ * Installs a new row version. `oldest` is the oldest snapshot in use, or undefined if there is
+ * none.
+ */
+export function installRowVersion(
   rows: Rows,
   { key, value, bytes, of, attributes }: Change,
   position: number,
@@ -57,18 +62,18 @@ export function showChange(
   oldest: number | undefined,
 ): void {
   const before = oldest === undefined ? undefined : rows.get(key);
-  const older = before === undefined ? undefined : needed(before, oldest!);
+  const older = before === undefined ? undefined : pruneVersions(before, oldest!);
   rows.set(key, { value, bytes, position, shown, of, attributes, older });
 }
 
-/** A version without those that are too old for every snapshot. */
-function needed(row: Row, oldest: number): Row {
+/** Drops the versions that are too old for any snapshot. */
+function pruneVersions(row: Row, oldest: number): Row {
   if (row.older === undefined) return row;
-  return { ...row, older: row.shown <= oldest ? undefined : needed(row.older, oldest) };
+  return { ...row, older: row.shown <= oldest ? undefined : pruneVersions(row.older, oldest) };
 }
 
-/** The row as a snapshot shows it; undefined: there was none yet. */
-export function rowAt(rows: Rows, key: string, snapshot: number): Row | undefined {
+/** Returns the row as of a snapshot, or undefined if it did not exist yet. */
+export function getRowAt(rows: Rows, key: string, snapshot: number): Row | undefined {
   let row = rows.get(key);
   while (row !== undefined && row.shown > snapshot) row = row.older;
   return row;

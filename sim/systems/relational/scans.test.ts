@@ -1,12 +1,15 @@
-/** Long scans on a standby, and commits that remove what they still need. Source: PostgreSQL manual, hot standby. */
+/**
+ * Tests long scans on a standby against commits that remove row versions they need. Source:
+ * PostgreSQL manual, hot standby.
+ */
 
 import test from "ava";
 import { seconds } from "../../kernel/time.ts";
 import { cluster } from "./servers.test-helper.ts";
 import type { Config } from "./settings.ts";
 
-/** A report of 10 s begins on b; then the same row is written twice. */
-function report(changes: Partial<Config>) {
+/** Starts a 10 s scan on b, then writes the same row twice. */
+function runLongScan(changes: Partial<Config>) {
   const set = cluster("a b w*", {
     standbyReads: true,
     scanTakes: seconds(10),
@@ -24,8 +27,8 @@ function report(changes: Partial<Config>) {
   return { set, answer };
 }
 
-test("a standby puts off what removes rows that a scan needs, and then cancels the scan", (t) => {
-  const { set, answer } = report({ maxStandbyDelay: seconds(5) });
+test("a standby delays a commit that conflicts with a scan, and then cancels the scan", (t) => {
+  const { set, answer } = runLongScan({ maxStandbyDelay: seconds(5) });
   t.deepEqual([set.shows("a"), set.shows("b")], [3, 2]);
   set.run(4.7);
   t.is(answer(), "waits");
@@ -34,8 +37,8 @@ test("a standby puts off what removes rows that a scan needs, and then cancels t
   t.is(set.shows("b"), 3);
 });
 
-test("if it waits for long enough, the scan ends first", (t) => {
-  const { set, answer } = report({ maxStandbyDelay: seconds(30) });
+test("the scan finishes if the standby's delay is long enough", (t) => {
+  const { set, answer } = runLongScan({ maxStandbyDelay: seconds(30) });
   set.run(9.7);
   t.is(set.shows("b"), 2);
   set.run(0.2);
@@ -43,9 +46,9 @@ test("if it waits for long enough, the scan ends first", (t) => {
   t.is(set.shows("b"), 3);
 });
 
-test("neither is needed where the primary keeps old rows for it, or each server cleans up by itself", (t) => {
+test("there is no conflict if the primary keeps old rows for the scan, or if each server cleans up independently", (t) => {
   for (const changes of [{ standbyFeedback: true }, { engine: "mysql" }] as const) {
-    const { set, answer } = report({ maxStandbyDelay: seconds(5), ...changes });
+    const { set, answer } = runLongScan({ maxStandbyDelay: seconds(5), ...changes });
     t.is(set.shows("b"), 3);
     set.run(10);
     t.is(answer(), undefined);

@@ -1,16 +1,17 @@
 /**
- * Scans that take their time, and what that means for standbys: a commit there may remove old rows that a scan still
- * needs. It is put off for a while, and then the scan is canceled.
+ * Long-running scans and their recovery conflicts on standbys. A replayed commit can remove row
+ * versions that a scan still needs. The standby delays that commit for a while and then cancels the
+ * scan.
  */
 
 import type { Scan } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
-import { oldestSnapshot } from "./database.ts";
-import { lsnOf } from "./log.ts";
+import { findOldestSnapshot } from "./database.ts";
+import { decodeLsn } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";
-import { answerScan } from "./reads.ts";
+import { createScanResponse } from "./reads.ts";
 import type { Change } from "./rows.ts";
 import type { ServerState } from "./state.ts";
 
@@ -41,7 +42,7 @@ export function onScanTimer(
   for (const [request, { client, asked, snapshot, due }] of scans) {
     if (due <= at) {
       scans.delete(request);
-      effects.send(client, answerScan(rows, asked, snapshot));
+      effects.send(client, createScanResponse(rows, asked, snapshot));
     } else if (next === undefined || due < next) next = due;
   }
   if (next === undefined) return;
@@ -49,7 +50,7 @@ export function onScanTimer(
   effects.setTimer("scan", wait, wait);
 }
 
-/** All that see less of the log than this. */
+/** Cancels all scans that read at a position before `sees`. */
 export function cancelScans({ database }: ServerState, sees: number, effects: ServerEffects): void {
   for (const [request, scan] of database.scans ?? []) {
     if (scan.sees >= sees) continue;
@@ -59,8 +60,8 @@ export function cancelScans({ database }: ServerState, sees: number, effects: Se
   }
 }
 
-/** What the oldest scan sees; undefined: none runs. */
-export function neededByScans({ database }: ServerState): number | undefined {
+/** Returns the position that the oldest scan reads at, or undefined if no scan is running. */
+export function getOldestScanLsn({ database }: ServerState): number | undefined {
   let needed: number | undefined;
   for (const { sees } of database.scans?.values() ?? []) {
     if (needed === undefined || sees < needed) needed = sees;
@@ -68,9 +69,9 @@ export function neededByScans({ database }: ServerState): number | undefined {
   return needed;
 }
 
-/** The first record up to there that removes what a scan needs. */
-export function firstConflict(state: ServerState, upTo: number): number | undefined {
-  const needed = neededByScans(state);
+/** Returns the first record up to `upTo` that removes a row version that a scan needs. */
+export function findFirstRecoveryConflict(state: ServerState, upTo: number): number | undefined {
+  const needed = getOldestScanLsn(state);
   if (needed === undefined) return undefined;
   for (let lsn = state.applied + 1; lsn <= upTo; lsn += 1) {
     if ((recordAt(state.wal.log, lsn)?.cleans ?? 0) > needed) return lsn;
@@ -79,21 +80,25 @@ export function firstConflict(state: ServerState, upTo: number): number | undefi
 }
 
 /**
- * Whoever writes a row removes what the last write left behind, if nobody needs it: old versions that only those may
- * miss who do not see that write.
+ * A write prunes the dead version that the row's previous write left, if no reader needs it.
+ * Returns the latest position of those previous writes. Only a reader before that position would
+ * miss the pruned versions.
  */
-export function cleanedBy(state: ServerState, changes: readonly Change[]): number | undefined {
+export function computeCleanupLsn(
+  state: ServerState,
+  changes: readonly Change[],
+): number | undefined {
   const { database, leading, setup } = state;
   const { engine, standbyReads, scanTakes } = setup.config;
   if (engine !== "postgresql" || !standbyReads || scanTakes === 0) return undefined;
-  const oldest = oldestSnapshot(database) ?? Number.POSITIVE_INFINITY;
+  const oldest = findOldestSnapshot(database) ?? Number.POSITIVE_INFINITY;
   let needed = Number.POSITIVE_INFINITY;
   for (const { needs } of leading!.standbys.values()) needed = Math.min(needed, needs ?? needed);
   let cleans: number | undefined;
   for (const { key } of changes) {
     const last = database.rows.get(key);
     if (last === undefined || last.shown > oldest) continue;
-    const lsn = lsnOf(last.position);
+    const lsn = decodeLsn(last.position);
     if (lsn <= needed) cleans = Math.max(cleans ?? 0, lsn);
   }
   return cleans;

@@ -1,27 +1,29 @@
 /**
- * Transactions whose steps are written down one after the other, as books on databases do: "r1(x) w2(x=12) c2".
- * One server without standbys; its disk answers at once.
+ * Runs transaction schedules written in textbook notation, such as "r1(x) w2(x=12) c2", on one
+ * server with no standbys and an instant disk.
  */
 
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effect, Effects } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { Engine } from "./isolation.ts";
-import type { Asked, DiskRecord, RelationalMessage } from "./messages.ts";
+import type { DiskRecord, RelationalMessage, SqlRequest } from "./messages.ts";
 import { server } from "./server.ts";
 import { type Config, configure } from "./settings.ts";
 
 type Written = Effect<RelationalMessage, DiskRecord>;
 
 export interface Played {
-  /** What each step came to, in the order in which it was known: "w2(x=12) waits", "r1(x) 10". */
+  /**
+   * The result of each step in the order it became known, such as "w2(x=12) waits" or "r1(x) 10".
+   */
   readonly told: readonly string[];
-  /** The rows in the end. */
+  /** The final rows. */
   readonly rows: Readonly<Record<string, unknown>>;
 }
 
-/** A request within a transaction, whatever it asks. */
-type Within = { readonly transaction: number; readonly kind: string } & Readonly<
+/** Any request within a transaction. */
+type TransactionRequest = { readonly transaction: number; readonly kind: string } & Readonly<
   Record<string, unknown>
 >;
 
@@ -29,9 +31,10 @@ const client = "client" as Address;
 const self = "server" as Address;
 
 /**
- * r1(x), r1(all); w1(x=11), w1(x+10), w1(all+10); i1(z=30): inserts, and there must be no such row; d1(20): deletes
- * the rows with this value; f1(x): reads for update; c1, a1: commits, aborts; +300: so many milliseconds pass. Every
- * transaction begins with its first step.
+ * Runs a schedule. Steps: r1(x) and r1(all) read; w1(x=11), w1(x+10) and w1(all+10) write; i1(z=30)
+ * inserts a row that must not exist; d1(20) deletes the rows with that value; f1(x) reads for
+ * update; c1 commits; a1 aborts; +300 advances time by 300 ms. Each transaction begins with its
+ * first step.
  */
 export function play(
   level: string,
@@ -52,10 +55,10 @@ export function play(
   const told: string[] = [];
   const steps = new Map<number, string>();
   const answers = new Map<number, Response>();
-  /** By transaction: the request that is not answered yet. */
+  /** The outstanding request of each transaction. */
   const waiting = new Map<number, number>();
   const toldToWait = new Set<number>();
-  const queue: { readonly request: Within; readonly step: string }[] = [];
+  const queue: { readonly request: TransactionRequest; readonly step: string }[] = [];
   let at = 0;
   let turn = 0;
   let written: Written[] = [];
@@ -102,7 +105,7 @@ export function play(
   };
   const ask = (request: object, step?: string): void => {
     turn += 1;
-    const asked = { request: turn as RequestId, key: "", ...request } as Asked;
+    const asked = { request: turn as RequestId, key: "", ...request } as SqlRequest;
     if (step !== undefined) steps.set(turn, step);
     const message = { kind: "ask", turn, client, request: asked } as const;
     server.handle(state, { kind: "message", at: now(), from: client, message }, effects);
@@ -118,8 +121,8 @@ export function play(
       told.push(`${steps.get(request)} waits`);
     }
   };
-  /** A session asks nothing new before it is answered. */
-  const inTurn = (request: Within, step: string): void => {
+  /** A session sends its next request only after it gets a response. */
+  const inTurn = (request: TransactionRequest, step: string): void => {
     queue.push({ request, step });
     goOn();
   };

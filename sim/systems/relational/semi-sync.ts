@@ -1,14 +1,14 @@
 /**
- * Semi-synchronous replication, as MySQL has it: a commit waits for standbys, but not for ever. Once one has waited
- * for too long nobody waits any more, until enough standbys have all of the log again.
+ * MySQL's semisynchronous replication. A commit waits for standbys up to a timeout. After a
+ * timeout, replication is asynchronous until enough standbys have the whole log again.
  */
 
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { onEnoughStandbys } from "./commits.ts";
+import { getStandbyQuorumLsn } from "./commits.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { ServerState } from "./state.ts";
 
-/** This is on the primary's disk, and from now on waits for standbys. */
+/** The log is flushed on the primary up to `lsn` and now waits for standbys. */
 export function awaitStandbys(
   { leading, setup }: ServerState,
   lsn: number,
@@ -22,13 +22,13 @@ export function awaitStandbys(
   if (awaited.length === 1) effects.setTimer("semi-sync", semiSyncTimeout, semiSyncTimeout);
 }
 
-/** A standby has said how far it is. */
-export function noteOnStandbys(state: ServerState, effects: ServerEffects): void {
+/** Updates the semisynchronous state after a standby reports its progress. */
+export function updateSemiSync(state: ServerState, effects: ServerEffects): void {
   const { leading, disk } = state;
   if (leading === undefined) return;
   const { semiSync } = leading;
   if (!semiSync.isOff && semiSync.awaited.length === 0) return;
-  const upTo = onEnoughStandbys(state, ({ flushed }) => flushed);
+  const upTo = getStandbyQuorumLsn(state, ({ flushed }) => flushed);
   if (!semiSync.isOff) {
     while (semiSync.awaited.length > 0 && semiSync.awaited[0]!.lsn <= upTo)
       semiSync.awaited.shift();

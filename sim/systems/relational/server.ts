@@ -1,6 +1,7 @@
 /**
- * A database server. Which function answers what: read this first, then `sessions.ts` for transactions,
- * `commits.ts` and `replication.ts` for how they spread, `failover.ts` for who is the primary.
+ * A database server. This file dispatches events to their handlers. Read it first, then
+ * `sessions.ts` for transactions, `commits.ts` and `replication.ts` for replication, and
+ * `failover.ts` for choosing the primary.
  */
 
 import type { Response } from "../../client/operation.ts";
@@ -8,35 +9,48 @@ import type { Address, Role } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, us } from "../../kernel/time.ts";
 import { admitOnce, emptyWindow } from "../../parts/replay-window.ts";
 import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
-import { emptyDatabase } from "./database.ts";
+import { createDatabase } from "./database.ts";
 import { describe } from "./describe.ts";
-import { apply, flush, noteFlushed, readBack } from "./disk.ts";
+import { applyWal, flushWal, noteFlushed, replayDiskRecord } from "./disk.ts";
 import {
+  adoptTimeline,
   demote,
-  hearOf,
-  onLoop,
+  onFailoverLoop,
   onRenew,
   onRenewed,
   onRequestVote,
   onVote,
-  onVoted,
-  openIfReady,
+  onVotePersisted,
+  startServingIfReady,
 } from "./failover.ts";
-import { isJobTimer, onJobAnswer, onJobTimer, planJobs } from "./jobs.ts";
-import { endOf } from "./log.ts";
+import { isJobTimer, onJobResponse, onJobTimer, scheduleJobs } from "./jobs.ts";
+import { getWalEnd } from "./log.ts";
 import type {
-  Ask,
   DiskRecord,
+  ProxiedRequest,
   RelationalMessage,
   ServerEffects,
   ServerMessage,
 } from "./messages.ts";
-import { answerRead } from "./reads.ts";
-import { onReplayTimer, replay } from "./replay.ts";
-import { onMisfit, onReceived, onResend, onStream, report, streamNew } from "./replication.ts";
+import { executeRead } from "./reads.ts";
+import { onReplayTimer, replayFlushedWal } from "./replay.ts";
+import {
+  onLogMismatch,
+  onResend,
+  onStandbyStatus,
+  onStream,
+  reportStandbyStatus,
+  streamFlushedRecords,
+} from "./replication.ts";
 import { beginScan, onScanTimer } from "./scans.ts";
-import { awaitStandbys, noteOnStandbys, onSemiSyncTimer } from "./semi-sync.ts";
-import { answerConfirmed, onCancel, onIdleTimer, onStatement, onWaitsTimer } from "./sessions.ts";
+import { awaitStandbys, onSemiSyncTimer, updateSemiSync } from "./semi-sync.ts";
+import {
+  acknowledgeConfirmedCommits,
+  onCancel,
+  onIdleTimer,
+  onLockWaitTimer,
+  onStatement,
+} from "./sessions.ts";
 import { isFenced, isServing, type ServerSetup, type ServerState } from "./state.ts";
 import { onVacuumTimer } from "./vacuum.ts";
 
@@ -48,43 +62,43 @@ type Handler<Message> = (
   effects: ServerEffects,
 ) => void;
 
-const messages: {
+const messageHandlers: {
   readonly [Kind in ServerMessage["kind"]]: Handler<
     Extract<ServerMessage, { readonly kind: Kind }>
   >;
 } = {
-  ask: onAsk,
+  ask: onClientRequest,
   cancel: (state, _from, message, at, effects) => onCancel(state, message, at, effects),
   check(state, from, _message, at, effects) {
     const { timeline } = state;
     effects.send(from, { kind: "checked", timeline, isPrimary: isServing(state, at) });
   },
   stream(state, from, message, _at, effects) {
-    hearOf(state, message.timeline, effects);
+    adoptTimeline(state, message.timeline, effects);
     if (message.timeline === state.timeline) onStream(state, from, message, effects);
   },
   received(state, from, message, at, effects) {
-    onReceived(state, from, message, effects);
-    noteOnStandbys(state, effects);
-    answerConfirmed(state, at, effects);
-    openIfReady(state, at, effects);
+    onStandbyStatus(state, from, message, effects);
+    updateSemiSync(state, effects);
+    acknowledgeConfirmedCommits(state, at, effects);
+    startServingIfReady(state, at, effects);
   },
-  misfit: (state, from, message, _at, effects) => onMisfit(state, from, message, effects),
+  misfit: (state, from, message, _at, effects) => onLogMismatch(state, from, message, effects),
   renew: onRenew,
   renewed(state, from, message, at, effects) {
     onRenewed(state, from, message, effects);
-    openIfReady(state, at, effects);
+    startServingIfReady(state, at, effects);
   },
   "request-vote": onRequestVote,
   vote: onVote,
 };
 
-const timers: Readonly<
+const timerHandlers: Readonly<
   Record<string, (state: ServerState, at: LocalTime, effects: ServerEffects) => void>
 > = {
-  loop: onLoop,
+  loop: onFailoverLoop,
   resend: onResend,
-  waits: onWaitsTimer,
+  waits: onLockWaitTimer,
   idle: onIdleTimer,
   replay: onReplayTimer,
   vacuum: (state, _at, effects) => onVacuumTimer(state, effects),
@@ -94,12 +108,12 @@ const timers: Readonly<
   },
   "semi-sync"(state, at, effects) {
     onSemiSyncTimer(state, at, effects);
-    answerConfirmed(state, at, effects);
-    openIfReady(state, at, effects);
+    acknowledgeConfirmedCommits(state, at, effects);
+    startServingIfReady(state, at, effects);
   },
   "write-log"(state, _at, effects) {
     state.isWritingSoon = false;
-    flush(state, effects);
+    flushWal(state, effects);
   },
 };
 
@@ -108,15 +122,15 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
   describe,
 
   start(self, setup, { records, restarted }, at, effects) {
-    const state = newServer(self, setup, at);
-    for (const record of records) readBack(state, record);
+    const state = createServerState(self, setup, at);
+    for (const record of records) replayDiskRecord(state, record);
     const { wal, disk, isWitness } = state;
-    state.timeline = Math.max(state.timeline, endOf(wal).timeline);
+    state.timeline = Math.max(state.timeline, getWalEnd(wal).timeline);
     disk.asked = wal.log.last;
     disk.flushed = wal.log.last;
-    apply(state, wal.log.last);
+    applyWal(state, wal.log.last);
     if (restarted && records.length === 0) {
-      // Nobody knows for whom it kept the lock, or what it had.
+      // The disk was lost, so the lock holder and the previous data are unknown.
       state.lock = { ...state.lock, holder: undefined };
       state.isWhole = isWitness;
       effects.persist({ kind: "data", isWhole: isWitness });
@@ -124,7 +138,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
     const { renewEvery } = setup.config;
     const latest = state.lock.holder === self ? us(1) : renewEvery;
     effects.setTimer("loop", us(1), latest);
-    planJobs(setup.jobs, effects);
+    scheduleJobs(setup.jobs, effects);
     return state;
   },
 
@@ -136,20 +150,20 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
     }
     if (event.kind === "message") {
       const { from, message } = event;
-      if (from === state.self) return onJobAnswer(state, message as Response, at, effects);
-      const handler = messages[message.kind as ServerMessage["kind"]] as Handler<unknown>;
+      if (from === state.self) return onJobResponse(state, message as Response, at, effects);
+      const handler = messageHandlers[message.kind as ServerMessage["kind"]] as Handler<unknown>;
       handler?.(state, from, message, at, effects);
     } else if (event.kind === "timer" && isJobTimer(event.timer)) {
       onJobTimer(state, event.timer, at, effects);
     } else if (event.kind === "timer") {
-      timers[event.timer]!(state, at, effects);
+      timerHandlers[event.timer]!(state, at, effects);
     } else if (event.kind === "persisted") {
       onPersisted(state, event.record, at, effects);
     }
   },
 };
 
-function newServer(self: Address, setup: ServerSetup, at: LocalTime): ServerState {
+function createServerState(self: Address, setup: ServerSetup, at: LocalTime): ServerState {
   const { servers, first, config, indexes } = setup;
   return {
     self,
@@ -159,7 +173,7 @@ function newServer(self: Address, setup: ServerSetup, at: LocalTime): ServerStat
     timeline: 0,
     wal: { log: emptyLog(1 as Lsn), bytes: 0, starts: [] },
     disk: { asked: 0, flushed: 0, isBusy: false },
-    database: emptyDatabase(indexes),
+    database: createDatabase(indexes),
     applied: 0,
     replays: [],
     source: undefined,
@@ -175,10 +189,10 @@ function newServer(self: Address, setup: ServerSetup, at: LocalTime): ServerStat
   };
 }
 
-function onAsk(
+function onClientRequest(
   state: ServerState,
   from: Address,
-  { turn, client, request }: Ask,
+  { turn, client, request }: ProxiedRequest,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
@@ -188,13 +202,13 @@ function onAsk(
     request.kind === "transact-get" ||
     ((request.kind === "get" || request.kind === "scan") && request.transaction === undefined);
   const { config } = state.setup;
-  const mayBeOld =
+  const allowsStale =
     isPlainRead &&
     "consistency" in request &&
     request.consistency === "eventual" &&
     config.standbyReads &&
     state.isWhole;
-  if (!isServing(state, at) && !mayBeOld) {
+  if (!isServing(state, at) && !allowsStale) {
     return effects.send(client, {
       kind: "rejected",
       request: request.request,
@@ -203,7 +217,7 @@ function onAsk(
   }
   if (isPlainRead && request.kind === "scan" && config.scanTakes > 0) {
     beginScan(state, client, request, at, effects);
-  } else if (isPlainRead) effects.send(client, answerRead(state.database, request, effects));
+  } else if (isPlainRead) effects.send(client, executeRead(state.database, request, effects));
   else onStatement(state, client, request, at, effects);
 }
 
@@ -216,17 +230,17 @@ function onPersisted(
   switch (record.kind) {
     case "records":
       noteFlushed(state, record.records);
-      flush(state, effects);
+      flushWal(state, effects);
       if (state.leading === undefined) {
-        replay(state, at, effects);
-        return report(state, effects);
+        replayFlushedWal(state, at, effects);
+        return reportStandbyStatus(state, effects);
       }
       awaitStandbys(state, record.records.at(-1)!.lsn, at, effects);
-      streamNew(state, record.records, effects);
-      answerConfirmed(state, at, effects);
-      return openIfReady(state, at, effects);
+      streamFlushedRecords(state, record.records, effects);
+      acknowledgeConfirmedCommits(state, at, effects);
+      return startServingIfReady(state, at, effects);
     case "voted":
-      return onVoted(state, record, at, effects);
+      return onVotePersisted(state, record, at, effects);
     case "locked": {
       const { timeline, sentAt } = record.renew;
       state.unstoredLocks! -= 1;

@@ -1,9 +1,12 @@
-/** Servers and a proxy without a kernel: messages take a millisecond, disks a tenth, timers as long as they must. */
+/**
+ * Servers and a proxy that run without the kernel. Messages take 1 ms, disk writes take 0.1 ms, and
+ * timers take their minimum.
+ */
 
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, AnyRole, Event } from "../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../kernel/time.ts";
-import type { Asked, DiskRecord, RelationalMessage, ServerEffects } from "./messages.ts";
+import type { DiskRecord, RelationalMessage, ServerEffects, SqlRequest } from "./messages.ts";
 import { proxy } from "./proxy.ts";
 import { server } from "./server.ts";
 import { type Config, configure } from "./settings.ts";
@@ -19,7 +22,7 @@ type Told =
 const client = "client" as Address;
 const entry = "proxy" as Address;
 
-/** "a b c* d*": a is the first primary, c and d are witnesses. */
+/** In "a b c* d*", a is the first primary, and c and d are witnesses. */
 export function cluster(named: string, changes: Partial<Config> = {}) {
   const config = configure({ lockLasts: seconds(5), renewEvery: seconds(1), ...changes });
   const servers = named.split(" ").map((name) => ({
@@ -36,7 +39,7 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
   const timers = new Map<string, number>();
   const cuts = new Set<string>();
   const lost = new Set<string>();
-  /** By server whose disk finishes nothing: what it has not finished. */
+  /** The pending disk writes of each server whose disk is frozen. */
   const frozen = new Map<string, (() => void)[]>();
   let queue: { at: number; turn: number; run(): void }[] = [];
   let [now, turn, requests] = [0, 0, 0];
@@ -55,7 +58,7 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
   };
   const write = (self: Address, record: DiskRecord, writer: unknown): void => {
     const finish = (): void => {
-      // A machine that has crashed since has lost it.
+      // The write is lost if the machine has crashed since.
       if (states.get(self) !== writer && writer !== undefined) return;
       disks.set(self, [...(disks.get(self) ?? []), record]);
       tell(self, { kind: "persisted", record });
@@ -115,16 +118,22 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
     now = until;
   };
   const stateOf = (name: string): ServerState => states.get(name as Address) as ServerState;
-  const ask = (to: string, request: Partial<Asked> & Pick<Asked, "kind">) => {
+  const ask = (to: string, request: Partial<SqlRequest> & Pick<SqlRequest, "kind">) => {
     const id = ++requests as RequestId;
-    const asked = { key: "x", bytes: 10, condition: undefined, ...request, request: id } as Asked;
+    const asked = {
+      key: "x",
+      bytes: 10,
+      condition: undefined,
+      ...request,
+      request: id,
+    } as SqlRequest;
     const message = { kind: "ask", turn: requests, client, request: asked } as const;
     tell(to as Address, {
       kind: "message",
       from: client,
       message: to === entry ? asked : message,
     });
-    const answered = () => textOf(answers.get(id));
+    const answered = () => summarizeResponse(answers.get(id));
     return Object.assign(answered, { request: id });
   };
 
@@ -134,15 +143,15 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
     marks,
     ask,
     state: stateOf,
-    /** Both ways, one server with each of these. */
+    /** Partitions one server from each of the others, in both directions. */
     cut(one: string, ...others: string[]): void {
       for (const other of others) cuts.add(`${one} ${other}`);
     },
     heal: (): void => cuts.clear(),
-    /** Messages of this kind reach nobody. */
+    /** Drops all messages of this kind. */
     lose: (kind: string): void => void lost.add(kind),
     find: (kind: string): void => void lost.delete(kind),
-    /** Its disk finishes nothing until it thaws. */
+    /** Stalls the server's disk until it is thawed. */
     freeze: (name: string): void => void frozen.set(name, []),
     thaw(name: string): void {
       const held = frozen.get(name) ?? [];
@@ -155,15 +164,15 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
     deliver: (from: string, to: string, message: RelationalMessage): void =>
       tell(to as Address, { kind: "message", from: from as Address, message }),
     restart: (name: string): void => start(name as Address, true),
-    /** Who is the primary, though it may not have begun to serve. */
+    /** Returns the primaries, including any that is not serving yet. */
     primaries: (): string[] => withData.filter((name) => stateOf(name)?.leading !== undefined),
-    /** The row as this server shows it to readers. */
+    /** Returns the row as this server's readers see it. */
     shows: (name: string, key = "x") => stateOf(name).database.rows.get(key)?.value,
   };
 }
 
-/** "waits": there is no answer yet. */
-function textOf(answer: Response | undefined): unknown {
+/** Returns "waits" if there is no response yet. */
+function summarizeResponse(answer: Response | undefined): unknown {
   if (answer === undefined) return "waits";
   return answer.kind === "done" ? answer.value : answer.reason;
 }

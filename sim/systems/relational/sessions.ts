@@ -1,24 +1,45 @@
-/** Transactions of a primary: statements are carried out, wait for locks, and go on when they have them. */
+/**
+ * Runs transactions on the primary. A statement executes, waits for a lock if necessary, and
+ * resumes once it has the lock.
+ */
 
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { answerTo, levelOf } from "./answers.ts";
-import { commit, showCommit, stopWaiting, takeConfirmed, takeShown } from "./commits.ts";
-import { decide, forgetAborted, isDoomed, noteShown } from "./conflicts.ts";
-import { begin, end, type Statement, show, type Transaction, type Waiting } from "./database.ts";
-import { findCircle, lightest } from "./deadlocks.ts";
-import type { Refusal } from "./errors.ts";
-import { isolationOf, mistaken, single } from "./isolation.ts";
+import { createCommitResponder, getCommitLevel } from "./commit-responses.ts";
+import {
+  commit,
+  makeCommitVisible,
+  stopWaiting,
+  takeConfirmed,
+  takeNewlyVisible,
+} from "./commits.ts";
+import {
+  isDoomed,
+  recordCommitDecision,
+  recordCommitVisible,
+  untrackAborted,
+} from "./conflicts.ts";
+import {
+  beginTransaction,
+  endTransaction,
+  type LockWait,
+  publishChanges,
+  type Statement,
+  type Transaction,
+} from "./database.ts";
+import { chooseDeadlockVictim, findWaitCycle } from "./deadlocks.ts";
+import type { SqlErrorReason } from "./errors.ts";
+import { applyIsolationBugs, resolveIsolation, standaloneIsolation } from "./isolation.ts";
 import { leaveQueue, unlock } from "./locks.ts";
-import type { Asked, Cancel, ServerEffects } from "./messages.ts";
-import { buggy, type Committing, type ServerState } from "./state.ts";
-import { carryOut, hasFailed, writeAll } from "./statements.ts";
+import type { Cancel, ServerEffects, SqlRequest } from "./messages.ts";
+import { buggy, type PendingCommit, type ServerState } from "./state.ts";
+import { executeStatement, hasFailed, writeAll } from "./statements.ts";
 
-/** What has to do with transactions; plain reads by themselves need none. */
-export type SessionAsked = Exclude<Asked, { readonly kind: "query" | "transact-get" }>;
+/** Requests that run in a transaction. Standalone reads do not need one. */
+export type StatementRequest = Exclude<SqlRequest, { readonly kind: "query" | "transact-get" }>;
 
-const refusal = ({ request }: Asked, reason: Refusal): Response => ({
+const createRejection = ({ request }: SqlRequest, reason: SqlErrorReason): Response => ({
   kind: "rejected",
   request,
   reason,
@@ -27,39 +48,52 @@ const refusal = ({ request }: Asked, reason: Refusal): Response => ({
 export function onStatement(
   state: ServerState,
   client: Address,
-  request: SessionAsked,
+  request: StatementRequest,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
   const { database, setup } = state;
   const statement: Statement = { client, request };
   if (request.kind === "begin") {
-    const isolation = isolationOf(setup.config.engine, request.consistency);
-    begin(database, request.request, mistaken(setup.config.bugs, isolation), at);
-    watchIdle(state, effects);
+    const isolation = resolveIsolation(setup.config.engine, request.consistency);
+    beginTransaction(
+      database,
+      request.request,
+      applyIsolationBugs(setup.config.bugs, isolation),
+      at,
+    );
+    scheduleIdleCheck(state, effects);
     return effects.send(client, { kind: "done", request: request.request, value: undefined });
   }
   if (!("transaction" in request) || request.transaction === undefined) {
     const { engine } = setup.config;
     const isolation =
-      request.kind === "change-where" ? isolationOf(engine, request.isolation) : single;
-    return run(state, begin(database, request.request, isolation, at), statement, at, effects);
+      request.kind === "change-where"
+        ? resolveIsolation(engine, request.isolation)
+        : standaloneIsolation;
+    return runStatement(
+      state,
+      beginTransaction(database, request.request, isolation, at),
+      statement,
+      at,
+      effects,
+    );
   }
   const transaction = database.transactions.get(request.transaction);
   if (request.kind === "abort") {
     if (transaction !== undefined && !transaction.isCommitting) {
-      undo(state, transaction, at, effects);
+      abortTransaction(state, transaction, at, effects);
     }
     return;
   }
   if (transaction?.isCommitting !== false || transaction.waiting !== undefined) {
-    return effects.send(client, refusal(request, "transaction-aborted"));
+    return effects.send(client, createRejection(request, "transaction-aborted"));
   }
   transaction.heardAt = at;
-  run(state, transaction, statement, at, effects);
+  runStatement(state, transaction, statement, at, effects);
 }
 
-function run(
+function runStatement(
   state: ServerState,
   transaction: Transaction,
   statement: Statement,
@@ -68,29 +102,30 @@ function run(
 ): void {
   const { database } = state;
   const { client, request } = statement;
-  const isAlone = transaction.id === request.request;
-  if (request.kind === "commit") return finish(state, transaction, statement, at, effects);
+  const isStandalone = transaction.id === request.request;
+  if (request.kind === "commit")
+    return commitTransaction(state, transaction, statement, at, effects);
   const result =
     request.kind === "transact-write"
       ? writeAll(database, transaction, request)
-      : carryOut(state.database, transaction, request);
+      : executeStatement(state.database, transaction, request);
   if (result.kind === "waits") {
     const left = result.left === undefined ? statement : { client, request: result.left };
-    return wait(state, transaction, left, result.key, at, effects);
+    return waitForLock(state, transaction, left, result.key, at, effects);
   }
   if (hasFailed(result) || isDoomed(database, transaction)) {
     const reason = hasFailed(result) ? result.kind : "serialization-failure";
-    return fail(state, transaction, statement, reason, at, effects);
+    return failTransaction(state, transaction, statement, reason, at, effects);
   }
   if (result.kind === "rows") {
     const page = { items: result.items, last: undefined };
     return effects.send(client, { kind: "done", request: request.request, value: undefined, page });
   }
   if (result.kind === "done") {
-    if (isAlone) return finish(state, transaction, statement, at, effects);
+    if (isStandalone) return commitTransaction(state, transaction, statement, at, effects);
     if (buggy(state, "locks-end-with-the-statement")) {
       const free = unlock(database.locks, transaction.id, transaction.locked.splice(0), undefined);
-      goOn(state, free, at, effects);
+      resumeWaiters(state, free, at, effects);
     }
     if (buggy(state, "a-snapshot-for-each-statement")) transaction.snapshot = undefined;
     const { value, position: version } = result;
@@ -98,13 +133,13 @@ function run(
   }
   if (result.kind === "canceled") {
     const { reasons } = result;
-    effects.send(client, { ...refusal(request, "rolled-back"), reasons } as Response);
-  } else effects.send(client, refusal(request, result.kind));
-  if (isAlone) undo(state, transaction, at, effects);
+    effects.send(client, { ...createRejection(request, "rolled-back"), reasons } as Response);
+  } else effects.send(client, createRejection(request, result.kind));
+  if (isStandalone) abortTransaction(state, transaction, at, effects);
 }
 
-/** Commits, and answers once the commit is where it has to be. */
-function finish(
+/** Commits the transaction, and responds once the commit reaches its commit level. */
+function commitTransaction(
   state: ServerState,
   transaction: Transaction,
   { client, request }: Statement,
@@ -112,92 +147,105 @@ function finish(
   effects: ServerEffects,
 ): void {
   if (isDoomed(state.database, transaction)) {
-    return fail(state, transaction, { client, request }, "serialization-failure", at, effects);
+    return failTransaction(
+      state,
+      transaction,
+      { client, request },
+      "serialization-failure",
+      at,
+      effects,
+    );
   }
-  const answer = answerTo(request, transaction);
+  const answer = createCommitResponder(request, transaction);
   if (transaction.writes.size === 0) {
     effects.send(client, answer(0));
-    decide(state.database, transaction.id);
-    noteShown(state.database, transaction.id);
-    return goOn(state, end(state.database, transaction), at, effects);
+    recordCommitDecision(state.database, transaction.id);
+    recordCommitVisible(state.database, transaction.id);
+    return resumeWaiters(state, endTransaction(state.database, transaction), at, effects);
   }
-  const level = levelOf(state, request);
-  const asked = { transaction, client, level, answer };
-  complete(state, commit(state, asked, effects), at, effects);
+  const level = getCommitLevel(state, request);
+  const commitRequest = { transaction, client, level, answer };
+  completeCommits(state, commit(state, commitRequest, effects), at, effects);
 }
 
-/** Answers what is confirmed by now. */
-export function answerConfirmed(state: ServerState, at: LocalTime, effects: ServerEffects): void {
-  for (const shown of takeShown(state)) {
-    showCommit(state, shown);
-    const transaction = state.database.transactions.get(shown.transaction);
-    if (transaction !== undefined) goOn(state, end(state.database, transaction), at, effects);
-  }
-  complete(state, takeConfirmed(state), at, effects);
-}
-
-function complete(
+/** Acknowledges the commits that have been confirmed. */
+export function acknowledgeConfirmedCommits(
   state: ServerState,
-  commits: readonly Committing[],
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
+  for (const shown of takeNewlyVisible(state)) {
+    makeCommitVisible(state, shown);
+    const transaction = state.database.transactions.get(shown.transaction);
+    if (transaction !== undefined)
+      resumeWaiters(state, endTransaction(state.database, transaction), at, effects);
+  }
+  completeCommits(state, takeConfirmed(state), at, effects);
+}
+
+function completeCommits(
+  state: ServerState,
+  commits: readonly PendingCommit[],
   at: LocalTime,
   effects: ServerEffects,
 ): void {
   for (const done of commits) {
     const { database } = state;
     const transaction = database.transactions.get(done.transaction);
-    if (!done.isShown) showCommit(state, done);
+    if (!done.isShown) makeCommitVisible(state, done);
     effects.mark("commit-acknowledged");
     effects.send(done.client, done.response);
-    if (transaction !== undefined) goOn(state, end(database, transaction), at, effects);
+    if (transaction !== undefined)
+      resumeWaiters(state, endTransaction(database, transaction), at, effects);
   }
 }
 
-/** Whoever has the lock now that he waited for carries his statement out once more. */
-function goOn(
+/** Runs the waiting statements again for transactions that have just been granted their locks. */
+function resumeWaiters(
   state: ServerState,
-  served: readonly number[],
+  granted: readonly number[],
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  for (const id of served) {
+  for (const id of granted) {
     const transaction = state.database.transactions.get(id);
     const waiting = transaction?.waiting;
     if (transaction === undefined || waiting === undefined) continue;
     transaction.waiting = undefined;
     transaction.locked.push(waiting.key);
-    run(state, transaction, waiting.statement, at, effects);
+    runStatement(state, transaction, waiting.statement, at, effects);
   }
 }
 
-function undo(
+function abortTransaction(
   state: ServerState,
   transaction: Transaction,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
   const { database } = state;
-  forgetAborted(database, transaction.id);
+  untrackAborted(database, transaction.id);
   if (buggy(state, "undone-writes-stay")) {
-    database.shown = show(database, [...transaction.writes.values()], database.shown);
+    database.shown = publishChanges(database, [...transaction.writes.values()], database.shown);
   }
-  goOn(state, end(database, transaction), at, effects);
+  resumeWaiters(state, endTransaction(database, transaction), at, effects);
 }
 
-function fail(
+function failTransaction(
   state: ServerState,
   transaction: Transaction,
   { client, request }: Statement,
-  reason: Refusal,
+  reason: SqlErrorReason,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
   if (reason === "deadlock") effects.mark("deadlock");
   if (reason === "serialization-failure") effects.mark("not-serializable");
-  effects.send(client, refusal(request, reason));
-  undo(state, transaction, at, effects);
+  effects.send(client, createRejection(request, reason));
+  abortTransaction(state, transaction, at, effects);
 }
 
-function wait(
+function waitForLock(
   state: ServerState,
   transaction: Transaction,
   statement: Statement,
@@ -209,27 +257,27 @@ function wait(
   const { engine, deadlockDetection } = setup.config;
   transaction.waiting = { statement, key, since: at, isChecked: false };
   effects.mark("lock-waited-for");
-  watchWaits(state, transaction.waiting, at, effects);
+  scheduleLockWaitCheck(state, transaction.waiting, at, effects);
   if (engine !== "mysql" || !deadlockDetection) return;
-  // One wait may close several circles.
+  // One wait can close several cycles.
   while (database.transactions.has(transaction.id)) {
-    const circle = findCircle(database, transaction.id);
-    const victim = circle === undefined ? undefined : lightest(database, circle);
+    const cycle = findWaitCycle(database, transaction.id);
+    const victim = cycle === undefined ? undefined : chooseDeadlockVictim(database, cycle);
     if (victim?.waiting === undefined) return;
-    fail(state, victim, victim.waiting.statement, "deadlock", at, effects);
+    failTransaction(state, victim, victim.waiting.statement, "deadlock", at, effects);
   }
 }
 
-/** One timer for all who wait: it rings when one of them has waited for long enough. */
-function watchWaits(
+/** Sets the single timer for all lock waits to the earliest deadlock check or lock timeout. */
+function scheduleLockWaitCheck(
   state: ServerState,
-  waiting: Waiting,
+  waiting: LockWait,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
   const { engine, deadlockTimeout, lockTimeout, deadlockDetection } = state.setup.config;
-  const looks = engine === "postgresql" && deadlockDetection && !waiting.isChecked;
-  const longest = looks ? Math.min(deadlockTimeout, lockTimeout) : lockTimeout;
+  const checksDeadlock = engine === "postgresql" && deadlockDetection && !waiting.isChecked;
+  const longest = checksDeadlock ? Math.min(deadlockTimeout, lockTimeout) : lockTimeout;
   const due = after(waiting.since, longest as Duration);
   if (state.waitsDue !== undefined && state.waitsDue <= due) return;
   state.waitsDue = due;
@@ -237,7 +285,7 @@ function watchWaits(
   effects.setTimer("waits", wait, wait);
 }
 
-export function onWaitsTimer(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+export function onLockWaitTimer(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { database, setup } = state;
   const { engine, deadlockTimeout, lockTimeout, deadlockDetection } = setup.config;
   state.waitsDue = undefined;
@@ -247,22 +295,22 @@ export function onWaitsTimer(state: ServerState, at: LocalTime, effects: ServerE
     const waited = at - waiting.since;
     if (waited >= lockTimeout) {
       effects.mark("lock-time-out");
-      giveUp(state, transaction, waiting.statement, "lock-timeout", at, effects);
+      abandonStatement(state, transaction, waiting.statement, "lock-timeout", at, effects);
     } else if (engine === "postgresql" && deadlockDetection && waited >= deadlockTimeout) {
       if (waiting.isChecked) continue;
       waiting.isChecked = true;
-      // Who finds the circle gives way itself.
-      if (findCircle(database, transaction.id) !== undefined) {
-        fail(state, transaction, waiting.statement, "deadlock", at, effects);
+      // The transaction that detects the cycle is the victim.
+      if (findWaitCycle(database, transaction.id) !== undefined) {
+        failTransaction(state, transaction, waiting.statement, "deadlock", at, effects);
       }
     }
   }
   for (const { waiting } of database.transactions.values()) {
-    if (waiting !== undefined) watchWaits(state, waiting, at, effects);
+    if (waiting !== undefined) scheduleLockWaitCheck(state, waiting, at, effects);
   }
 }
 
-/** Its client no longer wants to wait. */
+/** The client has canceled its request. */
 export function onCancel(
   state: ServerState,
   { request }: Cancel,
@@ -275,17 +323,20 @@ export function onCancel(
     if (setup.config.engine !== "postgresql") return;
     effects.mark("commit-wait-canceled");
     stopWaiting(state, committing);
-    return answerConfirmed(state, at, effects);
+    return acknowledgeConfirmedCommits(state, at, effects);
   }
   for (const transaction of database.transactions.values()) {
     const statement = transaction.waiting?.statement;
     if (statement?.request.request !== request) continue;
-    return giveUp(state, transaction, statement, "query-canceled", at, effects);
+    return abandonStatement(state, transaction, statement, "query-canceled", at, effects);
   }
 }
 
-/** InnoDB undoes the statement alone: what the transaction wrote before may still be committed. */
-function giveUp(
+/**
+ * Fails a statement that is waiting for a lock. InnoDB rolls back only the statement, so the
+ * transaction's earlier writes can still commit.
+ */
+function abandonStatement(
   state: ServerState,
   transaction: Transaction,
   statement: Statement,
@@ -294,26 +345,26 @@ function giveUp(
   effects: ServerEffects,
 ): void {
   const { engine, rollbackOnTimeout } = state.setup.config;
-  const isAlone = transaction.id === statement.request.request;
-  const undoesAll = reason === "lock-timeout" && rollbackOnTimeout;
-  if (engine === "postgresql" || undoesAll || isAlone) {
-    return fail(state, transaction, statement, reason, at, effects);
+  const isStandalone = transaction.id === statement.request.request;
+  const rollsBackAll = reason === "lock-timeout" && rollbackOnTimeout;
+  if (engine === "postgresql" || rollsBackAll || isStandalone) {
+    return failTransaction(state, transaction, statement, reason, at, effects);
   }
   const { key } = transaction.waiting!;
   transaction.waiting = undefined;
   transaction.heardAt = at;
-  effects.send(statement.client, refusal(statement.request, reason));
-  goOn(state, leaveQueue(state.database.locks, transaction.id, key), at, effects);
+  effects.send(statement.client, createRejection(statement.request, reason));
+  resumeWaiters(state, leaveQueue(state.database.locks, transaction.id, key), at, effects);
 }
 
-function watchIdle(state: ServerState, effects: ServerEffects): void {
+function scheduleIdleCheck(state: ServerState, effects: ServerEffects): void {
   if (state.isWatchingIdle) return;
   state.isWatchingIdle = true;
   const { idleTimeout } = state.setup.config;
   effects.setTimer("idle", idleTimeout, idleTimeout);
 }
 
-/** Whoever began may be gone for good. */
+/** Aborts idle transactions, because their clients may be gone. */
 export function onIdleTimer(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { database, setup } = state;
   const { idleTimeout } = setup.config;
@@ -321,7 +372,7 @@ export function onIdleTimer(state: ServerState, at: LocalTime, effects: ServerEf
   for (const transaction of [...database.transactions.values()]) {
     const { heardAt, waiting, isCommitting, id } = transaction;
     const isIdle = !isCommitting && waiting === undefined && at - heardAt >= idleTimeout;
-    if (isIdle && database.transactions.has(id)) undo(state, transaction, at, effects);
+    if (isIdle && database.transactions.has(id)) abortTransaction(state, transaction, at, effects);
   }
-  if (database.transactions.size > 0) watchIdle(state, effects);
+  if (database.transactions.size > 0) scheduleIdleCheck(state, effects);
 }

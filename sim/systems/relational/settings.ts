@@ -1,4 +1,4 @@
-/** Every knob of the relational database: meaning, unit, default, source. */
+/** Settings for the relational database, each with its meaning, unit, default and source. */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
 import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
@@ -16,71 +16,70 @@ export const settings = {
   engine: choice({
     default: "postgresql",
     words: engines,
-    meaning: "Whose levels of isolation and whose handling of deadlocks it has.",
+    meaning: "Which database's isolation levels and deadlock handling to simulate.",
     source: "PostgreSQL 17 and MySQL 8.4 (InnoDB)",
   }),
   synchronousCommit: choice<CommitLevel>({
     default: "on",
     words: commitLevels,
     meaning:
-      "What a commit waits for that names nothing: no disk, its own, or also the memory, the disk or the rows of synchronous standbys.",
+      "What a commit waits for by default: nothing (off), the local disk (local), or also a synchronous standby's memory (remote_write), disk (on) or replay (remote_apply).",
     source: "PostgreSQL manual, synchronous_commit",
   }),
   synchronousStandbys: count({
     default: 1,
     meaning:
-      "How many standbys must have a commit, whichever they are (ANY n); 0 makes replication asynchronous, as it is in PostgreSQL and MySQL until somebody names a standby.",
-    source:
-      "PostgreSQL manual, synchronous_standby_names; 1 as managed databases in several zones have it",
+      "Number of standbys that must confirm a commit (ANY n). 0 means asynchronous replication, which is the default in PostgreSQL and MySQL.",
+    source: "PostgreSQL manual, synchronous_standby_names; 1 as in managed multi-zone databases",
   }),
   synchronousMode: onOff({
     default: true,
     meaning:
-      "synchronous_mode: whether only a standby is promoted that is sure to have all commits which waited for standbys.",
-    source: "Patroni, replication modes; off until somebody asks for it",
+      "synchronous_mode: whether to promote only a standby that is guaranteed to have all synchronously replicated commits.",
+    source: "Patroni, replication modes; off by default in Patroni",
   }),
   maximumLagOnFailover: count({
     default: 1_048_576,
     meaning:
-      "maximum_lag_on_failover: how many bytes of log a standby may lack of what the primary had when it last renewed its lock, and still be promoted.",
+      "maximum_lag_on_failover: maximum bytes of log by which a standby may lag and still be promoted, measured against the primary's last lock renewal.",
     source: "Patroni, dynamic configuration",
   }),
   waitPoint: choice<WaitPoint>({
     default: "AFTER_SYNC",
     words: waitPoints,
     meaning:
-      "rpl_semi_sync_source_wait_point: whether others see a commit of MySQL only after a standby has it, or while it waits for one.",
+      "rpl_semi_sync_source_wait_point: whether a MySQL commit becomes visible only after a standby has it (AFTER_SYNC) or while it is still waiting (AFTER_COMMIT).",
     source: "MySQL manual, semisynchronous replication",
   }),
   semiSyncTimeout: duration({
     default: seconds(10),
     least: ms(1),
     meaning:
-      "rpl_semi_sync_source_timeout: how long MySQL waits for standbys; then nobody waits for them until enough have caught up.",
-    source: "MySQL manual, semisynchronous replication; PostgreSQL waits without limit",
+      "rpl_semi_sync_source_timeout: how long MySQL waits for standbys before it replicates asynchronously until enough have caught up.",
+    source: "MySQL manual, semisynchronous replication; PostgreSQL waits indefinitely",
   }),
   applyDelay: duration({
     default: ms(0),
     meaning:
-      "recovery_min_apply_delay, SOURCE_DELAY: how long a standby has a commit on disk before it shows it to readers.",
+      "recovery_min_apply_delay, SOURCE_DELAY: how long a standby waits after flushing a commit before making it visible to readers.",
     source: "PostgreSQL and MySQL manuals, delayed replication",
   }),
   scanTakes: duration({
     default: ms(0),
     meaning:
-      "How long a scan of a table runs, such as a report; it shows all rows as they were when it began.",
-    source: "assumption: small tables are read at once",
+      "Duration of a table scan, such as a report query. The scan returns a snapshot from when it began.",
+    source: "assumption: small tables are read instantly",
   }),
   maxStandbyDelay: duration({
     default: seconds(30),
     meaning:
-      "max_standby_streaming_delay: how long a standby of PostgreSQL puts off commits which remove old rows that a scan there still needs; then it cancels the scan.",
+      "max_standby_streaming_delay: how long a PostgreSQL standby delays commits that remove row versions needed by a scan, before it cancels the scan.",
     source: "PostgreSQL manual, hot standby, handling query conflicts",
   }),
   standbyFeedback: onOff({
     default: false,
     meaning:
-      "hot_standby_feedback: whether standbys tell the primary what their scans still need, so that it keeps old rows for them.",
+      "hot_standby_feedback: whether standbys report which row versions their scans need, so that the primary keeps them.",
     source: "PostgreSQL manual, hot standby",
   }),
   queryTimeout: duration({
@@ -88,98 +87,100 @@ export const settings = {
     least: ms(10),
     orNever: true,
     meaning:
-      "queryTimeout: after how long without an answer clients cancel a statement; 0 is never. PostgreSQL does not undo a commit that waits for standbys, but shows it without them.",
+      "queryTimeout: how long clients wait for a response before they cancel a statement. 0 means never. If a PostgreSQL commit is canceled while it waits for standbys, it becomes visible without them.",
     source: "PostgreSQL JDBC driver; PostgreSQL source, syncrep.c",
   }),
   fencing: onOff({
     default: true,
     meaning:
-      "Whether a primary stops when it cannot renew its lock, so that no other one is there beside it.",
+      "Whether a primary stops serving when it cannot renew its leader lock, which prevents split brain.",
     source: "Patroni, how it works",
   }),
   lockLasts: duration({
     default: seconds(30),
     least: ms(100),
-    meaning: "ttl: for how long a primary has its lock; then another server may take over.",
+    meaning:
+      "ttl: how long the primary's leader lock lasts. After it expires, another server can take over.",
     source: "Patroni, dynamic configuration",
   }),
   renewEvery: duration({
     default: seconds(10),
     least: ms(10),
     meaning:
-      "loop_wait: how often a primary renews its lock, and a standby looks whether it is free.",
+      "loop_wait: how often the primary renews its leader lock and standbys check whether it is free.",
     source: "Patroni, dynamic configuration",
   }),
   groupCommit: onOff({
     default: true,
-    meaning: "Whether one write to the disk takes all commits that have come since the last one.",
-    source: "PostgreSQL manual, WAL configuration; off shows what it is worth",
+    meaning: "Whether one disk write flushes all commits since the previous write (group commit).",
+    source: "PostgreSQL manual, WAL configuration; off is for comparison only",
   }),
   deadlockTimeout: duration({
     default: seconds(1),
     meaning:
-      "deadlock_timeout: how long a transaction of PostgreSQL waits before it looks for a deadlock; MySQL's look at once.",
+      "deadlock_timeout: how long a PostgreSQL transaction waits for a lock before it checks for a deadlock. MySQL checks immediately.",
     source: "PostgreSQL manual, lock management",
   }),
   deadlockDetection: onOff({
     default: true,
-    meaning: "innodb_deadlock_detect: whether anybody looks for deadlocks.",
+    meaning: "innodb_deadlock_detect: whether deadlock detection is enabled.",
     source: "MySQL manual, deadlock detection",
   }),
   lockTimeout: duration({
     default: seconds(50),
     least: ms(1),
-    meaning: "innodb_lock_wait_timeout: how long a statement waits for a lock before it is undone.",
-    source: "MySQL manual; PostgreSQL has no limit by default, and its clients give up before",
+    meaning:
+      "innodb_lock_wait_timeout: how long a statement waits for a lock before it is rolled back.",
+    source: "MySQL manual; PostgreSQL has no limit by default, and its clients time out first",
   }),
   rollbackOnTimeout: onOff({
     default: false,
     meaning:
-      "innodb_rollback_on_timeout: whether a lock time-out undoes the whole transaction of MySQL, not the statement alone.",
+      "innodb_rollback_on_timeout: whether a lock timeout in MySQL rolls back the whole transaction instead of only the statement.",
     source: "MySQL manual, InnoDB error handling",
   }),
   transactionNumbers: count({
     default: 2_144_483_648,
     least: 1,
     meaning:
-      "How many transactions of PostgreSQL may write before the oldest rows have to be frozen; then nobody may.",
-    source: "PostgreSQL manual, routine vacuuming: 2^31, less the last 3 million",
+      "Number of PostgreSQL write transactions allowed before the oldest rows must be frozen (transaction ID wraparound). After that, writes are rejected.",
+    source: "PostgreSQL manual, routine vacuuming: 2^31 minus the last 3 million",
   }),
   freezeAfter: count({
     default: 200_000_000,
     least: 1,
-    meaning: "autovacuum_freeze_max_age: after how many such transactions a VACUUM freezes rows.",
+    meaning:
+      "autovacuum_freeze_max_age: number of write transactions after which VACUUM freezes old rows.",
     source: "PostgreSQL manual, automatic vacuuming",
   }),
   vacuumTakes: duration({
     default: minutes(60),
     least: ms(1),
-    meaning: "How long such a VACUUM takes.",
+    meaning: "Duration of a VACUUM that freezes old rows.",
     source: "assumption: hours for a large database",
   }),
   idleTimeout: duration({
     default: seconds(10),
     least: ms(10),
     meaning:
-      "idle_in_transaction_session_timeout: after how long without a word from its client a transaction is undone.",
-    source:
-      "assumption: PostgreSQL has no limit by default, and finds out by TCP that a client is gone",
+      "idle_in_transaction_session_timeout: how long a transaction can be idle before it is aborted.",
+    source: "assumption: PostgreSQL has no limit by default and detects a lost client through TCP",
   }),
   standbyReads: onOff({
     default: false,
     meaning:
-      "Whether eventual reads go to the server in the client's zone, which may be a standby.",
-    source: "PostgreSQL manual, hot standby; drivers have to be told",
+      "Whether eventually consistent reads go to the server in the client's zone, which may be a standby.",
+    source: "PostgreSQL manual, hot standby; drivers must be configured for this",
   }),
   checkEvery: duration({
     default: seconds(1),
     least: ms(10),
-    meaning: "How often the clients' proxies look which server is the primary.",
+    meaning: "How often the clients' proxies check which server is the primary.",
     source: "assumption; HAProxy's default is 2 s",
   }),
 } as const;
 
-/** The settings in force, and the injected bugs that are switched on. */
+/** The active settings and the enabled bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
 
 export const configure = (changes: Partial<Config> = {}): Config => ({

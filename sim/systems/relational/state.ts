@@ -1,4 +1,4 @@
-/** What a server knows. */
+/** The state of a database server. */
 
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -13,76 +13,87 @@ import type { CommitLevel, Config } from "./settings.ts";
 
 export interface ServerSpec {
   readonly address: Address;
-  /** It keeps the lock with the others, and has no data. */
+  /** A witness takes part in the leader lock but has no data. */
   readonly isWitness: boolean;
-  /** It follows, and never becomes the primary. */
+  /** The server replicates but is never promoted. */
   readonly isNeverPromoted: boolean;
 }
 
-/** A statement that the primary runs by itself at intervals. */
+/** A statement that the primary runs on a schedule. */
 export interface Job extends Pick<ChangeWhere, "isolation" | "equals" | "adds"> {
   readonly every: Duration;
 }
 
 export interface ServerSetup {
   readonly servers: readonly ServerSpec[];
-  /** The primary of a new database. */
+  /** The initial primary. */
   readonly first: Address;
   readonly indexes: readonly IndexSpec[];
   readonly jobs: readonly Job[];
   readonly config: Config;
 }
 
-/** How far a standby has said to be, and what was sent to it. */
+/** A standby's reported progress and the next position to send to it. */
 export interface Standby {
   next: number;
   written: number;
   flushed: number;
   applied: number;
   needs?: number | undefined;
-  /** What was on its way when it was last looked whether anything got lost, and how often it was. */
+  /**
+   * The position sent as of the last retransmission check, and the number of consecutive checks
+   * that found it unacknowledged.
+   */
   checked: number;
   misses: number;
 }
 
-/** A commit that is in the log and not yet answered. */
-export interface Committing {
+/** A commit that is in the log but not yet acknowledged. */
+export interface PendingCommit {
   readonly lsn: number;
   readonly level: CommitLevel;
   readonly transaction: number;
   readonly client: Address;
   readonly response: Response;
-  /** Others see it already: see `WaitPoint`. */
+  /** True if the commit is already visible (see `WaitPoint`). */
   readonly isShown: boolean;
 }
 
-/** What only a primary has. */
-export interface Leading {
-  /** False until its first record is where commits have to be. */
+/** State that only a primary has. */
+export interface PrimaryState {
+  /** False until the primary's first record, at `begins`, is confirmed. */
   isOpen: boolean;
   readonly begins: number;
-  /** Until when it has its lock, by its own clock; and when it sent what each server last granted. */
+  /**
+   * When the lock expires on this server's clock, and the send time of the latest renewal that each
+   * server granted.
+   */
   lockedUntil: LocalTime;
   readonly granted: Map<Address, LocalTime>;
   readonly standbys: Map<Address, Standby>;
-  /** In the order of the log. */
-  committing: Committing[];
+  /** In log order. */
+  committing: PendingCommit[];
   readonly semiSync: SemiSync;
 }
 
-/** MySQL's waiting for standbys. */
+/** The state of MySQL's semisynchronous replication. */
 export interface SemiSync {
-  /** Nobody waits for them, until enough have caught up. */
+  /** True after a timeout: commits do not wait until enough standbys have caught up. */
   isOff: boolean;
-  /** What is on this disk and not yet on enough others: up to where, and since when. */
+  /**
+   * Flushed positions that are not yet on enough standbys, each with the time it started waiting.
+   */
   readonly awaited: { readonly lsn: number; readonly since: LocalTime }[];
 }
 
-/** The lock as this server keeps it: for whom, and until when nobody else gets it. */
-export interface KeptLock {
+/**
+ * This server's view of the leader lock: its holder, and the time until which no other server can
+ * get it.
+ */
+export interface LeaderLock {
   readonly holder: Address | undefined;
   readonly until: LocalTime;
-  /** How many bytes of log the holder had when it last renewed it. */
+  /** The size of the holder's log at its last renewal. */
   readonly bytes: number;
 }
 
@@ -90,36 +101,39 @@ export interface ServerState {
   readonly self: Address;
   readonly setup: ServerSetup;
   readonly isWitness: boolean;
-  /** False: it has lost its data, and has not got all of it back. */
+  /** False if the server has lost its data and has not fully recovered it. */
   isWhole: boolean;
-  /** The newest that it has heard of. */
+  /** The newest timeline seen. */
   timeline: number;
   readonly wal: Wal;
-  /** How much of the log its disk was asked to keep, and has. */
+  /** The log positions that have been submitted to the disk (`asked`) and flushed. */
   readonly disk: { asked: number; flushed: number; isBusy: boolean };
   readonly database: Database;
-  /** Up to where a standby shows the log to readers. */
+  /** The position up to which a standby has applied the log. */
   applied: number;
-  /** What is on its disk and not shown yet: up to where, and since when. */
+  /** Flushed positions that are waiting to be applied, each with its flush time. */
   readonly replays: { readonly upTo: number; readonly since: LocalTime }[];
-  /** From whom a standby has the log, how much of it is known to be the same there, and where that ends. */
+  /**
+   * A standby's primary, the position up to which their logs are known to match, and the end of the
+   * primary's log.
+   */
   source: { readonly address: Address; readonly fits: number; readonly end: number } | undefined;
-  lock: KeptLock;
+  lock: LeaderLock;
   /** How many changes of the lock holder are being written to disk. */
   unstoredLocks?: number;
-  leading: Leading | undefined;
-  /** Who would vote for it; then it stands. */
+  leading: PrimaryState | undefined;
+  /** The votes in the trial election, and then in the real election (`standing`). */
   trial: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
   standing: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
-  /** Absent: none. */
+  /** The number of job runs so far. */
   jobsRun?: number;
   jobRetriedAt?: LocalTime;
-  /** Up to where a VACUUM freezes rows. Absent: none runs. */
+  /** The running VACUUM, if any, and the position up to which it freezes rows. */
   vacuum?: { readonly freezes: number };
   readonly turns: ReplayWindow;
-  /** When somebody who waits for a lock has to be looked after; undefined: nobody waits. */
+  /** When the lock wait timer fires next. Undefined if no transaction is waiting. */
   waitsDue: LocalTime | undefined;
-  /** Whether these timers run. */
+  /** Whether each of these timers is set. */
   isResending: boolean;
   isWatchingIdle: boolean;
   isWritingSoon: boolean;
@@ -127,10 +141,13 @@ export interface ServerState {
 
 export const buggy = ({ setup }: ServerState, bug: Bug): boolean => setup.config.bugs.includes(bug);
 
-export const others = ({ setup, self }: ServerState): readonly ServerSpec[] =>
+export const listOtherServers = ({ setup, self }: ServerState): readonly ServerSpec[] =>
   setup.servers.filter(({ address }) => address !== self);
 
-/** Who has lost its lock may not even read: somebody else may write by now. */
+/**
+ * A primary that has lost its lock must not even serve reads, because another primary may be
+ * accepting writes.
+ */
 export const isServing = ({ leading, setup }: ServerState, at: LocalTime): boolean =>
   leading?.isOpen === true && (!isFenced(setup) || at < leading.lockedUntil);
 

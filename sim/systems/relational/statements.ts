@@ -1,39 +1,45 @@
-/** Reads and writes within a transaction. Whatever meets a lock comes again, from its beginning, once it has it. */
+/**
+ * Executes reads and writes within a transaction. A statement that blocks on a lock runs again from
+ * the start once it has the lock.
+ */
 
 import type { Attributes, PageItem, TransactWrite } from "../../client/operation.ts";
 import type { Condition, Value } from "../../parts/condition.ts";
 import { satisfies } from "../../parts/condition.ts";
 import { inKeyOrder } from "../../parts/key-range.ts";
-import { everything, follow, noteRead, noteWrite } from "./conflicts.ts";
+import { startSsiTracking, trackSsiRead, trackSsiWrite, wholeTableKey } from "./conflicts.ts";
 import type { Database, Transaction } from "./database.ts";
 import {
-  heldByOthers,
   isHeldByOther,
   type LockMode,
+  listKeysHeldByOthers,
   lockGap,
   lockRow,
   mayInsert,
 } from "./locks.ts";
-import type { Asked, ChangeWhere } from "./messages.ts";
-import { nameOf, type Row, type RowKey, rowAt, rowKeyOf } from "./rows.ts";
+import type { ChangeWhere, SqlRequest } from "./messages.ts";
+import { formatRowName, getRowAt, type Row, type RowKey, toRowKey } from "./rows.ts";
 
-/** What a statement has come to. */
-export type Result =
+/** The result of executing a statement. */
+export type StatementResult =
   | { readonly kind: "done"; readonly value: Value | undefined; readonly position: number }
-  /** `left`: what is left of it when it comes again. Absent: all. */
+  /**
+   * `left` is the remaining work for when the statement resumes. If absent, the whole statement
+   * runs again.
+   */
   | { readonly kind: "waits"; readonly key: string; readonly left?: ChangeWhere }
   | { readonly kind: "condition-failed" | "unsupported" }
-  | Failed;
+  | TransactionFailure;
 
-/** The whole transaction cannot go on. */
-interface Failed {
+/** An error that aborts the whole transaction. */
+interface TransactionFailure {
   readonly kind: "serialization-failure" | "out-of-transaction-numbers";
 }
 
-export const hasFailed = (result: { readonly kind: string }): result is Failed =>
+export const hasFailed = (result: { readonly kind: string }): result is TransactionFailure =>
   result.kind === "serialization-failure" || result.kind === "out-of-transaction-numbers";
 
-type WriteAsked = RowKey & { readonly condition: Condition | undefined } & (
+type WriteRequest = RowKey & { readonly condition: Condition | undefined } & (
     | {
         readonly kind: "put";
         readonly value: Value;
@@ -44,39 +50,39 @@ type WriteAsked = RowKey & { readonly condition: Condition | undefined } & (
     | { readonly kind: "delete" | "condition-check" }
   );
 
-const waitsAt = (key: string): Result => ({ kind: "waits", key });
+const waitFor = (key: string): StatementResult => ({ kind: "waits", key });
 
-export function read(database: Database, transaction: Transaction, key: string): Result {
-  const own = transaction.writes.get(key);
-  if (own !== undefined) return { kind: "done", value: own.value, position: 0 };
+export function read(database: Database, transaction: Transaction, key: string): StatementResult {
+  const ownWrite = transaction.writes.get(key);
+  if (ownWrite !== undefined) return { kind: "done", value: ownWrite.value, position: 0 };
   if (transaction.isolation.reads === "locked") {
-    if (!lock(database, transaction, key, "shared")) return waitsAt(key);
+    if (!lock(database, transaction, key, "shared")) return waitFor(key);
     const isMissing = database.rows.get(key)?.value === undefined;
-    if (isMissing) lockGap(database.locks, transaction.id, key, presentKeys(database));
+    if (isMissing) lockGap(database.locks, transaction.id, key, listExistingKeys(database));
   }
-  noteRead(database, transaction, key);
-  const found = seen(database, transaction, key);
+  trackSsiRead(database, transaction, key);
+  const found = getVisibleRow(database, transaction, key);
   return { kind: "done", value: found?.value, position: found?.position ?? 0 };
 }
 
-/** All rows, in the order of their keys. */
-export function readAll(database: Database, transaction: Transaction): Result | AllRows {
+/** Reads all rows in key order. */
+export function readAll(database: Database, transaction: Transaction): StatementResult | AllRows {
   const { rows, locks } = database;
   const { writes, isolation, id } = transaction;
   if (isolation.reads === "locked") {
     if (!locks.gaps.some((gap) => gap.transaction === id && gap.after === gap.before)) {
       locks.gaps.push({ after: undefined, before: undefined, transaction: id });
     }
-    // Rows that others have inserted and not committed are there too, locked.
-    const there = new Set([...presentKeys(database), ...heldByOthers(locks, id)]);
-    for (const key of [...there].sort(inKeyOrder)) {
-      if (!lock(database, transaction, key, "shared")) return waitsAt(key);
+    // Include uncommitted inserts by other transactions, which are locked.
+    const candidates = new Set([...listExistingKeys(database), ...listKeysHeldByOthers(locks, id)]);
+    for (const key of [...candidates].sort(inKeyOrder)) {
+      if (!lock(database, transaction, key, "shared")) return waitFor(key);
     }
   }
-  noteRead(database, transaction, everything);
+  trackSsiRead(database, transaction, wholeTableKey);
   const items: PageItem[] = [];
   for (const key of [...new Set([...rows.keys(), ...writes.keys()])].sort(inKeyOrder)) {
-    const found = writes.get(key) ?? seen(database, transaction, key);
+    const found = writes.get(key) ?? getVisibleRow(database, transaction, key);
     if (found?.value === undefined) continue;
     const { value, bytes } = found;
     const of = writes.get(key)?.of ?? rows.get(key)?.of ?? { key };
@@ -90,8 +96,10 @@ export interface AllRows {
   readonly items: readonly PageItem[];
 }
 
-/** The row as this transaction may see it; it has the lock, if it needs one. */
-export function seen(
+/**
+ * Returns the row version visible to this transaction. The caller has taken any lock that it needs.
+ */
+export function getVisibleRow(
   database: Database,
   transaction: Transaction,
   key: string,
@@ -100,7 +108,7 @@ export function seen(
   switch (transaction.isolation.reads) {
     case "snapshot":
       transaction.snapshot ??= database.shown;
-      return rowAt(rows, key, transaction.snapshot);
+      return getRowAt(rows, key, transaction.snapshot);
     case "uncommitted": {
       for (const { transaction: holder } of locks.rows.get(key)?.holders ?? []) {
         const pending = transactions.get(holder)?.writes.get(key);
@@ -113,88 +121,111 @@ export function seen(
   }
 }
 
-/** It is tracked from here on, as others may commit while it waits for its first lock. */
+/**
+ * SSI tracking starts here, because other transactions can commit while this one waits for its
+ * first lock.
+ */
 function takeSnapshot(database: Database, transaction: Transaction): void {
   transaction.snapshot ??= database.shown;
-  follow(database, transaction);
+  startSsiTracking(database, transaction);
 }
 
-/** Somebody has committed a change of the row that its snapshot does not show. PostgreSQL looks before it waits, and after. */
-function isTooLate({ rows }: Database, { isolation, snapshot }: Transaction, key: string): boolean {
+/**
+ * True if the row has a committed change that the snapshot does not include. PostgreSQL checks both
+ * before and after waiting for the lock.
+ */
+function hasChangedSinceSnapshot(
+  { rows }: Database,
+  { isolation, snapshot }: Transaction,
+  key: string,
+): boolean {
   const newest = rows.get(key);
   if (!isolation.failsOnChange || newest === undefined || snapshot === undefined) return false;
   return newest.shown > snapshot;
 }
 
-/** Conditions are about the newest committed row, whatever the transaction's snapshot shows. */
-export function write(database: Database, transaction: Transaction, asked: WriteAsked): Result {
-  const key = nameOf(asked);
+/**
+ * Writes a row. Conditions are evaluated against the latest committed row, regardless of the
+ * transaction's snapshot.
+ */
+export function write(
+  database: Database,
+  transaction: Transaction,
+  statement: WriteRequest,
+): StatementResult {
+  const key = formatRowName(statement);
   const { writes, isolation, left } = transaction;
   if (database.isOutOfNumbers && writes.size === 0) return { kind: "out-of-transaction-numbers" };
-  // InnoDB takes a snapshot when it first reads, PostgreSQL with the first statement of any kind.
+  // InnoDB takes its snapshot at the first read, and PostgreSQL at the first statement of any kind.
   if (isolation.failsOnChange) {
     takeSnapshot(database, transaction);
     // An UPDATE reads the row that it changes.
-    if (database.rows.get(key)?.value !== undefined) noteRead(database, transaction, key);
+    if (database.rows.get(key)?.value !== undefined) trackSsiRead(database, transaction, key);
   }
-  if (isTooLate(database, transaction, key)) return { kind: "serialization-failure" };
-  if (!lock(database, transaction, key, "exclusive")) return waitsAt(key);
-  if (isTooLate(database, transaction, key)) return { kind: "serialization-failure" };
+  if (hasChangedSinceSnapshot(database, transaction, key)) return { kind: "serialization-failure" };
+  if (!lock(database, transaction, key, "exclusive")) return waitFor(key);
+  if (hasChangedSinceSnapshot(database, transaction, key)) return { kind: "serialization-failure" };
   const newest = database.rows.get(key);
-  const own = writes.get(key);
-  const before = own === undefined ? newest?.value : own.value;
-  if (asked.condition !== undefined || asked.kind === "update") {
-    noteRead(database, transaction, key);
-    if (asked.condition !== undefined && !satisfies(asked.condition, before)) {
+  const ownWrite = writes.get(key);
+  const before = ownWrite === undefined ? newest?.value : ownWrite.value;
+  if (statement.condition !== undefined || statement.kind === "update") {
+    trackSsiRead(database, transaction, key);
+    if (statement.condition !== undefined && !satisfies(statement.condition, before)) {
       return { kind: "condition-failed" };
     }
   }
-  if (asked.kind === "condition-check") {
+  if (statement.kind === "condition-check") {
     return { kind: "done", value: before, position: newest?.position ?? 0 };
   }
-  if (asked.kind === "update" && typeof before === "string") return { kind: "unsupported" };
-  const isInsert = before === undefined && asked.kind !== "delete";
-  if (isInsert && !mayInsert(database.locks, transaction.id, key)) return waitsAt(key);
-  noteWrite(database, transaction, key);
-  const value = valueAfter(asked, before);
-  const of = asked.sort === undefined && asked.table === undefined ? undefined : rowKeyOf(asked);
-  const bytes = "bytes" in asked ? asked.bytes : 0;
-  const kept = before === undefined ? undefined : (own ?? newest)?.attributes;
-  const attributes = asked.kind === "put" ? asked.attributes : kept;
+  if (statement.kind === "update" && typeof before === "string") return { kind: "unsupported" };
+  const isInsert = before === undefined && statement.kind !== "delete";
+  if (isInsert && !mayInsert(database.locks, transaction.id, key)) return waitFor(key);
+  trackSsiWrite(database, transaction, key);
+  const value = computeNewValue(statement, before);
+  const of =
+    statement.sort === undefined && statement.table === undefined ? undefined : toRowKey(statement);
+  const bytes = "bytes" in statement ? statement.bytes : 0;
+  const kept = before === undefined ? undefined : (ownWrite ?? newest)?.attributes;
+  const attributes = statement.kind === "put" ? statement.attributes : kept;
   writes.set(key, { key, value, bytes, of, attributes });
   if (value !== before) left.push(value);
   return { kind: "done", value, position: 0 };
 }
 
-function changeWhere(database: Database, transaction: Transaction, asked: ChangeWhere): Result {
-  const { equals, adds, found = search(database, transaction, equals) } = asked;
+function changeWhere(
+  database: Database,
+  transaction: Transaction,
+  statement: ChangeWhere,
+): StatementResult {
+  const { equals, adds, found = findCandidateRows(database, transaction, equals) } = statement;
   const condition: Condition =
     equals === undefined ? { kind: "exists" } : { kind: "equals", value: equals };
   const change =
     adds === undefined
       ? ({ kind: "delete", condition } as const)
       : ({ kind: "update", add: adds, bytes: 0, condition } as const);
-  for (const [place, row] of found.entries()) {
+  for (const [position, row] of found.entries()) {
     const result = write(database, transaction, { ...row, ...change });
     if (result.kind === "waits")
-      return { ...result, left: { ...asked, found: found.slice(place) } };
+      return { ...result, left: { ...statement, found: found.slice(position) } };
     if (hasFailed(result)) return result;
   }
   return { kind: "done", value: undefined, position: 0 };
 }
 
-function search(
+function findCandidateRows(
   database: Database,
   transaction: Transaction,
   equals: Value | undefined,
 ): readonly RowKey[] {
   const { rows, locks } = database;
   const { isolation, writes, id } = transaction;
-  noteRead(database, transaction, everything);
-  const there = new Set([...rows.keys(), ...writes.keys()]);
-  if (isolation.locksAllItSearches) for (const key of heldByOthers(locks, id)) there.add(key);
-  return [...there].sort(inKeyOrder).flatMap((key) => {
-    const value = (writes.get(key) ?? seen(database, transaction, key))?.value;
+  trackSsiRead(database, transaction, wholeTableKey);
+  const candidates = new Set([...rows.keys(), ...writes.keys()]);
+  if (isolation.locksAllItSearches)
+    for (const key of listKeysHeldByOthers(locks, id)) candidates.add(key);
+  return [...candidates].sort(inKeyOrder).flatMap((key) => {
+    const value = (writes.get(key) ?? getVisibleRow(database, transaction, key))?.value;
     const isFound = value !== undefined && (equals === undefined || value === equals);
     if (!isolation.locksAllItSearches && !isFound) return [];
     return (writes.get(key) ?? rows.get(key))?.of ?? { key };
@@ -203,20 +234,23 @@ function search(
 
 type Canceled = {
   readonly kind: "canceled";
-  /** Action by action. */
+  /** One reason per action. */
   readonly reasons: readonly string[];
 };
 
-/** All actions or none. Rows are locked in the order of their keys, so that two of these never come to a deadlock. */
+/**
+ * Applies all actions or none. Rows are locked in key order, so two such transactions never
+ * deadlock.
+ */
 export function writeAll(
   database: Database,
   transaction: Transaction,
   { actions }: TransactWrite,
-): Result | Canceled {
-  // It may come here again, from a lock.
+): StatementResult | Canceled {
+  // The statement may be running again after a lock wait.
   transaction.writes.clear();
   transaction.left.length = 0;
-  const names = actions.map(nameOf);
+  const names = actions.map(formatRowName);
   const inOrder = actions
     .map((action, index) => ({ action, index, name: names[index]! }))
     .sort((one, other) => (one.name < other.name ? -1 : 1));
@@ -231,30 +265,34 @@ export function writeAll(
     : { kind: "done", value: undefined, position: 0 };
 }
 
-/** SELECT ... FOR UPDATE of a row that need not be there. */
-export function lockForUpdate(database: Database, transaction: Transaction, key: string): Result {
+/** SELECT ... FOR UPDATE of a row that may not exist. */
+export function lockForUpdate(
+  database: Database,
+  transaction: Transaction,
+  key: string,
+): StatementResult {
   const { rows, locks } = database;
   const { isolation, writes, id } = transaction;
-  const own = writes.get(key);
-  if (own !== undefined) return { kind: "done", value: own.value, position: 0 };
+  const ownWrite = writes.get(key);
+  if (ownWrite !== undefined) return { kind: "done", value: ownWrite.value, position: 0 };
   if (isolation.failsOnChange) takeSnapshot(database, transaction);
   const isInserted = isolation.locksGaps && isHeldByOther(locks, id, key);
   const isMissing = rows.get(key)?.value === undefined && !isInserted;
-  if (isMissing && isolation.locksGaps) lockGap(locks, id, key, presentKeys(database));
-  if (isTooLate(database, transaction, key)) return { kind: "serialization-failure" };
-  if (!isMissing && !lock(database, transaction, key, "exclusive")) return waitsAt(key);
-  if (isTooLate(database, transaction, key)) return { kind: "serialization-failure" };
+  if (isMissing && isolation.locksGaps) lockGap(locks, id, key, listExistingKeys(database));
+  if (hasChangedSinceSnapshot(database, transaction, key)) return { kind: "serialization-failure" };
+  if (!isMissing && !lock(database, transaction, key, "exclusive")) return waitFor(key);
+  if (hasChangedSinceSnapshot(database, transaction, key)) return { kind: "serialization-failure" };
   const newest = rows.get(key);
-  noteRead(database, transaction, key);
+  trackSsiRead(database, transaction, key);
   return { kind: "done", value: newest?.value, position: newest?.position ?? 0 };
 }
 
-function valueAfter(
-  asked: Exclude<WriteAsked, { readonly kind: "condition-check" }>,
+function computeNewValue(
+  statement: Exclude<WriteRequest, { readonly kind: "condition-check" }>,
   before: Value | undefined,
 ): Value | undefined {
-  if (asked.kind === "put") return asked.value;
-  return asked.kind === "update" ? Number(before ?? 0) + asked.add : undefined;
+  if (statement.kind === "put") return statement.value;
+  return statement.kind === "update" ? Number(before ?? 0) + statement.add : undefined;
 }
 
 function lock(
@@ -268,21 +306,21 @@ function lock(
   return found !== "waits";
 }
 
-function* presentKeys({ rows }: Database): Iterable<string> {
+function* listExistingKeys({ rows }: Database): Iterable<string> {
   for (const [key, { value }] of rows) if (value !== undefined) yield key;
 }
 
-/** One statement, whichever it is. */
-export function carryOut(
+/** Executes any statement. */
+export function executeStatement(
   database: Database,
   transaction: Transaction,
-  request: Asked,
-): Result | AllRows {
+  request: SqlRequest,
+): StatementResult | AllRows {
   switch (request.kind) {
     case "get":
       return request.consistency === "for-update"
-        ? lockForUpdate(database, transaction, nameOf(request))
-        : read(database, transaction, nameOf(request));
+        ? lockForUpdate(database, transaction, formatRowName(request))
+        : read(database, transaction, formatRowName(request));
     case "scan":
       return readAll(database, transaction);
     case "put":

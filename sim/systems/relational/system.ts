@@ -1,4 +1,7 @@
-/** The relational database, laid out: a server in each zone, one of them the primary, and a proxy for the clients of each. */
+/**
+ * Lays out the relational database: one server per zone, one of which is the primary, and a proxy
+ * for each zone's clients.
+ */
 
 import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -14,14 +17,14 @@ import { type Config, configure, settings } from "./settings.ts";
 import type { Job } from "./state.ts";
 
 export interface Layout {
-  /** Where its first primary is; absent: in the first zone. */
+  /** The zone of the first primary. Defaults to the first zone. */
   readonly firstPrimary?: string;
-  /** Zones whose server keeps the primary's lock and has no data. */
+  /** Zones whose server takes part in the leader lock but has no data. */
   readonly witnesses?: readonly string[];
-  /** Zones whose server never becomes the primary, as Patroni's `nofailover` says of it. */
+  /** Zones whose server is never promoted, like Patroni's `nofailover`. */
   readonly neverPromoted?: readonly string[];
   readonly indexes?: readonly IndexSpec[];
-  /** What its primary does by itself. */
+  /** Scheduled statements that the primary runs. */
   readonly jobs?: readonly Job[];
 }
 
@@ -30,9 +33,9 @@ export type Options = Partial<Config> & Layout;
 const { shown, changed } = settingTexts<Config>(settings, bugs);
 
 /** Assumption: a flushed append to a disk with power-loss protection. */
-const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
+const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
-/** Throws a RangeError for a layout without a primary. */
+/** Throws a RangeError if the layout has no valid primary. */
 export function relational(options: Options = {}): System {
   const {
     firstPrimary: _first,
@@ -51,12 +54,15 @@ export function relational(options: Options = {}): System {
   };
 }
 
-/** One server in a zone, however many machines it has: a table has one primary, and more copies do not make it faster. */
+/**
+ * Each zone gets one server regardless of its machine count, because there is only one primary and
+ * more copies would not make it faster.
+ */
 function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
   const { firstPrimary, witnesses = [], neverPromoted = [], indexes = [], jobs = [] } = layout;
   const storage = zones
     .filter(({ machines }) => machines > 0)
-    .map(({ name: zone }) => ({ zone, name: `storage-${zone}-1` as Address, flush }));
+    .map(({ name: zone }) => ({ zone, name: `storage-${zone}-1` as Address, flush: flushLatency }));
   const servers = storage.map(({ name: address, zone }) => ({
     address,
     isWitness: witnesses.includes(zone),
@@ -64,13 +70,13 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
   }));
   const withData = servers.filter(({ isWitness }) => !isWitness).map(({ address }) => address);
   const inZone = storage.find(({ zone }) => zone === firstPrimary)?.name;
-  const mayLead = servers
+  const promotable = servers
     .filter(({ isWitness, isNeverPromoted }) => !isWitness && !isNeverPromoted)
     .map(({ address }) => address);
-  const first = inZone ?? mayLead[0];
-  if (first === undefined || !mayLead.includes(first)) {
+  const first = inZone ?? promotable[0];
+  if (first === undefined || !promotable.includes(first)) {
     throw new RangeError(
-      "expected a zone for the first primary whose server has data and may lead, got none",
+      "no valid first primary: its zone must have a server that is neither a witness nor excluded from promotion",
     );
   }
   const setup = { servers, first, indexes, jobs, config };
@@ -82,10 +88,11 @@ function deploy({ zones }: Plan, config: Config, layout: Layout): Deployment {
         place({ address, machine: address, role: server, setup }),
       ),
       ...proxies.map(({ name: address, zone }) => {
-        const own = storage.find((each) => each.zone === zone)?.name;
-        const near = own !== undefined && withData.includes(own) ? own : first;
-        const about = { servers: withData, near, config };
-        return place({ address, machine: address, role: proxy, setup: about });
+        const localServer = storage.find((each) => each.zone === zone)?.name;
+        const near =
+          localServer !== undefined && withData.includes(localServer) ? localServer : first;
+        const proxySetup = { servers: withData, near, config };
+        return place({ address, machine: address, role: proxy, setup: proxySetup });
       }),
     ],
     entry: Object.fromEntries(proxies.map(({ zone, name }) => [zone, name])),

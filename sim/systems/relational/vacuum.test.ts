@@ -1,4 +1,7 @@
-/** What is left when transactions run out of numbers. Source: PostgreSQL manual, routine vacuuming. */
+/**
+ * Tests what still works when transaction IDs run out. Source: PostgreSQL manual, routine
+ * vacuuming.
+ */
 
 import test from "ava";
 import { seconds } from "../../kernel/time.ts";
@@ -6,7 +9,7 @@ import { cluster } from "./servers.test-helper.ts";
 
 const put = { kind: "put", value: 1 } as const;
 
-test("without numbers nobody begins to write, until old rows are frozen", (t) => {
+test("when transaction IDs run out, no transaction can start writing until old rows are frozen", (t) => {
   const set = cluster("a b c", { transactionNumbers: 10, freezeAfter: 5, vacuumTakes: seconds(2) });
   const begun = set.ask("a", { kind: "begin" });
   const within = { transaction: begun.request };

@@ -1,16 +1,17 @@
 /**
- * PostgreSQL counts transactions that write with 32 bits, and begins anew after that. So VACUUM has to freeze old rows
- * in time: they then count as older than any transaction. Before numbers run out, nobody may write any more.
+ * Transaction ID wraparound. PostgreSQL's transaction IDs have 32 bits, so VACUUM must freeze old
+ * rows in time, which makes them older than every transaction. If IDs are about to run out, writes
+ * are rejected.
  */
 
 import type { Lsn } from "../../parts/replicated-log.ts";
-import { flush } from "./disk.ts";
+import { flushWal } from "./disk.ts";
 import { addRecord } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { ServerState } from "./state.ts";
 
-/** A transaction has got a number: the place of its commit in the log. */
-export function noteNumber(state: ServerState, effects: ServerEffects): void {
+/** Accounts for a new transaction ID, which is modeled as the commit's log position. */
+export function trackTransactionId(state: ServerState, effects: ServerEffects): void {
   const { database, setup, wal } = state;
   const { engine, transactionNumbers, freezeAfter, vacuumTakes } = setup.config;
   const used = wal.log.last - (wal.frozen ?? 0);
@@ -29,11 +30,11 @@ export function onVacuumTimer(state: ServerState, effects: ServerEffects): void 
   const { database, leading, timeline, vacuum, wal } = state;
   delete state.vacuum;
   delete database.isOutOfNumbers;
-  // Whoever is the primary now begins with it anew.
+  // If this server is no longer the primary, the new primary starts its own VACUUM.
   if (leading === undefined || vacuum === undefined) return;
   const lsn = (wal.log.last + 1) as Lsn;
   const { freezes } = vacuum;
   addRecord(wal, { lsn, timeline, changes: [], request: undefined, level: "local", freezes });
-  flush(state, effects);
-  noteNumber(state, effects);
+  flushWal(state, effects);
+  trackTransactionId(state, effects);
 }

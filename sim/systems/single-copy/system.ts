@@ -1,6 +1,6 @@
 /**
- * The smallest system: one machine has every item, once. It is right for as long as the machine stands,
- * and gone while it does not; replication is there to mend that.
+ * The simplest system: one machine holds the only copy of every item. It is correct while the
+ * machine is up and unavailable while it is down, which is the problem that replication solves.
  */
 
 import { describeOperation } from "../../client/describe.ts";
@@ -10,73 +10,76 @@ import type { Address, Role } from "../../kernel/role.ts";
 import type { System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
-import { carryOut, emptyStore, type ItemStore, pageOf } from "../../parts/item-store.ts";
+import { carryOut, emptyStore, type ItemStore, readStorePage } from "../../parts/item-store.ts";
 import { settingTexts } from "../../parts/setting-texts.ts";
 import { type Bug, bugs } from "./bugs.ts";
 
-/** What the disk keeps, in the order in which writes are carried out. */
-interface Logged {
+/** A disk record. Records are stored in the order in which writes are applied. */
+interface WriteRecord {
   readonly client: Address;
   readonly write: Write;
 }
 
 interface StoreState extends ItemStore {
   readonly bugs: readonly Bug[];
-  /** The writes in the log or on their way to it. The network may deliver a request twice. */
+  /**
+   * IDs of the writes that are logged or being logged, because the network can deliver a request
+   * twice.
+   */
   readonly received: Set<number>;
-  /** For a bug alone: what reads see, and the write that it lacks. */
+  /** Only for an injected bug: the stale copy that reads use, and the write that it lacks. */
   readonly late: { readonly copy: ItemStore; missing: Write | undefined };
 }
 
-/** Its disk is a log of writes: to start again is to carry out all of them once more. */
-export const store: Role<StoreState, Request | Response, Logged, Config> = {
+/** The disk is a log of writes, which is replayed on restart. */
+export const store: Role<StoreState, Request | Response, WriteRecord, Config> = {
   name: "store",
   describe: (message) =>
     describeOperation("write" in message ? message.write : (message as Request | Response)),
   start(_self, { bugs }, { records }) {
     const survived = bugs.includes("last-write-lost-at-restart") ? records.slice(0, -1) : records;
-    const late = { copy: replayed(survived), missing: undefined };
+    const late = { copy: replayLog(survived), missing: undefined };
     const received = new Set<number>(records.map(({ write }) => write.request));
-    return { ...replayed(survived), bugs, received, late };
+    return { ...replayLog(survived), bugs, received, late };
   },
   handle(state, event, effects) {
     const isEarly = state.bugs.includes("answer-before-the-disk");
     if (event.kind === "persisted") {
-      // Only now: nobody may see a write that a crash could still take back.
+      // Apply the write only now, so that no client sees a write that a crash could still lose.
       const { client, write } = event.record;
-      if (!isEarly) effects.send(client, written(state, write));
+      if (!isEarly) effects.send(client, applyWrite(state, write));
     } else if (event.kind === "message" && "key" in event.message) {
       const { from: client, message: request } = event;
       if (request.kind === "put" || request.kind === "update" || request.kind === "delete") {
         if (state.received.has(request.request)) return;
         state.received.add(request.request);
         effects.persist({ client, write: request }, "bytes" in request ? request.bytes : 0);
-        if (isEarly) effects.send(client, written(state, request));
+        if (isEarly) effects.send(client, applyWrite(state, request));
       } else {
         const isLate = state.bugs.includes("reads-from-a-late-copy");
-        effects.send(client, answer(isLate ? state.late.copy : state, request));
+        effects.send(client, execute(isLate ? state.late.copy : state, request));
       }
     }
   },
 };
 
-function replayed(records: readonly Logged[]): ItemStore {
+function replayLog(records: readonly WriteRecord[]): ItemStore {
   const items = emptyStore();
   for (const { write } of records) carryOut(items, write);
   return items;
 }
 
-function written(state: StoreState, write: Write): Response {
+function applyWrite(state: StoreState, write: Write): Response {
   const { copy, missing } = state.late;
   if (missing !== undefined) carryOut(copy, missing);
   state.late.missing = write;
-  return answer(state, write);
+  return execute(state, write);
 }
 
-/** Items on a page, at most. */
-const pageItems = 100;
+/** Maximum number of items per page. */
+const maxPageItems = 100;
 
-function answer(state: ItemStore, request: Request): Response {
+function execute(state: ItemStore, request: Request): Response {
   const { request: id } = request;
   switch (request.kind) {
     case "transact-get":
@@ -84,7 +87,7 @@ function answer(state: ItemStore, request: Request): Response {
       return { kind: "rejected", request: id, reason: "unsupported" };
     case "query":
     case "scan": {
-      const page = pageOf(state, request, pageItems);
+      const page = readStorePage(state, request, maxPageItems);
       return { kind: "done", request: id, value: undefined, version: state.writes, page };
     }
     default: {
@@ -95,17 +98,17 @@ function answer(state: ItemStore, request: Request): Response {
   }
 }
 
-/** The machine's name, for faults; it stands in the first zone. */
+/** The machine's name, for use in faults. It is in the first zone. */
 const storeMachine = "store";
 
-/** One write to a disk with power-loss protection. */
+/** Latency of one write to a disk with power-loss protection. */
 const flushTime = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 export interface Config {
   readonly bugs: readonly Bug[];
 }
 
-/** It has no settings beside its bugs. */
+/** The system has no settings other than its bugs. */
 const { shown, changed } = settingTexts<Config>({}, bugs);
 
 export function singleCopy(config: Config = { bugs: [] }): System {

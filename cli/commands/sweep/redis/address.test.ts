@@ -1,17 +1,17 @@
 import test from "ava";
-import { addressText, parseRedisUrl } from "./address.ts";
+import { formatRedisAddress, parseRedisUrl } from "./address.ts";
 
 const nothing = { environment: {} };
 
-test("a URL names host, port and database, and the text for people no password", (t) => {
+test("a URL specifies host, port and database, and its display form omits the password", (t) => {
   const address = parseRedisUrl("rediss://me:a%2Fb@queue:7000/2", nothing);
   const place = { host: "queue", port: 7000, db: 2, isSecure: true };
   t.deepEqual(address, { ...place, username: "me", password: "a/b" });
-  t.is(addressText(address), "rediss://queue:7000/2");
-  t.is(addressText(parseRedisUrl("redis://[::1]", nothing)), "redis://[::1]:6379");
+  t.is(formatRedisAddress(address), "rediss://queue:7000/2");
+  t.is(formatRedisAddress(parseRedisUrl("redis://[::1]", nothing)), "redis://[::1]:6379");
 });
 
-test("a password may stand in the environment", (t) => {
+test("the password can come from the environment", (t) => {
   const io = { environment: { QUORATE_REDIS_PASSWORD: "hidden" } };
   t.is(parseRedisUrl("redis://queue", io).password, "hidden");
   t.is(parseRedisUrl("redis://:given@queue", io).password, "given");
@@ -20,12 +20,12 @@ test("a password may stand in the environment", (t) => {
 for (const url of [
   "queue:6379",
   "http://me:secret@queue:6379",
-  // Read as a URL, each of these has the host "me" and a part of the password as its port.
+  // A URL parser would read each of these as host "me" with part of the password as the port.
   "redis://me:12/secret@queue:6379",
   "redis://me:12?secret@queue:6379",
   "redis://me:12#secret@queue:6379",
 ]) {
-  test(`${url} is refused without its password`, (t) => {
+  test(`${url} is rejected without showing its password`, (t) => {
     t.throws(() => parseRedisUrl(url, nothing), {
       message:
         '--redis is "queue:6379": expected the URL of a redis server such as redis://localhost:6379',

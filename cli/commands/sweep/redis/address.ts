@@ -1,41 +1,45 @@
 import type { Io } from "../../../io.ts";
 import { UsageError } from "../../../usage-error.ts";
 
-/** Where a redis server is, and how to be let in. */
+/** The address and credentials of a Redis server. */
 export interface RedisAddress {
   readonly host: string;
   readonly port: number;
   readonly db: number;
   readonly username?: string;
   readonly password?: string;
-  /** `rediss`: over TLS. */
+  /** True for `rediss` URLs, which use TLS. */
   readonly isSecure: boolean;
 }
 
-/** Keeps a password out of command lines, which every user of a machine can read. */
-const passwordName = "QUORATE_REDIS_PASSWORD";
+/**
+ * This environment variable keeps the password out of command lines, which every user of a machine
+ * can read.
+ */
+const passwordVariable = "QUORATE_REDIS_PASSWORD";
 
 /**
- * "redis://[user[:password]@]host[:port][/database]", or `rediss` for TLS.
+ * Parses "redis://[user[:password]@]host[:port][/database]", or `rediss` for TLS.
  *
- * @throws UsageError for anything else, without what may be a password
+ * @throws UsageError for any other text; the message omits anything that may be a password
  */
 export function parseRedisUrl(
   text: string,
   { environment }: Pick<Io, "environment">,
 ): RedisAddress {
   const parts = URL.canParse(text) ? new URL(text) : undefined;
-  // A password with a raw "/" or "?" in it would otherwise pass for a host, a port and a path.
-  const isWhole = /^rediss?:\/\/[^/?#]+(\/\d{0,5})?$/.test(text);
-  if (parts === undefined || !isWhole || parts.hostname === "") {
+  // Without this check, a password with an unescaped "/" or "?" would be parsed as a host, port and
+  // path.
+  const isWellFormed = /^rediss?:\/\/[^/?#]+(\/\d{0,5})?$/.test(text);
+  if (parts === undefined || !isWellFormed || parts.hostname === "") {
     const shown = text.slice(text.lastIndexOf("@") + 1);
     throw new UsageError(
-      `--redis is "${shown}": expected the URL of a redis server such as redis://localhost:6379`,
+      `invalid --redis "${shown}": expected the URL of a Redis server, such as redis://localhost:6379`,
     );
   }
   const { hostname, port, pathname, protocol } = parts;
-  const username = decoded(parts.username);
-  const password = decoded(parts.password) || (environment[passwordName] ?? "");
+  const username = decodeComponent(parts.username);
+  const password = decodeComponent(parts.password) || (environment[passwordVariable] ?? "");
   return {
     host: hostname.replaceAll(/^\[|\]$/g, ""),
     port: port === "" ? 6379 : Number(port),
@@ -46,8 +50,8 @@ export function parseRedisUrl(
   };
 }
 
-/** A text that is no proper encoding stands for itself. */
-function decoded(text: string): string {
+/** Decodes percent-encoding. Text that is not validly encoded is returned unchanged. */
+function decodeComponent(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -55,6 +59,6 @@ function decoded(text: string): string {
   }
 }
 
-/** For people: what it takes to know which one is meant, and no password. */
-export const addressText = ({ host, port, db, isSecure }: RedisAddress): string =>
+/** Formats the address for messages, without credentials. */
+export const formatRedisAddress = ({ host, port, db, isSecure }: RedisAddress): string =>
   `${isSecure ? "rediss" : "redis"}://${host.includes(":") ? `[${host}]` : host}:${port}${db === 0 ? "" : `/${db}`}`;

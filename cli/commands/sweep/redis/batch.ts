@@ -1,39 +1,47 @@
-/** What goes to workers through a queue: runs, so many together that a job is worth its handling. */
+/**
+ * A group of runs that is sent to a worker as one queue job. Batching amortizes the overhead of a
+ * job.
+ */
 
-import type { Order } from "../judge-unit.ts";
 import type { SharedOptions } from "../plan.ts";
+import type { RunOrder } from "../run-unit.ts";
 import type { SeedLine } from "../seed-line.ts";
 
 export interface Batch {
-  /** Of the sweep that it is a part of. */
+  /** The session ID of the sweep that the batch belongs to. */
   readonly session: string;
   readonly manner: SharedOptions;
-  readonly units: readonly Order[];
+  readonly units: readonly RunOrder[];
 }
 
-/** What a worker brings of it; units that it has not begun are missing. */
-export type Judged = readonly SeedLine[];
+/** A worker's results for a batch. Runs that the worker did not start are missing. */
+export type BatchResults = readonly SeedLine[];
 
-/** All keys that we leave in a server begin so. */
+/** The prefix of all Redis keys that Quorate creates. */
 export const prefix = "quorate";
 
-/** ms that a batch is to take. Handling it costs less than one, and a worker ends in its middle. */
-const wantedLength = 250;
+/**
+ * The target duration of a batch in ms. Queue overhead is under 1 ms per batch, and a worker can
+ * stop in the middle of one.
+ */
+const targetBatchMs = 250;
 
-const mostUnits = 500;
+const maxBatchSize = 500;
 
-export interface Pace {
-  /** How many units the next batch should have. */
+export interface BatchSizer {
+  /** Returns the number of runs for the next batch. */
   size(): number;
-  /** @param milliseconds that so many units took */
+  /** Records that `units` runs took `milliseconds`. */
   learn(units: number, milliseconds: number): void;
 }
 
-/** Begins with single units, and then goes by how long the last ones took. */
-export function newPace(): Pace {
-  let perUnit = wantedLength;
+/**
+ * Creates a batch sizer, which starts with one run per batch and then adapts to recent run times.
+ */
+export function createBatchSizer(): BatchSizer {
+  let perUnit = targetBatchMs;
   return {
-    size: () => Math.min(mostUnits, Math.max(1, Math.ceil(wantedLength / perUnit))),
+    size: () => Math.min(maxBatchSize, Math.max(1, Math.ceil(targetBatchMs / perUnit))),
     learn(units, milliseconds) {
       if (units > 0) perUnit = (perUnit + Math.max(milliseconds, 1) / units) / 2;
     },

@@ -1,72 +1,81 @@
 import type { Redis } from "ioredis";
 import { UsageError } from "../../../usage-error.ts";
-import { addressText, type RedisAddress } from "./address.ts";
-
-/** ms: for the first answer, on a machine that may be busy, and between two attempts to come back. */
-const patience = 15_000;
-const pause = 250;
+import { formatRedisAddress, type RedisAddress } from "./address.ts";
 
 /**
- * A connection that comes back by itself when it was lost.
- *
- * @param whenAway what becomes of a command while there is no server: it fails at once, or waits
- * @throws UsageError when there is no redis server, or it lets nobody in
+ * The timeout for the first response in ms, which allows for a busy machine. `reconnectDelay` is
+ * also in ms.
  */
-export async function connectTo(address: RedisAddress, whenAway: "fail" | "wait"): Promise<Redis> {
-  // Only here: it takes longer to load than most commands do.
+const connectTimeoutMs = 15_000;
+const reconnectDelay = 250;
+
+/**
+ * Opens a connection that reconnects automatically.
+ *
+ * @param whenDisconnected whether a command fails immediately or waits while the server is
+ * unreachable
+ * @throws UsageError if the server is unreachable, is not Redis, or rejects the credentials
+ */
+export async function connectToRedis(
+  address: RedisAddress,
+  whenDisconnected: "fail" | "wait",
+): Promise<Redis> {
+  // Imported lazily, because loading it takes longer than most commands run.
   const { Redis } = await import("ioredis");
-  const { isSecure, ...place } = address;
-  let isKnown = false;
-  let trouble: unknown;
+  const { isSecure, ...connectionOptions } = address;
+  let hasConnected = false;
+  let lastError: unknown;
   const client = new Redis({
-    ...place,
+    ...connectionOptions,
     ...(isSecure ? { tls: {} } : {}),
     lazyConnect: true,
-    connectTimeout: patience,
-    maxRetriesPerRequest: whenAway === "fail" ? 0 : null,
-    retryStrategy: () => (isKnown ? pause : null),
+    connectTimeout: connectTimeoutMs,
+    maxRetriesPerRequest: whenDisconnected === "fail" ? 0 : null,
+    retryStrategy: () => (hasConnected ? reconnectDelay : null),
   });
   client.on("error", (error) => {
-    trouble = error;
+    lastError = error;
   });
-  const silence = setTimeout(() => {
-    trouble = new Error("it does not answer");
+  const timeout = setTimeout(() => {
+    lastError = new Error("connection timed out");
     client.disconnect();
-  }, patience);
+  }, connectTimeoutMs);
   try {
     await client.connect();
     await client.ping();
-    // Such as a database that it does not have: it would go on with another.
-    if (trouble !== undefined) throw trouble;
-    isKnown = true;
+    // For example, the database may not exist. The client would then silently use another one.
+    if (lastError !== undefined) throw lastError;
+    hasConnected = true;
     return client;
   } catch (error) {
     client.disconnect();
-    throw new UsageError(`cannot use ${addressText(address)}: ${reasonOf(trouble ?? error)}`);
+    throw new UsageError(
+      `cannot connect to ${formatRedisAddress(address)}: ${describeRedisError(lastError ?? error)}`,
+    );
   } finally {
-    clearTimeout(silence);
+    clearTimeout(timeout);
   }
 }
 
-/** In a few words: "nobody listens there". */
-export function reasonOf(error: unknown): string {
+/** Describes a connection error in a few words, such as "connection refused". */
+export function describeRedisError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const code = "code" in error ? String(error.code) : error.name;
-  // The server's own errors begin with a word in capitals.
+  // Redis errors begin with an uppercase error code.
   return reasons[code] ?? reasons[error.message.split(" ")[0]!] ?? error.message;
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  ECONNREFUSED: "nobody listens there",
-  ECONNRESET: "the connection was cut",
-  EPIPE: "the connection was cut",
-  MaxRetriesPerRequestError: "the connection was cut",
-  ParserError: "what listens there is no redis server",
-  ENOTFOUND: "there is no such host",
-  EAI_AGAIN: "there is no such host",
-  EHOSTUNREACH: "there is no way to that host",
-  ENETUNREACH: "there is no way to that host",
-  ETIMEDOUT: "it does not answer",
-  NOAUTH: "it asks for a password",
-  WRONGPASS: "it refuses this user and password",
+  ECONNREFUSED: "connection refused",
+  ECONNRESET: "connection lost",
+  EPIPE: "connection lost",
+  MaxRetriesPerRequestError: "connection lost",
+  ParserError: "the server is not a Redis server",
+  ENOTFOUND: "host not found",
+  EAI_AGAIN: "host not found",
+  EHOSTUNREACH: "host unreachable",
+  ENETUNREACH: "network unreachable",
+  ETIMEDOUT: "connection timed out",
+  NOAUTH: "the server requires a password",
+  WRONGPASS: "invalid username or password",
 };

@@ -1,40 +1,43 @@
-/** The coordinator's side of the queue: one exchange tells what became of every batch. */
+/**
+ * The status of a batch, as seen by the coordinator. One exchange with the server fetches the
+ * status of every batch.
+ */
 
 import type { Queue } from "bullmq";
 import type { Redis } from "ioredis";
-import type { Batch, Judged } from "./batch.ts";
+import type { Batch, BatchResults } from "./batch.ts";
 import { announce, type OpenSweep, withdraw } from "./open-sweeps.ts";
 
-export type Answer =
+export type BatchStatus =
   | { readonly kind: "waiting" | "active" }
-  | { readonly kind: "judged"; readonly lines: Judged; readonly milliseconds: number }
+  | { readonly kind: "judged"; readonly lines: BatchResults; readonly milliseconds: number }
   | { readonly kind: "failed"; readonly reason: string };
 
-export type Answers = ReadonlyMap<string, Answer>;
+export type BatchStatuses = ReadonlyMap<string, BatchStatus>;
 
 export interface Exchange {
   /**
-   * Forgets some batches and asks after others, by their names. What the server does not know, because
-   * it is new or because the server has lost it, is handed in.
+   * Removes the `gone` batches and returns the status of the others, by name. Submits any batch
+   * that the server does not have, whether it is new or the server lost it.
    *
-   * @throws Error while there is no server
+   * @throws Error while the server is unreachable
    */
-  exchange(gone: readonly string[], batches: ReadonlyMap<string, Batch>): Promise<Answers>;
+  exchange(gone: readonly string[], batches: ReadonlyMap<string, Batch>): Promise<BatchStatuses>;
   close(): Promise<void>;
 }
 
 export function openExchange(
-  queue: Queue<Batch, Judged>,
+  queue: Queue<Batch, BatchResults>,
   client: Redis,
   sweep: OpenSweep,
 ): Exchange {
-  const answerFor = async (name: string, batch: Batch): Promise<Answer> => {
+  const fetchStatus = async (name: string, batch: Batch): Promise<BatchStatus> => {
     const state = await queue.getJobState(name);
     if (state === "unknown") await queue.add("judge", batch, { jobId: name });
     if (state === "active") return { kind: "active" };
     if (state !== "completed" && state !== "failed") return { kind: "waiting" };
     const job = await queue.getJob(name);
-    // Lost in between: the next exchange hands it in again.
+    // The job was lost between the two calls. The next exchange submits it again.
     if (job === undefined) return { kind: "waiting" };
     if (state === "failed") return { kind: "failed", reason: job.failedReason };
     const { returnvalue: lines, finishedOn = 0, processedOn = 0 } = job;
@@ -44,16 +47,16 @@ export function openExchange(
     async exchange(gone, batches) {
       await announce(client, sweep);
       await Promise.all(gone.map((name) => queue.remove(name)));
-      const answers = [...batches].map(
-        async ([name, batch]) => [name, await answerFor(name, batch)] as const,
+      const statuses = [...batches].map(
+        async ([name, batch]) => [name, await fetchStatus(name, batch)] as const,
       );
-      return new Map(await Promise.all(answers));
+      return new Map(await Promise.all(statuses));
     },
     async close() {
       try {
         await withdraw(client, sweep);
       } catch {
-        // There is no server to tell: its word on this sweep runs out by itself.
+        // The server is unreachable. Its record of this sweep expires automatically.
       }
       client.disconnect();
     },

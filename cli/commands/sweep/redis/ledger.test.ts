@@ -1,33 +1,36 @@
 import test from "ava";
-import type { Unit } from "../plan.ts";
-import { crashLine, type SeedLine } from "../seed-line.ts";
-import type { Answer, Answers } from "./exchange.ts";
-import { newLedger } from "./ledger.ts";
+import type { SweepUnit } from "../plan.ts";
+import { createCrashLine, type SeedLine } from "../seed-line.ts";
+import type { BatchStatus, BatchStatuses } from "./exchange.ts";
+import { createLedger } from "./ledger.ts";
 
-const units = Array.from({ length: 40 }, (_, index): Unit => ({ scenario: "s", seed: index + 1 }));
-const line = (unit: Unit): SeedLine => crashLine(unit, new Error("some"));
-const none: Answers = new Map();
+const units = Array.from(
+  { length: 40 },
+  (_, index): SweepUnit => ({ scenario: "s", seed: index + 1 }),
+);
+const line = (unit: SweepUnit): SeedLine => createCrashLine(unit, new Error("some"));
+const none: BatchStatuses = new Map();
 
-/** A ledger of forty units, and what it has passed on. */
-function begun(wants: (unit: Unit) => boolean = () => true) {
+/** Creates a ledger of 40 runs and records the results that it delivers. */
+function setUpLedger(wants: (unit: SweepUnit) => boolean = () => true) {
   const taken: number[] = [];
   const take = ({ seed }: SeedLine) => void taken.push(seed);
   const manner = { changes: {} };
-  const ledger = newLedger({ session: "x", part: 1, manner }, units, { take, wants });
+  const ledger = createLedger({ session: "x", part: 1, manner }, units, { take, wants });
   ledger.handOutMore(none);
   return {
     ledger,
     taken,
-    /** The seeds in each batch that is out. */
+    /** Returns the seeds of each dispatched batch. */
     seeds: () => [...ledger.out.values()].map((batch) => batch.units.map(({ seed }) => seed)),
-    /** The same answer for every batch that is out. */
-    allAre: (answer: Answer): Answers =>
+    /** Returns the same status for every dispatched batch. */
+    allAre: (answer: BatchStatus): BatchStatuses =>
       new Map([...ledger.out.keys()].map((name) => [name, answer])),
   };
 }
 
-test("it begins with single units, and makes batches worth their handling when it knows how long they take", (t) => {
-  const { ledger, seeds, taken } = begun();
+test("batches start with one run and grow once run times are known", (t) => {
+  const { ledger, seeds, taken } = setUpLedger();
   t.deepEqual(seeds(), [[1], [2], [3], [4]]);
   const judged = [...ledger.out].map(
     ([name, batch]) =>
@@ -39,8 +42,8 @@ test("it begins with single units, and makes batches worth their handling when i
   t.true(seeds().every((batch) => batch.length > 5));
 });
 
-test("as many batches lie ready as are being judged", (t) => {
-  const { ledger, allAre } = begun();
+test("as many batches are queued as are active", (t) => {
+  const { ledger, allAre } = setUpLedger();
   ledger.handOutMore(allAre({ kind: "active" }));
   t.is(ledger.out.size, 8);
   ledger.handOutMore(allAre({ kind: "active" }));
@@ -49,17 +52,17 @@ test("as many batches lie ready as are being judged", (t) => {
   t.is(ledger.out.size, 16);
 });
 
-test("what a worker has left of its batch is handed out again, first of all", (t) => {
-  const { ledger, seeds, taken } = begun();
+test("the unfinished runs of a batch are dispatched again first", (t) => {
+  const { ledger, seeds, taken } = setUpLedger();
   ledger.settle(new Map([["x-1-2", { kind: "judged", lines: [], milliseconds: 1 }]]));
   t.deepEqual(taken, []);
   ledger.handOutMore(none);
   t.deepEqual(seeds().slice(0, 4), [[1], [3], [4], [2]]);
 });
 
-test("what nobody wants any more is taken back, unless somebody is at it", (t) => {
+test("a batch that is no longer needed is withdrawn unless a worker is running it", (t) => {
   let isOver = false;
-  const { ledger, allAre } = begun(() => !isOver);
+  const { ledger, allAre } = setUpLedger(() => !isOver);
   isOver = true;
   t.false(ledger.isWanted());
   t.deepEqual(ledger.settle(allAre({ kind: "active" })), []);
@@ -68,8 +71,8 @@ test("what nobody wants any more is taken back, unless somebody is at it", (t) =
   t.is(ledger.out.size, 0);
 });
 
-test("a batch that no worker survives ends the sweep with its name", (t) => {
-  const { ledger, allAre } = begun();
+test("a batch that fails on every worker ends the sweep with an error that names it", (t) => {
+  const { ledger, allAre } = setUpLedger();
   t.throws(() => ledger.settle(allAre({ kind: "failed", reason: "no memory" })), {
     message: "no worker could judge s from seed 1: no memory",
   });

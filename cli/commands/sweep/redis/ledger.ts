@@ -1,90 +1,96 @@
-import type { Order } from "../judge-unit.ts";
 import { type SharedOptions, unitName } from "../plan.ts";
 import type { SweepCallbacks } from "../pool.ts";
-import { type Batch, newPace } from "./batch.ts";
-import type { Answer, Answers } from "./exchange.ts";
+import type { RunOrder } from "../run-unit.ts";
+import { type Batch, createBatchSizer } from "./batch.ts";
+import type { BatchStatus, BatchStatuses } from "./exchange.ts";
 
-/** Batches that lie ready when nobody is known to work yet; then as many as are being judged. */
-const fewestReady = 4;
+/**
+ * The minimum number of queued batches. With more active batches than this, as many are queued as
+ * are active.
+ */
+const minQueuedBatches = 4;
 
-/** Which units are out, in which batches, and which are still to be handed out. */
+/** Tracks which runs have been dispatched, in which batches, and which are still pending. */
 export interface Ledger {
   readonly out: ReadonlyMap<string, Batch>;
-  /** Makes as many batches as the last answers call for. */
-  handOutMore(answers: Answers): void;
+  /** Creates enough new batches to refill the queue, given the latest statuses. */
+  handOutMore(statuses: BatchStatuses): void;
   /**
-   * Passes on what was judged, and takes back what was not. Returns the names of batches that are done with.
+   * Delivers finished runs to the callbacks and requeues unfinished ones. Returns the names of the
+   * batches that are no longer needed.
    *
-   * @throws Error when a batch has failed
+   * @throws Error if a batch has failed
    */
-  settle(answers: Answers): readonly string[];
-  /** Whether anything that is out is still wanted. */
+  settle(statuses: BatchStatuses): readonly string[];
+  /** True if any dispatched run is still needed. */
   isWanted(): boolean;
 }
 
-/** A sweep hands its runs out at once, or in parts that depend on those before. */
-interface Part {
+/** A sweep dispatches its runs all at once, or in parts that depend on earlier results. */
+interface SweepPart {
   readonly session: string;
-  /** From 1. */
+  /** The part number, starting at 1. */
   readonly part: number;
   readonly manner: SharedOptions;
 }
 
-export function newLedger(
-  { session, part, manner }: Part,
-  units: readonly Order[],
+export function createLedger(
+  { session, part, manner }: SweepPart,
+  units: readonly RunOrder[],
   callbacks: SweepCallbacks,
 ): Ledger {
   const out = new Map<string, Batch>();
-  const pace = newPace();
-  /** The next one last. */
-  const left = [...units].reverse();
+  const sizer = createBatchSizer();
+  /** The pending runs in reverse order, so that `pop` returns the next one. */
+  const pending = [...units].reverse();
   let batches = 0;
 
-  const nextUnits = (): readonly Order[] => {
-    const next: Order[] = [];
-    for (const size = pace.size(); next.length < size && left.length > 0; ) {
-      const unit = left.pop()!;
+  const nextUnits = (): readonly RunOrder[] => {
+    const next: RunOrder[] = [];
+    for (const size = sizer.size(); next.length < size && pending.length > 0; ) {
+      const unit = pending.pop()!;
       if (callbacks.wants(unit)) next.push(unit);
     }
     return next;
   };
-  const isOver = (batch: Batch): boolean => !batch.units.some(callbacks.wants);
-  const settleOne = (batch: Batch, answer: Answer): boolean => {
-    if (answer.kind === "failed") throw failure(batch, answer.reason);
-    if (answer.kind !== "judged") return answer.kind === "waiting" && isOver(batch);
-    const { lines, milliseconds } = answer;
-    pace.learn(lines.length, milliseconds);
-    const judged = new Set(lines.map(unitName));
-    left.push(...batch.units.filter((unit) => !judged.has(unitName(unit))).reverse());
+  const isUnneeded = (batch: Batch): boolean => !batch.units.some(callbacks.wants);
+  const settleOne = (batch: Batch, status: BatchStatus): boolean => {
+    if (status.kind === "failed") throw createBatchError(batch, status.reason);
+    if (status.kind !== "judged") return status.kind === "waiting" && isUnneeded(batch);
+    const { lines, milliseconds } = status;
+    sizer.learn(lines.length, milliseconds);
+    const finished = new Set(lines.map(unitName));
+    pending.push(...batch.units.filter((unit) => !finished.has(unitName(unit))).reverse());
     for (const line of lines) callbacks.take(line);
     return true;
   };
   return {
     out,
-    handOutMore(answers) {
-      const ready = count(answers, "waiting");
-      const wanted = Math.max(fewestReady, count(answers, "active"));
-      for (let more = wanted - ready; more > 0; more -= 1) {
+    handOutMore(statuses) {
+      const ready = countByKind(statuses, "waiting");
+      const target = Math.max(minQueuedBatches, countByKind(statuses, "active"));
+      for (let more = target - ready; more > 0; more -= 1) {
         const next = nextUnits();
         if (next.length === 0) return;
         batches += 1;
         out.set(`${session}-${part}-${batches}`, { session, manner, units: next });
       }
     },
-    settle(answers) {
-      const done = [...answers].filter(([name, answer]) => settleOne(out.get(name)!, answer));
+    settle(statuses) {
+      const done = [...statuses].filter(([name, status]) => settleOne(out.get(name)!, status));
       for (const [name] of done) out.delete(name);
       return done.map(([name]) => name);
     },
-    isWanted: () => [...out.values()].some((batch) => !isOver(batch)),
+    isWanted: () => [...out.values()].some((batch) => !isUnneeded(batch)),
   };
 }
 
-const count = (answers: Answers, kind: Answer["kind"]): number =>
-  [...answers.values()].filter((answer) => answer.kind === kind).length;
+const countByKind = (statuses: BatchStatuses, kind: BatchStatus["kind"]): number =>
+  [...statuses.values()].filter((status) => status.kind === kind).length;
 
-function failure({ units }: Batch, reason: string): Error {
+function createBatchError({ units }: Batch, reason: string): Error {
   const [first] = units;
-  return new Error(`no worker could judge ${first?.scenario} from seed ${first?.seed}: ${reason}`);
+  return new Error(
+    `no worker could complete the batch of ${first?.scenario} that starts at seed ${first?.seed}: ${reason}`,
+  );
 }

@@ -1,38 +1,38 @@
 /**
- * Which sweeps have their runs judged by way of a redis server. A sweep says so again and again: the
- * runs of one that has been killed are soon nobody's, and workers leave them.
+ * The registry entry of a sweep that is distributing runs through Redis. A sweep renews its entry
+ * regularly. The entry of a killed sweep soon expires, and workers then skip its runs.
  */
 
 import type { Redis } from "ioredis";
 
 export interface OpenSweep {
-  /** Another each time a sweep is started. */
+  /** A new ID for each start of a sweep. */
   readonly session: string;
-  /** What tells programs apart whose runs may differ. */
+  /** A hash that distinguishes programs whose results may differ. */
   readonly program: string;
-  /** For people. */
+  /** The version, for messages. */
   readonly version: string;
 }
 
 const key = "quorate:sweeps";
 
-/** Seconds for which a word is good. */
-const validity = 10;
+/** The number of seconds until an entry expires. */
+const ttlSeconds = 10;
 
 export async function announce(client: Redis, sweep: OpenSweep): Promise<void> {
-  await client.zadd(key, (await now(client)) + validity, JSON.stringify(sweep));
+  await client.zadd(key, (await readServerTime(client)) + ttlSeconds, JSON.stringify(sweep));
 }
 
 export async function withdraw(client: Redis, sweep: OpenSweep): Promise<void> {
   await client.zrem(key, JSON.stringify(sweep));
 }
 
-export async function openSweeps(client: Redis): Promise<readonly OpenSweep[]> {
-  const second = await now(client);
+export async function listOpenSweeps(client: Redis): Promise<readonly OpenSweep[]> {
+  const second = await readServerTime(client);
   await client.zremrangebyscore(key, "-inf", second);
   const texts = await client.zrange(key, 0, -1);
   return texts.map((text) => JSON.parse(text) as OpenSweep);
 }
 
-/** The server's clock, in seconds: machines need not agree about the time. */
-const now = async (client: Redis): Promise<number> => Number((await client.time())[0]);
+/** Returns the server's clock in seconds, so that the machines' clocks need not agree. */
+const readServerTime = async (client: Redis): Promise<number> => Number((await client.time())[0]);

@@ -10,7 +10,7 @@ import { Redis } from "ioredis";
 
 export interface Server {
   readonly url: string;
-  /** Ends it without a warning, and starts it again: with what it has on disk, or with nothing. */
+  /** Kills the server abruptly and restarts it, with or without its data on disk. */
   killAndStart(given: { readonly keepsData: boolean }): Promise<void>;
 }
 
@@ -53,7 +53,7 @@ async function answers(port: number): Promise<void> {
   client.disconnect();
 }
 
-/** A port that nobody listened on a moment ago. */
+/** Returns a port that was free a moment ago. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -64,7 +64,7 @@ export async function freePort(): Promise<number> {
   return address.port;
 }
 
-/** Returns when it is so. */
-export async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await wait(5);
+/** Waits until the condition is true. */
+export async function until(condition: () => boolean): Promise<void> {
+  while (!condition()) await wait(5);
 }

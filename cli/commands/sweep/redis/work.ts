@@ -4,107 +4,122 @@ import type { Redis } from "ioredis";
 import type { Io } from "../../../io.ts";
 import { formatVersion, readVersion } from "../../../version.ts";
 import { openPool } from "../pool.ts";
-import { programMark } from "../program-mark.ts";
-import { type Batch, type Judged, prefix } from "./batch.ts";
-import { type Bench, newBench } from "./bench.ts";
-import { type OpenSweep, openSweeps } from "./open-sweeps.ts";
+import { hashProgram } from "../program-hash.ts";
+import { type Batch, type BatchResults, prefix } from "./batch.ts";
+import { type BatchRunner, createBatchRunner } from "./batch-runner.ts";
+import { listOpenSweeps, type OpenSweep } from "./open-sweeps.ts";
 
 export interface WorkRequest {
-  /** From `connectTo`, so that commands wait while the server is away. */
+  /** A client from `connectToRedis` whose commands wait while the server is unreachable. */
   readonly client: Redis;
   readonly jobs: number;
-  /** ms without anything to judge after which to end; undefined: never. */
+  /** Exit after this many milliseconds without work. Undefined means never. */
   readonly patience: number | undefined;
 }
 
 /**
- * In ms. A batch whose worker has not been heard of for `lockDuration` is given to another; a worker says
- * that it lives at half of it. One that was only slow has then judged in vain, and nothing counts twice.
+ * Queue options, with times in ms. A batch is reassigned if its worker sends no heartbeat for
+ * `lockDuration`, and workers send one at half that interval. If the worker was only slow, its work
+ * is wasted, but no run is counted twice.
  */
-const handling = {
+const queueOptions = {
   lockDuration: 6_000,
   stalledInterval: 2_000,
-  /** Between two attempts while the server is away. */
+  /** The delay between retries while the server is unreachable. */
   runRetryDelay: 500,
-  /** So many workers may die of one batch before it is to blame. */
+  /** A batch is marked as failed after this many workers have died while running it. */
   maxStalledCount: 5,
 };
 
-/** ms between two looks around. */
-const lookEvery = 500;
-
-/** ms to hand the last runs in: without a server it cannot be done. */
-const farewell = 3_000;
+/** Milliseconds between status checks. */
+const statusInterval = 500;
 
 /**
- * Judges what sweeps of the same program hand out, until somebody asks for an end. Returns how many runs
- * it judged.
- *
- * @param say told sentences for people
+ * How long to wait, in ms, for the last results to be delivered. Delivery is impossible while the
+ * server is unreachable.
  */
-export async function work(
+const shutdownTimeout = 3_000;
+
+/**
+ * Performs runs for sweeps of the same program until shutdown is requested. Returns the number of
+ * completed runs.
+ *
+ * @param notify receives status messages for the user
+ */
+export async function runRedisWorker(
   io: Io,
   { client, jobs, patience = Number.POSITIVE_INFINITY }: WorkRequest,
-  say: (sentence: string) => void,
+  notify: (sentence: string) => void,
 ): Promise<number> {
-  const program = programMark(io.scenarios);
+  const program = hashProgram(io.scenarios);
   const isOpen = async (session: string): Promise<boolean> =>
-    (await openSweeps(client)).some((sweep) => sweep.session === session);
-  const end = new AbortController();
-  void io.askedToEnd().then(() => end.abort());
+    (await listOpenSweeps(client)).some((sweep) => sweep.session === session);
+  const shutdown = new AbortController();
+  void io.askedToEnd().then(() => shutdown.abort());
   const pool = await openPool(jobs);
-  const bench = newBench(io, pool, isOpen, end.signal);
+  const runner = createBatchRunner(io, pool, isOpen, shutdown.signal);
 
   const bullmq = await import("bullmq");
-  const worker = new bullmq.Worker<Batch, Judged>(program, ({ data }) => bench.judge(data), {
+  const worker = new bullmq.Worker<Batch, BatchResults>(program, ({ data }) => runner.judge(data), {
     connection: client,
     prefix,
     skipVersionCheck: true,
     concurrency: jobs,
-    ...handling,
+    ...queueOptions,
   });
-  // Batches that a server lost while they were judged are handed out again.
+  // Errors can be ignored, because the coordinator resubmits any batch that the server lost.
   worker.on("error", () => {});
 
-  const look = newLook(client, program, say);
-  while (!end.signal.aborted && bench.idleFor() < patience) {
-    look();
-    await wait(lookEvery, undefined, { signal: end.signal }).catch(() => {});
+  const checkStatus = createStatusCheck(client, program, notify);
+  while (!shutdown.signal.aborted && runner.idleFor() < patience) {
+    checkStatus();
+    await wait(statusInterval, undefined, { signal: shutdown.signal }).catch(() => {});
   }
-  end.abort();
-  await leave(worker, bench);
+  shutdown.abort();
+  await shutDown(worker, runner);
   client.disconnect();
   await pool.close();
-  return bench.runs();
+  return runner.runs();
 }
 
-/** Looks around for what people should know, and says it once. */
-function newLook(client: Redis, own: string, say: (sentence: string) => void): () => void {
-  const told = new Set<string>();
-  let isAway = false;
+/**
+ * Returns a function that checks for outages and for sweeps of other versions, and reports each
+ * only once.
+ */
+function createStatusCheck(
+  client: Redis,
+  ownProgram: string,
+  notify: (sentence: string) => void,
+): () => void {
+  const reported = new Set<string>();
+  let isDisconnected = false;
   return () => {
-    if (isAway !== (client.status !== "ready")) {
-      isAway = !isAway;
-      say(isAway ? "the server is away; work goes on when it is back" : "the server is back");
+    if (isDisconnected !== (client.status !== "ready")) {
+      isDisconnected = !isDisconnected;
+      notify(
+        isDisconnected
+          ? "lost the connection to Redis; work resumes when it is restored"
+          : "reconnected to Redis",
+      );
     }
-    if (isAway) return;
-    const tell = (sweeps: readonly OpenSweep[]): void => {
+    if (isDisconnected) return;
+    const reportOtherVersions = (sweeps: readonly OpenSweep[]): void => {
       for (const { session, program, version } of sweeps) {
-        if (program === own || told.has(session)) continue;
-        told.add(session);
-        say(
-          `a sweep of ${version}, program ${program}, is left to workers of its own version: this is ${formatVersion(readVersion())}, program ${own}, and its results could differ`,
+        if (program === ownProgram || reported.has(session)) continue;
+        reported.add(session);
+        notify(
+          `skipping a sweep started by ${version} (program ${program}): this worker runs ${formatVersion(readVersion())} (program ${ownProgram}), so its results could differ`,
         );
       }
     };
-    // Not waited for: without a server there is no answer, and an end must still be possible.
-    openSweeps(client).then(tell, () => {});
+    // Not awaited, because the call blocks during an outage and shutdown must remain possible.
+    listOpenSweeps(client).then(reportOtherVersions, () => {});
   };
 }
 
-/** Hands in what was in hand. */
-async function leave(worker: Worker, bench: Bench): Promise<void> {
+/** Closes the worker after delivering the results of the runs in progress. */
+async function shutDown(worker: Worker, runner: BatchRunner): Promise<void> {
   const closed = worker.close();
-  while (bench.isBusy()) await wait(10);
-  await Promise.race([closed, wait(farewell, undefined, { ref: false })]);
+  while (runner.isBusy()) await wait(10);
+  await Promise.race([closed, wait(shutdownTimeout, undefined, { ref: false })]);
 }

@@ -1,28 +1,28 @@
-import type { FaultSeen, PlannedStep } from "./storyline.ts";
+import type { DescribedFault, PlannedStep } from "./storyline.ts";
 
-/** A fault that begins. */
-export const faultStepOf = (fault: FaultSeen): PlannedStep => ({
-  name: nameOf(fault),
-  text: faultText(fault),
+/** Creates the animation step for the start of a fault. */
+export const createFaultStep = (fault: DescribedFault): PlannedStep => ({
+  name: formatFaultName(fault),
+  text: describeFaultStart(fault),
   from: fault.from,
   until: fault.from + 1,
   messages: [],
   requests: [],
 });
 
-const nameOf = ({ name }: FaultSeen): string => name.replaceAll("-", " ");
+const formatFaultName = ({ name }: DescribedFault): string => name.replaceAll("-", " ");
 
-function faultText({ name, about, words }: FaultSeen): string {
+function describeFaultStart({ name, about, words }: DescribedFault): string {
   switch (name) {
     case "crash":
     case "restart":
       return `${about} crashes.`;
     case "zone-outage":
-      return `Zone ${about} goes dark: all of its machines are down.`;
+      return `Zone ${about} has an outage: all of its machines are down.`;
     case "pause":
-      return `${about} stands still.`;
+      return `${about} is paused.`;
     case "cut":
-      return `The network is cut: nothing passes between ${about.replaceAll(" | ", " and ")}.`;
+      return `A network partition separates ${about.replaceAll(" | ", " and ")}.`;
     default:
       return `${words[0]?.toUpperCase()}${words.slice(1)}.`;
   }

@@ -1,27 +1,34 @@
-/** One request as a step of a film: its way through the system, and what came of it in a sentence. */
+/**
+ * Turns a request into an animation step, with its path through the system and a sentence about its
+ * outcome.
+ */
 
 import { countOf, lengthText } from "../../../../properties/number-text.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
-import type { PlannedStep, SeenRun } from "./storyline.ts";
-import { lostWayOf, type Way, wayOf } from "./way-of-a-request.ts";
+import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";
+import type { ObservedRun, PlannedStep } from "./storyline.ts";
 
-/** Undefined where the trace does not tell its way. */
-export function requestStep(
+/** Returns undefined if the request's path is not in the trace. */
+export function buildRequestStep(
   operation: Operation,
-  run: SeenRun,
-  more: Partial<Pick<PlannedStep, "name" | "isWrong">> & { readonly text?: string } = {},
+  run: ObservedRun,
+  overrides: Partial<Pick<PlannedStep, "name" | "isWrong">> & { readonly text?: string } = {},
 ): PlannedStep | undefined {
-  const way = wayOf(operation, run) ?? lostWayOf(operation, run);
-  return way && stepOf(operation, way, more);
+  const path = traceRequestPath(operation, run) ?? traceLostRequestPath(operation, run);
+  return path && createStepFromPath(operation, path, overrides);
 }
 
-export const stepOf = (
+export const createStepFromPath = (
   operation: Operation,
-  { messages, until }: Way,
-  { name = nameOf(operation), text = "", isWrong }: Parameters<typeof requestStep>[2] = {},
+  { messages, until }: RequestPath,
+  {
+    name = describeOperationKind(operation),
+    text = "",
+    isWrong,
+  }: Parameters<typeof buildRequestStep>[2] = {},
 ): PlannedStep => ({
   name,
-  text: `${operation.process} ${askedText(operation)}${answerText(operation)}${text}`,
+  text: `${operation.process} ${describeRequest(operation)}${describeOutcome(operation)}${text}`,
   from: operation.invoked,
   until,
   messages,
@@ -29,13 +36,20 @@ export const stepOf = (
   ...(isWrong && { isWrong }),
 });
 
-export const nameOf = (operation: Operation): string => {
+export const describeOperationKind = (operation: Operation): string => {
   if (operation.kind.startsWith("trans")) return "a transaction";
   if (operation.kind === "query" || operation.kind === "scan") return `a ${operation.kind}`;
   return isWrite(operation) ? "a write" : "a read";
 };
 
-function askedText({ kind, key, argument, consistency, parts = [], range }: Operation): string {
+function describeRequest({
+  kind,
+  key,
+  argument,
+  consistency,
+  parts = [],
+  range,
+}: Operation): string {
   switch (kind) {
     case "put":
       return `writes ${argument} to ${key}`;
@@ -47,19 +61,20 @@ function askedText({ kind, key, argument, consistency, parts = [], range }: Oper
       return `reads ${key}${consistency === undefined ? "" : ` (${consistency})`}`;
     case "query":
     case "scan":
-      return `asks for ${range?.index === undefined ? key : `${key} by the index ${range.index}`}`;
+      return `requests ${range?.index === undefined ? key : `${key} from the index ${range.index}`}`;
     default:
-      return `asks for a transaction with ${countOf(parts.length, "item")}`;
+      return `sends a transaction with ${countOf(parts.length, "item")}`;
   }
 }
 
-function answerText(operation: Operation): string {
+function describeOutcome(operation: Operation): string {
   const { outcome, error, invoked, completed, result, siblings, page } = operation;
-  if (completed === undefined) return ", and gets no answer.";
-  const after = lengthText(completed - invoked);
-  if (outcome === "info") return `, and does not know after ${after} whether it is done.`;
-  if (outcome === "fail") return `, and is refused after ${after}: ${error}.`;
+  if (completed === undefined) return ", and gets no response.";
+  const latency = lengthText(completed - invoked);
+  if (outcome === "info")
+    return `, and gives up after ${latency} without knowing whether it succeeded.`;
+  if (outcome === "fail") return `, and the request is rejected after ${latency}: ${error}.`;
   if (page !== undefined) return `, and gets ${countOf(page.items.length, "item")}.`;
-  if (operation.kind !== "get") return `, and is told after ${after} that it is done.`;
+  if (operation.kind !== "get") return `, and receives an acknowledgment after ${latency}.`;
   return `, and gets ${siblings?.join(" and ") ?? result ?? "nothing"}.`;
 }

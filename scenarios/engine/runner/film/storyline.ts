@@ -1,4 +1,4 @@
-/** The steps of a film as they are chosen, before the run is watched again for what is in them. */
+/** The planned steps of an animation, chosen before the run is repeated to record their details. */
 
 import type { FaultBand, Film, StatusInterval } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
@@ -6,19 +6,19 @@ import { type ItemKey, itemName } from "../../../../sim/client/item-key.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import type { Trace, TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 
-/** What a film is chosen from. */
-export interface SeenRun {
+/** The data of a finished run from which an animation is chosen. */
+export interface ObservedRun {
   readonly trace: Trace;
-  readonly faults: readonly FaultSeen[];
-  /** In the order in which they began. */
+  readonly faults: readonly DescribedFault[];
+  /** Sorted by start time. */
   readonly statuses: readonly StatusInterval[];
-  /** Those of the load, in the order of invocation. */
+  /** The workload's operations, in order of invocation. */
   readonly load: readonly Operation[];
   readonly system: System;
 }
 
-export interface FaultSeen extends FaultBand {
-  /** "the clock of storage-a 15 % slow from 1 s to 20 s". */
+export interface DescribedFault extends FaultBand {
+  /** A description such as "the clock of storage-a 15 % slow from 1 s to 20 s". */
   readonly words: string;
 }
 
@@ -33,21 +33,21 @@ export interface PlannedStep {
   readonly text: string;
   readonly from: number;
   readonly until: number;
-  /** Messages to be shown, as the trace has them. */
+  /** Trace records of the messages to show. */
   readonly messages: readonly TraceRecord[];
   readonly requests: readonly number[];
   readonly isWrong?: true;
 }
 
-/** The item that an operation is about, if it is about one. */
-export const itemOf = (operation: Operation | undefined): ItemKey | undefined =>
+/** Returns the item of a single-item operation, or undefined for any other operation. */
+export const getOperationItem = (operation: Operation | undefined): ItemKey | undefined =>
   operation !== undefined && (operation.kind === "get" || isWrite(operation))
     ? (operation.item ?? { key: operation.key })
     : undefined;
 
-export const isOf =
+export const targetsItem =
   (item: ItemKey | undefined) =>
   (operation: Operation): boolean => {
-    const own = itemOf(operation);
-    return item !== undefined && own !== undefined && itemName(own) === itemName(item);
+    const target = getOperationItem(operation);
+    return item !== undefined && target !== undefined && itemName(target) === itemName(item);
   };

@@ -1,4 +1,4 @@
-/** The cluster in which bugs of Cassandra are shown: small, and quick to notice. */
+/** A small cluster with fast failure detection, used to reproduce Cassandra bugs. */
 
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
@@ -12,21 +12,21 @@ import type { Config } from "../../../../sim/systems/cassandra/settings.ts";
 import { type Scenario, scenario } from "../../../engine/scenario.ts";
 import { cassandra } from "../../cassandra.ts";
 
-interface Shown {
+interface ReproductionOptions {
   readonly faults?: readonly FaultSpec[];
   readonly config?: Partial<Config>;
   readonly workload?: Workload;
-  /** Nodes in each of three zones. */
+  /** Nodes in each of the three zones. */
   readonly machines?: number;
 }
 
-export const asking = (mix: Partial<Mix>, keys = 40, perSecond = 100) =>
+export const createWorkload = (mix: Partial<Mix>, keys = 40, perSecond = 100) =>
   openLoop({ arrivals: poisson({ perSecond }), mix, keys: uniformKeys({ keys }) });
 
-const plain = asking({ get: 0.5, put: 0.5 });
+const defaultWorkload = createWorkload({ get: 0.5, put: 0.5 });
 
-/** What takes seconds and hours in a real cluster takes less here. */
-const quick: Partial<Config> = {
+/** Shortens timers that take seconds or hours in a real cluster. */
+const fastTimers: Partial<Config> = {
   phiConvictThreshold: 1,
   gossipEvery: ms(200),
   hintsEvery: ms(500),
@@ -35,15 +35,15 @@ const quick: Partial<Config> = {
   casContentionTimeout: ms(100),
 };
 
-export const reproduction = ({
+export const createReproduction = ({
   faults = [],
   config = {},
-  workload = plain,
+  workload = defaultWorkload,
   machines = 1,
-}: Shown = {}): Scenario =>
+}: ReproductionOptions = {}): Scenario =>
   scenario({
     name: "shows-a-bug-of-cassandra",
-    question: "Does Cassandra keep what it acknowledged, at the level that was asked for?",
+    question: "Does Cassandra keep acknowledged writes at the requested consistency level?",
     source: "bugs.ts",
     claims: [],
     topology: {
@@ -56,13 +56,13 @@ export const reproduction = ({
     duration: seconds(5),
     settle: seconds(4),
     seeds: { first: 1, count: 20 },
-    cases: [{ system: cassandra({ ...quick, ...config }), expect: [] }],
+    cases: [{ system: cassandra({ ...fastTimers, ...config }), expect: [] }],
   });
 
-export const nodes = ["storage-a-1", "storage-b-1", "storage-c-1"];
-export const lossy = packetLoss({
+export const storageNodes = ["storage-a-1", "storage-b-1", "storage-c-1"];
+export const lossyNetwork = packetLoss({
   share: 0.2,
-  between: [nodes, nodes],
+  between: [storageNodes, storageNodes],
   from: seconds(0.5),
   until: seconds(5),
 });

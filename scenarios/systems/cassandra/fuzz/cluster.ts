@@ -1,6 +1,6 @@
 /** Draws the topology, the settings and the operator's actions. */
 
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, toMs } from "../../../../sim/kernel/time.ts";
 import {
@@ -89,14 +89,14 @@ function drawRingChanges(
   joining: number,
   duration: Duration,
 ): Partial<Config> {
-  const joinAfter = wholeFrom(random, 50, toMs(duration) / 2);
+  const joinAfter = drawInteger(random, 50, toMs(duration) / 2);
   return {
     joining,
     joinAfter: ms(joinAfter),
     ringDelay: ms(pick(random, [150, 250])),
     bootstrap: !oneIn(random, 10),
     decommission: !oneIn(random, 10),
-    leaveAfter: ms(oneIn(random, 2) ? 0 : wholeFrom(random, joinAfter + 200, toMs(duration))),
+    leaveAfter: ms(oneIn(random, 2) ? 0 : drawInteger(random, joinAfter + 200, toMs(duration))),
     leaveEvery: ms(400),
   };
 }

@@ -1,6 +1,6 @@
 /** Draws the workload: each tenant uses one feature at its own consistency levels, on shared keys. */
 
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import { writtenWorkload } from "../../../../properties/generators/workloads.ts";
 import type { WrittenRequest } from "../../../../sim/client/request-log/written-log.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
@@ -37,7 +37,7 @@ export function drawTenants(
   duration: Duration,
 ): readonly Tenant[] {
   const chosen = new Set(
-    Array.from({ length: wholeFrom(random, 1, 3) }, () => pick(random, features)),
+    Array.from({ length: drawInteger(random, 1, 3) }, () => pick(random, features)),
   );
   const keys = uniformKeys({ keys: pick(random, [2, 3, 6, 16]) });
   const perSecond = pick(random, [80, 160, 240]) / chosen.size / toSeconds(duration);
@@ -114,7 +114,7 @@ function drawRequests(
         queries: {
           wants: { kind: "all" },
           index,
-          ...(oneIn(random, 2) && { limit: wholeFrom(random, 1, 3) }),
+          ...(oneIn(random, 2) && { limit: drawInteger(random, 1, 3) }),
         },
       };
     }
@@ -140,7 +140,10 @@ function drawTies(random: RandomStream, duration: Duration): Workload {
   return writtenWorkload(requests);
 }
 
-/** A request mix only adds 1 to counters, which makes a share's count indistinguishable from its clock. */
+/**
+ * A request mix can only add 1 to a counter, which makes a counter shard's value indistinguishable
+ * from its clock. This workload adds other amounts.
+ */
 function drawSignedUpdates(random: RandomStream, { copies }: Config, duration: Duration): Workload {
   const reads = drawReadLevel(random, copies);
   // Counters do not support ANY.
@@ -157,7 +160,7 @@ function drawSignedUpdates(random: RandomStream, { copies }: Config, duration: D
             ...item,
             consistency: writes,
             condition: undefined,
-            add: wholeFrom(random, -5, 5),
+            add: drawInteger(random, -5, 5),
           },
     };
   });

@@ -1,4 +1,7 @@
-/** Where bugs of leases that nodes hold for their groups show: nodes that hear only some others. */
+/**
+ * Reproductions of bugs in delegated leases, which nodes hold on behalf of their groups. They use
+ * partial network partitions.
+ */
 
 import { bridge } from "../../../../sim/faults/bridge.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
@@ -12,8 +15,8 @@ type DelegationBug = Extract<
   "beats-renew-what-was-taken-back" | "takes-back-without-a-grant"
 >;
 
-/** Elections within a second, and nobody asks before it stands. */
-const restless: Partial<FleetOptions> = {
+/** Elections happen within a second, and candidates skip the pre-vote. */
+const fastElections: Partial<FleetOptions> = {
   leaderLease: ms(800),
   leaseRenewal: ms(200),
   clockBound: ms(10),
@@ -27,10 +30,13 @@ const restless: Partial<FleetOptions> = {
 
 const nodes = ["storage-a-1", "storage-b-1", "storage-c-1"] as const;
 
-/** In turn each node is the only one that hears the other two, for two seconds of three. */
-const inTurn: readonly FaultSpec[] = Array.from({ length: 4 }, (_, index) => {
+/**
+ * Each node in turn is the only one that can reach the other two, for two seconds out of every
+ * three.
+ */
+const rotatingBridges: readonly FaultSpec[] = Array.from({ length: 4 }, (_, index) => {
   const from = seconds(1 + 3 * index);
-  const [one, other, between] = [0, 1, 2].map((place) => nodes[(place + index) % 3] as string);
+  const [one, other, between] = [0, 1, 2].map((offset) => nodes[(offset + index) % 3] as string);
   return bridge({
     sides: [[one as string], [other as string]],
     bridge: between as string,
@@ -39,17 +45,17 @@ const inTurn: readonly FaultSpec[] = Array.from({ length: 4 }, (_, index) => {
   });
 });
 
-/** Three groups, led from all nodes, that are read and not written: only beats pass between them. */
-const parted: Reproduction = {
+/** Three read-only groups with leaders on all nodes, so the nodes exchange only heartbeats. */
+const partialPartitions: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 3 },
-  system: restless,
+  system: fastElections,
   perSecond: 60,
   load: { writes: 0 },
-  faults: inTurn,
+  faults: rotatingBridges,
 };
 
 export const delegationReproductions: Readonly<Record<DelegationBug, Reproduction>> = {
-  "beats-renew-what-was-taken-back": parted,
-  "takes-back-without-a-grant": parted,
+  "beats-renew-what-was-taken-back": partialPartitions,
+  "takes-back-without-a-grant": partialPartitions,
 };

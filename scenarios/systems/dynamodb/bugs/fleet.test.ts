@@ -1,20 +1,20 @@
 /**
- * Every bug that takes a fleet to show is caught by the check that it names, on the seeds that the
- * stored table says; without the bug the same scenario holds. `npm run hunts fleet` makes the table.
+ * Every fleet bug must be caught by its check on the seeds listed in the stored table, and the same
+ * scenario must pass without the bug. `npm run hunts fleet` generates the table.
  */
 
 import test from "ava";
-import { reproductionOf } from "../../../engine/bug-search/injected-bug.ts";
+import { buildReproduction } from "../../../engine/bug-search/injected-bug.ts";
 import { runReproduction } from "../../../engine/bug-search/run-reproduction.ts";
-import { bugsOfAFleet } from "./fleet.ts";
+import { fleetBugCatalog } from "./fleet.ts";
 import { storedCatches } from "./stored-catches.test-helper.ts";
 
 const rows = storedCatches("fleet-hunts.tsv");
 
-test("the table has a row for every bug, none without a catch", (t) => {
+test("the table has a row for every bug, and every bug is caught", (t) => {
   t.deepEqual(
     [...rows.keys()],
-    bugsOfAFleet.map(({ name }) => name),
+    fleetBugCatalog.map(({ name }) => name),
   );
   for (const [bug, { catches }] of rows) {
     t.is(catches.length, 20, bug);
@@ -22,18 +22,18 @@ test("the table has a row for every bug, none without a catch", (t) => {
   }
 });
 
-for (const bug of bugsOfAFleet) {
+for (const bug of fleetBugCatalog) {
   const { name, statement, caughtBy } = bug;
   const row = rows.get(name);
   const first = (row?.catches ?? "").indexOf("1") + 1;
 
   test(`${name} is caught by ${caughtBy.name}: ${statement}`, (t) => {
     t.is(row?.caughtBy, caughtBy.name);
-    const { caught } = runReproduction(reproductionOf(bug, true), caughtBy.name, first);
+    const { caught } = runReproduction(buildReproduction(bug, true), caughtBy.name, first);
     t.true(caught, `seed ${first}`);
   });
 
-  test(`without ${name} nothing breaks in the same scenario [long]`, (t) => {
-    t.deepEqual(runReproduction(reproductionOf(bug, false), caughtBy.name, first).broken, []);
+  test(`the same scenario passes without ${name} [long]`, (t) => {
+    t.deepEqual(runReproduction(buildReproduction(bug, false), caughtBy.name, first).broken, []);
   });
 }

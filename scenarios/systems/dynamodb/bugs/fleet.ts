@@ -1,6 +1,6 @@
 /**
- * Bugs that take a fleet to show, with their reproduction scenarios. Those of admission control are
- * here, others in files of their own.
+ * Injectable bugs that need a storage fleet, with their reproduction scenarios. The admission
+ * control reproductions are in this file, and the others are in their own files.
  */
 
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
@@ -21,9 +21,9 @@ import {
   type Topology,
 } from "../../../engine/scenario.ts";
 import { fleet } from "../../dynamodb.ts";
-import { checkNamed } from "./check-named.ts";
+import { findCheckByName } from "./check-lookup.ts";
 import { delegationReproductions } from "./delegated-leases.ts";
-import { worldReproductions } from "./global-tables.ts";
+import { globalTableAndTtlReproductions } from "./global-tables.ts";
 import { healingReproductions } from "./healing.ts";
 import { indexReproductions } from "./indexes.ts";
 import type { Reproduction } from "./reproduction.ts";
@@ -35,15 +35,15 @@ import { transactionReproductions } from "./transactions.ts";
 const provisioned = (rate: number): Capacity => ({ mode: "provisioned", read: rate, write: rate });
 const onDemand: Capacity = { mode: "on-demand" };
 
-/** Five times what the table has, and little leave to go beyond it. */
-const overAsked: Reproduction = {
+/** Traffic is five times the table's capacity, with almost no burst allowance. */
+const overloadedTable: Reproduction = {
   capacity: provisioned(60),
   system: { burstSeconds: 0, tokenCredit: 2 },
   perSecond: 300,
 };
 
-/** As much as the table has, to one of its two partitions. */
-const onePartition = (name: string, key: string, from: number): Tenant => ({
+/** Sends the table's full capacity to one of its two partitions. */
+const createSinglePartitionTenant = (name: string, key: string, from: number): Tenant => ({
   name,
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
@@ -58,32 +58,33 @@ const onePartition = (name: string, key: string, from: number): Tenant => ({
 });
 
 const admissionReproductions: Readonly<Record<AdmissionBug, Reproduction>> = {
-  "spent-tokens-given-back": overAsked,
-  "gac-ignores-other-routers": overAsked,
+  "spent-tokens-given-back": overloadedTable,
+  "gac-ignores-other-routers": overloadedTable,
   "bucket-full-after-restart": {
-    ...overAsked,
-    // Thirty seconds' worth that nobody has saved appear in the middle of the run.
+    ...overloadedTable,
+    // The restart creates 30 seconds of burst capacity that was never accumulated.
     system: { burstSeconds: 30, tokenCredit: 2 },
     faults: ["a", "b", "c"].map((zone) =>
       crash({ machine: `admission-${zone}`, from: seconds(4), until: ms(4_200) }),
     ),
   },
   "debt-forgotten": {
-    // Reads of ten units are admitted as one.
+    // Reads that cost ten units are admitted at the cost of one.
     capacity: onDemand,
     system: { partitionReadLimit: 300 },
     perSecond: 150,
     load: { writes: 0.1, valueBytes: 40_000 },
   },
   "burst-without-node-check": {
-    // What was saved would carry the load for longer than the node can.
+    // The accumulated burst capacity would admit more traffic than the node can serve.
     capacity: provisioned(60),
     system: { admission: "static", nodeBuckets: true, nodeReadCapacity: 100 },
     perSecond: 300,
     quiet: 6,
   },
   "rates-of-the-beginning-after-a-restart": {
-    // The table is lowered to a third, then its server restarts. Nobody but routers tells it.
+    // The table's capacity is lowered to a third, and then its admission server restarts. Only
+    // routers report the new rate to it.
     capacity: provisioned(180),
     system: {
       burstSeconds: 0,
@@ -100,7 +101,8 @@ const admissionReproductions: Readonly<Record<AdmissionBug, Reproduction>> = {
     ),
   },
   "split-keeps-the-whole-share": {
-    // Raised by half it is cut in two; two whole shares are a third more than was bought.
+    // Raising the capacity by half splits the partition. Two full shares are a third more than the
+    // provisioned capacity.
     capacity: provisioned(80),
     system: {
       admission: "static",
@@ -116,7 +118,8 @@ const admissionReproductions: Readonly<Record<AdmissionBug, Reproduction>> = {
     lasts: 30,
   },
   "boost-never-lowered": {
-    // One of two partitions is boosted with what the other leaves; then the other is asked, too.
+    // One partition is boosted with the other's unused capacity, and then the other gets traffic
+    // too.
     capacity: provisioned(100),
     table: { partitions: 2 },
     system: {
@@ -126,7 +129,10 @@ const admissionReproductions: Readonly<Record<AdmissionBug, Reproduction>> = {
       adaptiveInterval: seconds(2),
     },
     perSecond: 100,
-    tenants: [onePartition("first", "key-0", 0), onePartition("other", "key-1", 16)],
+    tenants: [
+      createSinglePartitionTenant("first", "key-0", 0),
+      createSinglePartitionTenant("other", "key-1", 16),
+    ],
     lasts: 40,
   },
   "reads-charged-to-writes": {
@@ -145,29 +151,29 @@ const fleetReproductions: Readonly<Partial<Record<FleetBug, Reproduction>>> = {
   ...indexReproductions,
   ...streamReproductions,
   ...transactionReproductions,
-  ...worldReproductions,
+  ...globalTableAndTtlReproductions,
 };
 
-/** Bugs that take a fleet to show, in the order of `golden/fleet-hunts.tsv`. */
-export const bugsOfAFleet: readonly InjectedBug[] = Object.entries(fleetReproductions).map(
+/** The bugs that need a fleet, in the order of `golden/fleet-hunts.tsv`. */
+export const fleetBugCatalog: readonly InjectedBug[] = Object.entries(fleetReproductions).map(
   ([name, reproduction]) => ({
     name,
     part: "fleet",
     statement: fleetBugs[name as FleetBug].mistake,
-    caughtBy: checkNamed(fleetBugs[name as FleetBug].caughtBy, reproduction.judged),
-    reproduction: () => scenarioOf(name, reproduction),
+    caughtBy: findCheckByName(fleetBugs[name as FleetBug].caughtBy, reproduction.judged),
+    reproduction: () => buildScenario(name, reproduction),
   }),
 );
 
-function scenarioOf(bug: string, reproduction: Reproduction): Scenario {
+function buildScenario(bug: string, reproduction: Reproduction): Scenario {
   const { capacity, table = {}, system = {}, faults = [], judged = [], tenants } = reproduction;
   return scenario({
     name: `shows-${bug}`,
     question: `Is the injected bug "${bug}" caught?`,
     source: "bugs.ts",
     claims: [],
-    topology: reproduction.topology ?? regionOf(reproduction),
-    ...(tenants === undefined ? { workload: loadOf(reproduction) } : { tenants }),
+    topology: reproduction.topology ?? buildTopology(reproduction),
+    ...(tenants === undefined ? { workload: buildWorkload(reproduction) } : { tenants }),
     faults,
     duration: seconds(reproduction.lasts ?? 12),
     seeds: { first: 1, count: 20 },
@@ -183,7 +189,7 @@ function scenarioOf(bug: string, reproduction: Reproduction): Scenario {
   });
 }
 
-const regionOf = ({ machines = 1, tenants }: Reproduction): Topology => ({
+const buildTopology = ({ machines = 1, tenants }: Reproduction): Topology => ({
   zones: ["a", "b", "c"].map((name) => ({
     name,
     machines,
@@ -192,7 +198,7 @@ const regionOf = ({ machines = 1, tenants }: Reproduction): Topology => ({
   ...region,
 });
 
-function loadOf({ perSecond, load = {}, quiet = 0 }: Reproduction) {
+function buildWorkload({ perSecond, load = {}, quiet = 0 }: Reproduction) {
   const rates = [
     { from: seconds(0), perSecond: 0 },
     { from: seconds(quiet), perSecond },

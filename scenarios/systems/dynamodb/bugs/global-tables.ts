@@ -1,4 +1,4 @@
-/** Where bugs of global tables and of time to live show. */
+/** Reproductions of bugs in global tables and TTL. */
 
 import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
@@ -12,16 +12,19 @@ import { cut } from "../../../../sim/faults/cut.ts";
 import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { globalTableBugs } from "../../../../sim/systems/dynamodb/global-tables/bugs.ts";
-import { patientOverRegions } from "../../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
-import { overRegions } from "../../../../sim/systems/dynamodb/hardware.ts";
+import { crossRegionTimeouts } from "../../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import { createMultiRegionTopology } from "../../../../sim/systems/dynamodb/hardware.ts";
 import type { expiryBugs } from "../../../../sim/systems/dynamodb/time-to-live/bugs.ts";
 import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] } as const;
 
-/** The same load in both Regions, each to its own table. */
-const bothAsk = (perSecond: number, load: Pick<Load, "mix" | "keys">): readonly Tenant[] =>
+/** Creates the same workload in both Regions, each using its local replica. */
+const createTenantsInBothRegions = (
+  perSecond: number,
+  load: Pick<Load, "mix" | "keys">,
+): readonly Tenant[] =>
   Object.entries(regions).map(([name, zones]) => ({
     name,
     workload: openLoop({
@@ -36,8 +39,8 @@ const bothAsk = (perSecond: number, load: Pick<Load, "mix" | "keys">): readonly 
 const twoRegions: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { stream: { view: "new-and-old-images" }, regions: ["us", "eu"] },
-  topology: overRegions(regions),
-  tenants: bothAsk(50, {
+  topology: createMultiRegionTopology(regions),
+  tenants: createTenantsInBothRegions(50, {
     mix: { put: 0.6, delete: 0.4 },
     keys: uniformKeys({ keys: 40 }),
   }),
@@ -52,7 +55,8 @@ const replicationReproductions = {
   "stamped-without-a-change": twoRegions,
   "stamp-by-the-clock-alone": {
     ...twoRegions,
-    // One Region's clocks are a second behind: what it writes over the other's looks older.
+    // One Region's clocks are a second behind, so its overwrites look older than the other Region's
+    // writes.
     faults: regions.eu.map((zone) =>
       clockOffset({
         machine: `storage-${zone}-1`,
@@ -64,8 +68,12 @@ const replicationReproductions = {
   },
   "replication-noted-when-sent": {
     ...twoRegions,
-    // Many items, so that what is lost is not written again; nothing arrives when both die.
-    tenants: bothAsk(80, { mix: { put: 1 }, keys: uniformKeys({ keys: 2_000 }) }),
+    // There are many items, so lost writes are not overwritten. The Regions are partitioned when
+    // both replicators crash.
+    tenants: createTenantsInBothRegions(80, {
+      mix: { put: 1 },
+      keys: uniformKeys({ keys: 2_000 }),
+    }),
     faults: [
       cut({ groups: [regions.us, regions.eu], from: seconds(2), until: seconds(4) }),
       ...["us-eu", "eu-us"].map((link) =>
@@ -79,11 +87,11 @@ const replicationReproductions = {
   },
 } satisfies Partial<Record<keyof typeof globalTableBugs, Reproduction>>;
 
-/** Readers everywhere, of few items, and writers in one Region: that of the leader. */
+/** All Regions read a few items, and only the leader's Region writes. */
 const threeRegions: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { strong: {} },
-  topology: overRegions({ us: ["us-a"], eu: ["eu-a"], ap: ["ap-a"] }),
+  topology: createMultiRegionTopology({ us: ["us-a"], eu: ["eu-a"], ap: ["ap-a"] }),
   tenants: ["us", "eu", "ap"].map((name) => ({
     name,
     workload: openLoop({
@@ -95,33 +103,34 @@ const threeRegions: Reproduction = {
     }),
     zones: { [`${name}-a`]: 1 },
   })),
-  system: patientOverRegions,
+  system: crossRegionTimeouts,
   perSecond: 0,
   lasts: 6,
   judged: [linearizable],
 };
 
-const readingReproductions = {
+const strongReadReproductions = {
   "strong-read-of-one-log": threeRegions,
   "read-ahead-of-the-old-lease": {
     ...threeRegions,
-    // Long enough for others to elect a leader, and for it to commit, while the old one serves.
-    system: { ...patientOverRegions, leaderLease: seconds(4) },
+    // The lease is long enough for a new leader to be elected and to commit while the old one still
+    // serves.
+    system: { ...crossRegionTimeouts, leaderLease: seconds(4) },
     faults: [cut({ groups: [["us-a"], ["eu-a", "ap-a"]], from: seconds(2), until: seconds(7) })],
   },
 } satisfies Partial<Record<keyof typeof globalTableBugs, Reproduction>>;
 
-const until = (from: number, below: number): readonly AttributeChoice[] => [
+const expiryAttribute = (from: number, below: number): readonly AttributeChoice[] => [
   { name: "until", values: { kind: "instants", from, below } },
 ];
 
-/** Few items that expire soon, and are written again all the time. */
+/** A few items that expire soon and are rewritten constantly. */
 const expiring: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { expiry: { attribute: "until" } },
   system: { expiryDelayMost: ms(20), expiryInterval: ms(20) },
   perSecond: 600,
-  load: { mix: { put: 1 }, keys: uniformKeys({ keys: 8 }), attributes: until(0, 4) },
+  load: { mix: { put: 1 }, keys: uniformKeys({ keys: 8 }), attributes: expiryAttribute(0, 4) },
   lasts: 6,
 };
 
@@ -129,7 +138,7 @@ const expiryReproductions: Readonly<Record<keyof typeof expiryBugs, Reproduction
   "renewed-item-removed": expiring,
   "expired-item-removed-twice": {
     ...expiring,
-    // A removal takes longer to be committed than it is until the next look.
+    // A TTL delete takes longer to commit than the interval between TTL scans.
     system: { expiryDelayMost: ms(20), expiryInterval: ms(2) },
     perSecond: 40,
     faults: ["a", "b", "c"].map((zone) =>
@@ -143,10 +152,10 @@ const expiryReproductions: Readonly<Record<keyof typeof expiryBugs, Reproduction
   },
   "long-past-taken-for-expired": {
     ...expiring,
-    load: { ...expiring.load, attributes: until(-200_000_000, -199_999_990) },
+    load: { ...expiring.load, attributes: expiryAttribute(-200_000_000, -199_999_990) },
   },
 };
 
-export const worldReproductions: Readonly<
+export const globalTableAndTtlReproductions: Readonly<
   Record<keyof typeof globalTableBugs | keyof typeof expiryBugs, Reproduction>
-> = { ...replicationReproductions, ...readingReproductions, ...expiryReproductions };
+> = { ...replicationReproductions, ...strongReadReproductions, ...expiryReproductions };

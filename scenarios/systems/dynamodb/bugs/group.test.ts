@@ -1,23 +1,23 @@
 /**
- * Every bug of a replication group is caught by the check that it names, on the seeds that the stored
- * table says; without the bug the same scenario holds. `npm run hunts` makes the table.
+ * Every replication group bug must be caught by its check on the seeds listed in the stored table,
+ * and the same scenario must pass without the bug. `npm run hunts` generates the table.
  */
 
 import test from "ava";
-import { reproductionOf } from "../../../engine/bug-search/injected-bug.ts";
+import { buildReproduction } from "../../../engine/bug-search/injected-bug.ts";
 import { runReproduction } from "../../../engine/bug-search/run-reproduction.ts";
-import { bugsOfAGroup } from "./group.ts";
+import { groupBugCatalog } from "./group.ts";
 import { storedCatches } from "./stored-catches.test-helper.ts";
 
-/** Of the 200 seeds of the table, how many are run again here. */
-const again = 3;
+/** Number of the table's 200 seeds that are rerun here. */
+const seedsToRerun = 3;
 
 const rows = storedCatches("hunts.tsv");
 
-test("the table has a row for every bug, none without a catch in 200 seeds", (t) => {
+test("the table has a row for every bug, and every bug is caught within 200 seeds", (t) => {
   t.deepEqual(
     [...rows.keys()],
-    bugsOfAGroup.map(({ name }) => name),
+    groupBugCatalog.map(({ name }) => name),
   );
   for (const [bug, { catches }] of rows) {
     t.is(catches.length, 200, bug);
@@ -26,25 +26,28 @@ test("the table has a row for every bug, none without a catch in 200 seeds", (t)
 });
 
 test("the canary is caught on every seed of the table", (t) => {
-  t.false(rows.get(bugsOfAGroup[0]!.name)?.catches.includes("0"));
+  t.false(rows.get(groupBugCatalog[0]!.name)?.catches.includes("0"));
 });
 
-for (const bug of bugsOfAGroup) {
+for (const bug of groupBugCatalog) {
   const { name, statement, caughtBy } = bug;
   const { catches = "" } = rows.get(name) ?? {};
   const first = catches.indexOf("1") + 1;
 
   test(`${name} is caught by ${caughtBy.name}: ${statement} [long]`, (t) => {
     t.is(rows.get(name)?.caughtBy, caughtBy.name);
-    const scenario = reproductionOf(bug, true);
-    const seeds = new Set([first, ...Array.from({ length: again }, (_, index) => index + 1)]);
+    const scenario = buildReproduction(bug, true);
+    const seeds = new Set([
+      first,
+      ...Array.from({ length: seedsToRerun }, (_, index) => index + 1),
+    ]);
     for (const seed of seeds) {
       const { caught } = runReproduction(scenario, caughtBy.name, seed);
       t.is(caught, catches[seed - 1] === "1", `seed ${seed}`);
     }
   });
 
-  test(`without ${name} nothing breaks in the same scenario`, (t) => {
-    t.deepEqual(runReproduction(reproductionOf(bug, false), caughtBy.name, first).broken, []);
+  test(`the same scenario passes without ${name}`, (t) => {
+    t.deepEqual(runReproduction(buildReproduction(bug, false), caughtBy.name, first).broken, []);
   });
 }

@@ -1,4 +1,7 @@
-/** Bugs of one replication group, with the faults, settings and load under which each one shows. */
+/**
+ * Injectable bugs of one replication group, with the faults, settings and workload that expose each
+ * one.
+ */
 
 import type { RandomFaultKind } from "../../../../properties/generators/fault-parameters.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
@@ -23,22 +26,22 @@ import anyWeather from "../../../catalog/general/random-faults.ts";
 import type { InjectedBug } from "../../../engine/bug-search/injected-bug.ts";
 import { holds, type Scenario, scenario } from "../../../engine/scenario.ts";
 import { type DynamoOptions, dynamodb } from "../../dynamodb.ts";
-import { checkNamed } from "./check-named.ts";
+import { findCheckByName } from "./check-lookup.ts";
 
-interface Reproduction {
+interface GroupReproduction {
   readonly faults?: readonly FaultSpec[];
-  /** Drawn from the seed on top. */
+  /** Kinds of random faults to add. */
   readonly kinds?: readonly RandomFaultKind[];
   readonly intensity?: number;
   readonly system?: DynamoOptions;
   readonly perSecond?: number;
 }
 
-const whole = { from: seconds(1), until: seconds(20) };
-const apart = cut({ groups: [["a"], ["b", "c"]], from: seconds(8), until: seconds(16) });
+const wholeRun = { from: seconds(1), until: seconds(20) };
+const isolateZoneA = cut({ groups: [["a"], ["b", "c"]], from: seconds(8), until: seconds(16) });
 
-/** Elections several times a second, for bugs that need many of them. */
-const restless: DynamoOptions = {
+/** Causes several elections per second, for bugs that need many of them. */
+const fastElections: DynamoOptions = {
   leaderLease: ms(300),
   leaseRenewal: ms(75),
   clockBound: ms(10),
@@ -51,114 +54,116 @@ const restless: DynamoOptions = {
 
 const drains = ["a", "b", "c"].map((zone, index) => ({ zone, at: seconds(4 + 4 * index) }));
 
-/** Every 600 ms a crash of 100 ms. */
-const oftenDown = (machine: string): FaultSpec[] =>
+/** A 100 ms crash every 600 ms. */
+const frequentCrashes = (machine: string): FaultSpec[] =>
   Array.from({ length: 28 }, (_, index) => {
     const from = ms(2_000 + 600 * index);
     return crash({ machine, from, until: (from + ms(100)) as Duration });
   });
 
-/** Every 2 s a pause of 700 ms. */
-const pauses = (machine: string): FaultSpec[] =>
+/** A 700 ms pause every 2 s. */
+const frequentPauses = (machine: string): FaultSpec[] =>
   Array.from({ length: 8 }, (_, index) => {
     const from = ms(3_000 + 2_000 * index);
     return pause({ machine, from, until: (from + ms(700)) as Duration });
   });
 
-/** One machine after the other, so that whoever leads is hit now and then. */
-const inTurn: FaultSpec[] = Array.from({ length: 5 }, (_, index) => {
+/** Crashes each machine in turn, so that the leader is sometimes among them. */
+const rollingCrashes: FaultSpec[] = Array.from({ length: 5 }, (_, index) => {
   const machine = `storage-${["a", "b", "c"][index % 3]}`;
   const from = ms(3_000 + 3_400 * index);
   return crash({ machine, from, until: (from + ms(2_400)) as Duration });
 });
 
-const reproductions: Readonly<Record<GroupBug, Reproduction>> = {
+const reproductions: Readonly<Record<GroupBug, GroupReproduction>> = {
   "ack-before-quorum": {},
   "ack-before-persist": {},
   "follower-acks-before-persist": {},
-  "read-without-lease": { faults: [apart] },
-  "no-lease-wait": { faults: [apart] },
+  "read-without-lease": { faults: [isolateZoneA] },
+  "no-lease-wait": { faults: [isolateZoneA] },
   "lease-from-receipt": {
-    // A round trip of 600 ms: counted from its end, the lease outlives its grant by 250 ms.
+    // The round trip takes 600 ms, so a lease counted from the response outlives its grant by 250
+    // ms.
     faults: [
-      apart,
+      isolateZoneA,
       slowLink({
         delay: ms(300),
         jitter: ms(20),
         between: [["storage-a"], ["storage-b", "storage-c"]],
-        ...whole,
+        ...wholeRun,
       }),
     ],
   },
   "lease-forgotten-in-a-crash": {
-    // Only b grants a's lease; it restarts just before b and c are left alone.
+    // Only b grants a's lease, and b restarts just before a is partitioned from b and c.
     faults: [
-      bridge({ sides: [["storage-a"], ["storage-c"]], bridge: "storage-b", ...whole }),
+      bridge({ sides: [["storage-a"], ["storage-c"]], bridge: "storage-b", ...wholeRun }),
       restart({ machine: "storage-b", from: ms(7_950), until: seconds(8) }),
-      apart,
+      isolateZoneA,
     ],
   },
   "hand-over-keeps-serving": { system: { drains } },
   "ballot-forgotten-in-a-crash": {
-    // Elections while b's disk is slow, and b crashes soon after many of them.
+    // Elections happen while b's disk is slow, and b crashes soon after many of them.
     faults: [
-      slowDisk({ machine: "storage-b", factor: 300, ...whole }),
-      ...oftenDown("storage-b"),
-      ...pauses("storage-a"),
+      slowDisk({ machine: "storage-b", factor: 300, ...wholeRun }),
+      ...frequentCrashes("storage-b"),
+      ...frequentPauses("storage-a"),
     ],
-    system: restless,
+    system: fastElections,
   },
-  "elect-without-catching-up": { faults: inTurn, perSecond: 400 },
+  "elect-without-catching-up": { faults: rollingCrashes, perSecond: 400 },
   "follower-accepts-a-hole": { kinds: ["packet-loss", "one-way-cut", "reordering"], intensity: 5 },
   "truncate-on-any-append": {
     kinds: ["duplication", "reordering", "crash", "packet-loss"],
     intensity: 5,
   },
-  // What the cut-off leader logged alone is still there when its successor's commit reaches it.
-  "commit-without-matching": { faults: [apart], perSecond: 20 },
+  // The partitioned leader's uncommitted records are still in its log when the new leader's commit
+  // index reaches it.
+  "commit-without-matching": { faults: [isolateZoneA], perSecond: 20 },
   "serve-before-own-ballot": {
     faults: ["a", "b", "c"].map((zone) =>
-      slowDisk({ machine: `storage-${zone}`, factor: 300, ...whole }),
+      slowDisk({ machine: `storage-${zone}`, factor: 300, ...wholeRun }),
     ),
     system: { drains },
     perSecond: 200,
   },
-  "read-uncommitted": { faults: [apart] },
-  "condition-on-uncommitted": { faults: [apart], perSecond: 300 },
+  "read-uncommitted": { faults: [isolateZoneA] },
+  "condition-on-uncommitted": { faults: [isolateZoneA], perSecond: 300 },
   "no-duplicate-filter": {
-    // Copies travel on their own: some arrive when others have written since.
+    // Duplicates are delayed independently, so some arrive after other writes.
     faults: [
-      duplication({ share: 0.3, ...whole }),
-      slowLink({ delay: ms(40), jitter: ms(35), ...whole }),
+      duplication({ share: 0.3, ...wholeRun }),
+      slowLink({ delay: ms(40), jitter: ms(35), ...wholeRun }),
     ],
   },
   "wiped-replica-votes": { kinds: ["wipe", "crash", "pause"], intensity: 4 },
   "torn-record-replayed": {
     faults: [
-      tornWrite({ machine: "storage-b", ...whole }),
-      slowDisk({ machine: "storage-b", factor: 50, ...whole }),
-      ...oftenDown("storage-b"),
+      tornWrite({ machine: "storage-b", ...wholeRun }),
+      slowDisk({ machine: "storage-b", factor: 50, ...wholeRun }),
+      ...frequentCrashes("storage-b"),
     ],
     perSecond: 200,
   },
 };
 
-/** Bugs of one replication group, in the order of `golden/hunts.tsv`. */
-export const bugsOfAGroup = (Object.keys(groupBugs) as readonly GroupBug[]).map(
+/** The bugs of one replication group, in the order of `golden/hunts.tsv`. */
+export const groupBugCatalog = (Object.keys(groupBugs) as readonly GroupBug[]).map(
   (name): InjectedBug => ({
     name,
     part: "group",
     statement: groupBugs[name].mistake,
-    caughtBy: checkNamed(groupBugs[name].caughtBy, [linearizable]),
-    reproduction: () => scenarioOf(name, reproductions[name]),
+    caughtBy: findCheckByName(groupBugs[name].caughtBy, [linearizable]),
+    reproduction: () => buildScenario(name, reproductions[name]),
     underRandomFaults: () => anyWeather,
     smallGroup: () => leaderCrash,
   }),
 );
 
-function scenarioOf(
+function buildScenario(
   bug: GroupBug,
-  { faults = [], kinds, intensity = 3, system = {}, perSecond = 100 }: Reproduction,
+  { faults = [], kinds, intensity = 3, system = {}, perSecond = 100 }: GroupReproduction,
 ): Scenario {
   return scenario({
     name: `shows-${bug}`,

@@ -1,4 +1,7 @@
-/** Where bugs of healing, archiving and scrubbing show: a storage node is away for seconds. */
+/**
+ * Reproductions of bugs in replica healing, archiving and scrubbing. In each, a storage node is
+ * down for several seconds.
+ */
 
 import { archiveIsWhole } from "../../../../properties/dynamodb/finals/archive-is-whole.ts";
 import { replicasConverge } from "../../../../properties/dynamodb/finals/replicas-converge.ts";
@@ -9,29 +12,29 @@ import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { healingBugs } from "../../../../sim/systems/dynamodb/control-plane/healing-bugs.ts";
 import type { Reproduction } from "./reproduction.ts";
 
-const away = { machine: "storage-a-1", from: seconds(3), until: seconds(10) };
+const outage = { machine: "storage-a-1", from: seconds(3), until: seconds(10) };
 
-/** The group's log replica weighs 50 MB. */
-const lost: Reproduction = {
+/** The group's log replica has to copy 50 MB. */
+const crashedNode: Reproduction = {
   capacity: { mode: "on-demand" },
   machines: 3,
   system: { unarchivedLog: 50_000_000, archivePeriod: ms(1_700) },
   perSecond: 100,
   load: { writes: 0.7, keys: uniformKeys({ keys: 2_000 }) },
-  faults: [crash(away)],
+  faults: [crash(outage)],
   judged: [replicasConverge, archiveIsWhole],
 };
 
-/** It comes back with all that it knew. */
-const paused: Reproduction = { ...lost, faults: [pause(away)] };
+/** The node returns with all of its in-memory state. */
+const pausedNode: Reproduction = { ...crashedNode, faults: [pause(outage)] };
 
 export const healingReproductions: Readonly<Record<keyof typeof healingBugs, Reproduction>> = {
-  "log-replica-counts-before-it-has-the-log": lost,
-  "removed-replica-still-counts": paused,
-  "half-of-an-even-group-is-a-majority": lost,
-  "two-changes-at-once": lost,
-  // Much is written while it is copied.
-  "copy-without-the-tail": { ...lost, table: { bytes: 100_000_000 } },
-  "follower-applies-wrong-value": lost,
-  "archive-without-checking": lost,
+  "log-replica-counts-before-it-has-the-log": crashedNode,
+  "removed-replica-still-counts": pausedNode,
+  "half-of-an-even-group-is-a-majority": crashedNode,
+  "two-changes-at-once": crashedNode,
+  // Many writes arrive while the replica is being copied.
+  "copy-without-the-tail": { ...crashedNode, table: { bytes: 100_000_000 } },
+  "follower-applies-wrong-value": crashedNode,
+  "archive-without-checking": crashedNode,
 };

@@ -1,4 +1,6 @@
-/** Where bugs of secondary indexes show: items that move between entries, while leaders change. */
+/**
+ * Reproductions of bugs in secondary indexes. Items change their index keys while leaders change.
+ */
 
 import { collectionsWithinLimit } from "../../../../properties/dynamodb/finals/collections-within-limit.ts";
 import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
@@ -15,8 +17,8 @@ import type { IndexSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
-/** They stop early enough for queues to drain. */
-const writers = (load: Partial<Load> = {}, perSecond = 60): readonly Tenant[] => [
+/** The writers stop early enough for the index queues to drain. */
+const createWriters = (load: Partial<Load> = {}, perSecond = 60): readonly Tenant[] => [
   {
     name: "writers",
     workload: openLoop({
@@ -41,19 +43,19 @@ const writers = (load: Partial<Load> = {}, perSecond = 60): readonly Tenant[] =>
 
 const byCustomer: IndexSpec = { name: "by-customer", key: "customer", partitions: 1 };
 
-const plain: Reproduction = {
+const tableWithGsi: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 2, indexes: [byCustomer] },
   machines: 2,
-  tenants: writers(),
+  tenants: createWriters(),
   perSecond: 0,
   lasts: 10,
   judged: [indexesConverge],
 };
 
-/** Much is on its way to the index when the leaders die. */
-const leadersDie: Reproduction = {
-  ...plain,
+/** Many index updates are in flight when the leaders crash. */
+const leaderCrashes: Reproduction = {
+  ...tableWithGsi,
   system: { indexDelay: ms(200), indexDelaySlow: ms(400), followInterval: ms(100) },
   faults: [
     crash({ machine: "storage-a-1", from: seconds(2), until: seconds(4) }),
@@ -61,10 +63,10 @@ const leadersDie: Reproduction = {
   ],
 };
 
-const local: Reproduction = {
-  ...plain,
+const tableWithLsi: Reproduction = {
+  ...tableWithGsi,
   table: { sorted: true, indexes: [{ name: "by-total", kind: "local", sort: "total" }] },
-  tenants: writers(
+  tenants: createWriters(
     {
       mix: { put: 1 },
       keys: uniformKeys({ keys: 2 }),
@@ -77,18 +79,19 @@ const local: Reproduction = {
 
 export const indexReproductions: Readonly<Record<keyof typeof indexBugs, Reproduction>> = {
   "removed-entry-comes-back": {
-    ...plain,
-    // Who wakes has work in hand that a successor has done since, and much more.
+    ...tableWithGsi,
+    // The paused leader resumes with old index updates that its successor has already applied and
+    // superseded.
     faults: [pause({ machine: "storage-a-1", from: seconds(1), until: seconds(5) })],
     system: { indexDelay: ms(50), indexDelaySlow: ms(400) },
-    tenants: writers({ keys: uniformKeys({ keys: 20 }) }, 100),
+    tenants: createWriters({ keys: uniformKeys({ keys: 20 }) }, 100),
   },
-  "old-entry-stays": plain,
+  "old-entry-stays": tableWithGsi,
   "index-shows-uncommitted": {
-    ...plain,
+    ...tableWithGsi,
     system: { indexFeeding: "synchronous" },
     faults: [
-      // The leader hears clients, and none of its followers.
+      // The leader can reach clients but none of its followers.
       cut({
         from: seconds(2),
         until: seconds(5),
@@ -96,28 +99,28 @@ export const indexReproductions: Readonly<Record<keyof typeof indexBugs, Reprodu
       }),
     ],
   },
-  "index-followed-when-sent": leadersDie,
-  "index-followed-from-the-end": leadersDie,
+  "index-followed-when-sent": leaderCrashes,
+  "index-followed-from-the-end": leaderCrashes,
   "index-queue-not-counted": {
-    ...plain,
+    ...tableWithGsi,
     table: {
       indexes: [{ ...byCustomer, capacity: { mode: "on-demand", maxWrite: 20 } }],
     },
     system: { burstSeconds: 0, tokenCredit: 2, indexBacklogLeast: 40 },
     judged: [],
   },
-  "sparse-items-in-the-index": plain,
+  "sparse-items-in-the-index": tableWithGsi,
   "backfill-forgets-what-it-had": {
-    ...plain,
+    ...tableWithGsi,
     table: { partitions: 2, indexes: [{ ...byCustomer, from: seconds(2) }] },
   },
   "collection-grows-on": {
-    ...local,
+    ...tableWithLsi,
     system: { collectionLimit: 20_000 },
     judged: [collectionsWithinLimit],
   },
   "split-inside-a-collection": {
-    ...local,
+    ...tableWithLsi,
     system: {
       splitSize: 30_000,
       splitWatch: seconds(0.5),

@@ -1,12 +1,14 @@
-/** What the search for a legal order catches, the log's own order catches as well, on the same seeds. */
+/**
+ * The log-order check must catch the same bugs as the linearizability search, on the same seeds.
+ */
 
 import test from "ava";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
 import { linearizableInTheLog } from "../../../../properties/histories/linearizable-in-the-log.ts";
 import type { GroupBug } from "../../../../sim/systems/dynamodb/bugs.ts";
-import { reproductionOf } from "../../../engine/bug-search/injected-bug.ts";
+import { buildReproduction } from "../../../engine/bug-search/injected-bug.ts";
 import { runReproduction } from "../../../engine/bug-search/run-reproduction.ts";
-import { bugsOfAGroup } from "./group.ts";
+import { groupBugCatalog } from "./group.ts";
 
 const seeds: Readonly<Partial<Record<GroupBug, number>>> = {
   "read-without-lease": 1,
@@ -19,12 +21,12 @@ const seeds: Readonly<Partial<Record<GroupBug, number>>> = {
 };
 
 const isCaught = (name: string, isOn: boolean, seed: number, property: typeof linearizable) => {
-  const bug = { ...bugsOfAGroup.find((each) => each.name === name)!, caughtBy: property };
-  return runReproduction(reproductionOf(bug, isOn), property.name, seed).caught;
+  const bug = { ...groupBugCatalog.find((each) => each.name === name)!, caughtBy: property };
+  return runReproduction(buildReproduction(bug, isOn), property.name, seed).caught;
 };
 
 for (const [bug, seed] of Object.entries(seeds)) {
-  test(`${bug} breaks the log's own order, and without it the order is legal [long]`, (t) => {
+  test(`${bug} fails the log-order check, which passes without the bug [long]`, (t) => {
     t.true(isCaught(bug, true, seed, linearizableInTheLog));
     t.true(isCaught(bug, true, seed, linearizable));
     t.false(isCaught(bug, false, seed, linearizableInTheLog));

@@ -5,25 +5,25 @@ import type { Capacity, TableSpec } from "../../../../sim/systems/dynamodb/table
 import type { Tenant, Topology } from "../../../engine/scenario.ts";
 import type { FleetOptions } from "../../dynamodb.ts";
 
-/** What distinguishes the reproduction scenario of one bug from the others of a fleet. */
+/** The parameters of the scenario that reproduces one fleet bug. */
 export interface Reproduction {
   readonly capacity: Capacity;
-  /** What the table is beside that. */
+  /** Other table settings. */
   readonly table?: Partial<TableSpec>;
-  /** Default: zones a, b and c of one Region. */
+  /** Defaults to zones a, b and c of one Region. */
   readonly topology?: Topology;
   /** Storage nodes in each zone. Default 1. */
   readonly machines?: number;
-  /** In place of one load for all. */
+  /** Replaces the single workload. */
   readonly tenants?: readonly Tenant[];
-  /** Seconds. Default 12. */
+  /** Duration in seconds. Default 12. */
   readonly lasts?: number;
   readonly system?: Partial<FleetOptions>;
   readonly perSecond: number;
   readonly load?: Partial<Load>;
-  /** Nobody asks before. */
+  /** Idle seconds before the first request. */
   readonly quiet?: number;
   readonly faults?: readonly FaultSpec[];
-  /** Judged after the run, beside the invariants that watch every run. */
+  /** Checks to evaluate after the run, in addition to the invariants. */
   readonly judged?: readonly Property[];
 }

@@ -1,4 +1,7 @@
-/** Where bugs of the request path show: routes that change often, and pages that cross them. */
+/**
+ * Reproductions of bugs in the request path: frequently changing routes, and pages that span
+ * partitions.
+ */
 
 import { queriesAgree } from "../../../../properties/histories/queries-agree.ts";
 import { scansAreWhole } from "../../../../properties/histories/scans-are-whole.ts";
@@ -20,14 +23,14 @@ type PathBug = Extract<
   | "write-units-rounded-down"
 >;
 
-/** One storage node after the other is down, so that leaders change every other second. */
-const inTurn: readonly FaultSpec[] = Array.from({ length: 6 }, (_, index) => {
+/** Crashes each storage node in turn, so that leaders change about every two seconds. */
+const rollingCrashes: readonly FaultSpec[] = Array.from({ length: 6 }, (_, index) => {
   const machine = `storage-${["a", "b", "c"][index % 3]}-1`;
   const from = ms(1_000 + 1_800 * index);
   return crash({ machine, from, until: (from + ms(1_500)) as Duration });
 });
 
-const changing: Reproduction = {
+const changingRoutes: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 3 },
   system: {
@@ -36,18 +39,18 @@ const changing: Reproduction = {
     heartbeat: ms(50),
     detection: ms(200),
     detectionSpread: ms(100),
-    // News of a change take longer than the time to the next one.
+    // A route change takes longer to propagate than the time until the next one.
     metadataPush: seconds(2),
     metadataPushSlow: seconds(4),
   },
   perSecond: 60,
   load: { writes: 0.3 },
-  faults: inTurn,
+  faults: rollingCrashes,
 };
 
 export const pathReproductions: Readonly<Record<PathBug, Reproduction>> = {
-  "router-keeps-stale-route": changing,
-  "metadata-takes-older-version": changing,
+  "router-keeps-stale-route": changingRoutes,
+  "metadata-takes-older-version": changingRoutes,
   "page-without-what-lies-behind": {
     capacity: { mode: "on-demand" },
     table: { partitions: 4 },

@@ -1,4 +1,4 @@
-/** Where bugs of splitting show: partitions that split within seconds, under load. */
+/** Reproductions of bugs in partition splits. Partitions split within seconds, under load. */
 
 import { groupsAreWhole } from "../../../../properties/dynamodb/finals/groups-are-whole.ts";
 import { splitsHelp } from "../../../../properties/figures/splits-help.ts";
@@ -15,7 +15,7 @@ import type { splitBugs } from "../../../../sim/systems/dynamodb/control-plane/s
 import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
-/** Four partitions just above the size at which they split; nothing is copied, so that is quick. */
+/** Four partitions at the split size. No data is copied, so the splits are fast. */
 const splitting: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 4, bytes: 400_000_000 },
@@ -31,8 +31,8 @@ const splitting: Reproduction = {
   judged: [linearizable, groupsAreWhole],
 };
 
-/** Slow disks: much is logged that is not yet committed when the split comes. */
-const slowly: Reproduction = {
+/** With slow disks, many records are logged but not yet committed when the split happens. */
+const splittingWithSlowDisks: Reproduction = {
   ...splitting,
   faults: ["a", "b", "c"].map((zone) =>
     slowDisk({ machine: `storage-${zone}-1`, factor: 300, from: seconds(1), until: seconds(5) }),
@@ -41,9 +41,9 @@ const slowly: Reproduction = {
   load: { writes: 0.6, keys: uniformKeys({ keys: 24 }) },
 };
 
-/** Twice as much as a small partition may, all of one partition key. */
+/** Twice the write limit of the small partition, all on one partition key. */
 const perSecond = 200;
-const hot = (name: string, from: number, until: number): Tenant => ({
+const createHotKeyTenant = (name: string, from: number, until: number): Tenant => ({
   name,
   workload: openLoop({
     arrivals: poisson({ perSecond }),
@@ -60,11 +60,11 @@ const hot = (name: string, from: number, until: number): Tenant => ({
 
 export const splitReproductions: Readonly<Record<keyof typeof splitBugs, Reproduction>> = {
   "parent-serves-moved-keys": splitting,
-  "split-without-committing": slowly,
-  "child-forgets-writes-during-split": slowly,
+  "split-without-committing": splittingWithSlowDisks,
+  "child-forgets-writes-during-split": splittingWithSlowDisks,
   "copy-goes-past-a-split": {
     ...splitting,
-    // A member is away while all split, and comes back with an empty disk.
+    // One replica is partitioned away during the splits and returns with an empty disk.
     faults: [
       cut({
         groups: [["storage-c-1"], ["storage-a-1", "storage-b-1"]],
@@ -87,12 +87,12 @@ export const splitReproductions: Readonly<Record<keyof typeof splitBugs, Reprodu
       splitWatch: seconds(0.5),
     },
     perSecond,
-    // The bucket begins full, so the first seconds do not count.
+    // The token bucket starts full, so the first seconds are not measured.
     tenants: [
-      hot("first", 0, 1.5),
-      hot("before", 1.5, 4),
-      hot("between", 4, 9),
-      hot("after", 9, 11.5),
+      createHotKeyTenant("first", 0, 1.5),
+      createHotKeyTenant("before", 1.5, 4),
+      createHotKeyTenant("between", 4, 9),
+      createHotKeyTenant("after", 9, 11.5),
     ],
     lasts: 11.5,
     judged: [splitsHelp],

@@ -1,12 +1,15 @@
 import { readFileSync } from "node:fs";
 
-/** A row of a stored table: a character a seed, from seed 1; "1" where the check broke. */
+/**
+ * A row of a stored table. It has one character per seed, starting at seed 1, and "1" means that
+ * the check failed.
+ */
 export interface StoredCatches {
   readonly caughtBy: string;
   readonly catches: string;
 }
 
-/** By bug: what `npm run hunts` printed. */
+/** Reads the stored output of `npm run hunts`, keyed by bug. */
 export const storedCatches = (file: string): ReadonlyMap<string, StoredCatches> =>
   new Map(
     readFileSync(new URL(`../../../golden/${file}`, import.meta.url), "utf8")

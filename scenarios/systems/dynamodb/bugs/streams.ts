@@ -1,4 +1,4 @@
-/** Where bugs of streams show: leaders and servers of shards die, partitions split. */
+/** Reproductions of bugs in streams. Leaders and shard servers crash, and partitions split. */
 
 import { consumersAgreeWithTables } from "../../../../properties/dynamodb/finals/consumers-agree-with-tables.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
@@ -9,24 +9,24 @@ import type { streamBugs } from "../../../../sim/systems/dynamodb/streams/bugs.t
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import type { Reproduction } from "./reproduction.ts";
 
-const reader = (name: string, zone: string): ConsumerSpec => ({
+const createConsumer = (name: string, zone: string): ConsumerSpec => ({
   name,
   table: "orders",
   zone,
   kind: "aggregate",
 });
 
-const followed: Reproduction = {
+const consumedStream: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 3, stream: { view: "new-and-old-images" } },
-  system: { consumers: [reader("totals", "a")] },
+  system: { consumers: [createConsumer("totals", "a")] },
   perSecond: 150,
   load: { mix: { put: 0.5, update: 0.2, delete: 0.3 }, keys: uniformKeys({ keys: 60 }) },
   lasts: 8,
 };
 
-const perishing: Reproduction = {
-  ...followed,
+const leaderCrashes: Reproduction = {
+  ...consumedStream,
   faults: ["a", "b", "c"].map((zone, index) =>
     crash({
       machine: `storage-${zone}-1`,
@@ -37,22 +37,22 @@ const perishing: Reproduction = {
 };
 
 export const streamReproductions: Readonly<Record<keyof typeof streamBugs, Reproduction>> = {
-  "stream-shows-uncommitted": perishing,
-  "stream-shows-what-changed-nothing": followed,
+  "stream-shows-uncommitted": leaderCrashes,
+  "stream-shows-what-changed-nothing": consumedStream,
   "stream-takes-batches-twice": {
-    ...followed,
-    // Confirmations are lost, and the leader sends again.
+    ...consumedStream,
+    // Acknowledgments are lost, so the leader resends.
     faults: [
       cut({ groups: [["streams-a"], ["a", "b", "c"]], from: seconds(2), until: seconds(4) }),
     ],
-    system: { ...followed.system, streamResend: ms(2) },
+    system: { ...consumedStream.system, streamResend: ms(2) },
   },
   "stream-followed-when-sent": {
-    ...perishing,
-    // The server of a shard is away while its leader goes, too.
-    system: { ...followed.system, followInterval: ms(50) },
+    ...leaderCrashes,
+    // A shard's server is down when its partition's leader crashes.
+    system: { ...consumedStream.system, followInterval: ms(50) },
     faults: [
-      ...(perishing.faults ?? []),
+      ...(leaderCrashes.faults ?? []),
       ...["a", "b", "c"].map((zone, index) =>
         crash({
           machine: `streams-${zone}`,
@@ -63,10 +63,10 @@ export const streamReproductions: Readonly<Record<keyof typeof streamBugs, Repro
     ],
   },
   "closed-shard-ends-early": {
-    ...followed,
-    table: { ...followed.table, partitions: 3, bytes: 300_000_000 },
+    ...consumedStream,
+    table: { ...consumedStream.table, partitions: 3, bytes: 300_000_000 },
     system: {
-      ...followed.system,
+      ...consumedStream.system,
       splitSize: 100_001_000,
       splitWatch: seconds(0.5),
       splitAtLeast: seconds(1),
@@ -75,7 +75,13 @@ export const streamReproductions: Readonly<Record<keyof typeof streamBugs, Repro
     judged: [consumersAgreeWithTables],
   },
   "shard-serves-any-number": {
-    ...followed,
-    system: { consumers: [reader("one", "a"), reader("two", "b"), reader("three", "c")] },
+    ...consumedStream,
+    system: {
+      consumers: [
+        createConsumer("one", "a"),
+        createConsumer("two", "b"),
+        createConsumer("three", "c"),
+      ],
+    },
   },
 };

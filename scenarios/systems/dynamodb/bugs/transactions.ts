@@ -1,4 +1,4 @@
-/** Where bugs of transactions show: items that many want at once, and coordinators that die. */
+/** Reproductions of bugs in transactions, using contended items and coordinator crashes. */
 
 import { noItemIsPreparedForever } from "../../../../properties/dynamodb/finals/no-item-is-prepared-forever.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
@@ -21,18 +21,18 @@ import type { Reproduction } from "./reproduction.ts";
 
 const zones = ["a", "b", "c"];
 
-/** Stalled after a second, and found soon. */
-const recovering = {
+/** A transaction counts as stalled after one second, and recovery finds it quickly. */
+const fastRecovery = {
   transactions: true,
   stalledAfter: seconds(1),
   ledgerScan: seconds(1),
 } as const;
 
-/** Six accounts in three partitions: money moves, and somebody looks at all of them. */
+/** Transfers between six accounts in three partitions, and read transactions over all six. */
 const bank: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 3 },
-  system: recovering,
+  system: fastRecovery,
   perSecond: 60,
   load: {
     mix: { transactWrite: 0.5, transactGet: 0.5 },
@@ -42,11 +42,11 @@ const bank: Reproduction = {
   judged: [sumsAreConstant],
 };
 
-/** Every transaction wants one of four hot items, and others that nobody has written yet. */
-const wanted: Reproduction = {
+/** Every transaction includes one of four hot items, plus items that have never been written. */
+const contended: Reproduction = {
   capacity: { mode: "on-demand" },
   table: { partitions: 3 },
-  system: recovering,
+  system: fastRecovery,
   perSecond: 80,
   load: {
     mix: { transactWrite: 0.7, put: 0.15, get: 0.15 },
@@ -56,8 +56,8 @@ const wanted: Reproduction = {
   lasts: 4,
 };
 
-/** Asks for so long, and then leaves time for recovery. */
-const early = ({ load = {}, perSecond }: Reproduction): readonly Tenant[] => [
+/** Stops the workload after four seconds, to leave time for recovery. */
+const createEarlyTenant = ({ load = {}, perSecond }: Reproduction): readonly Tenant[] => [
   {
     name: "early",
     workload: openLoop({
@@ -72,8 +72,13 @@ const early = ({ load = {}, perSecond }: Reproduction): readonly Tenant[] => [
   },
 ];
 
-/** Each coordinator now and then. */
-const often = (every: number, lasts: number, fault: typeof crash | typeof pause, until: number) =>
+/** Applies a fault to each coordinator periodically. Times are in ms. */
+const repeatOnCoordinators = (
+  every: number,
+  lasts: number,
+  fault: typeof crash | typeof pause,
+  until: number,
+) =>
   zones.flatMap((zone, index) =>
     Array.from({ length: Math.floor((until - 500) / every) }, (_, time) => {
       const from = ms(500 + (every / 3) * index + every * time);
@@ -82,9 +87,9 @@ const often = (every: number, lasts: number, fault: typeof crash | typeof pause,
     }),
   );
 
-/** The clock of one coordinator is behind: so are its transactions. */
-const behind: Reproduction = {
-  ...wanted,
+/** One coordinator's clock is behind, so its transactions get old timestamps. */
+const slowCoordinatorClock: Reproduction = {
+  ...contended,
   load: {
     mix: { transactWrite: 0.5, put: 0.25, delete: 0.25 },
     keys: uniformKeys({ keys: 8 }),
@@ -100,8 +105,8 @@ const behind: Reproduction = {
   ],
 };
 
-/** One coordinator reads in one zone long after it has read in the others. */
-const readsLate = slowLink({
+/** One coordinator's reads reach one zone much later than the others. */
+const delayedReads = slowLink({
   delay: ms(20),
   between: [["coordinator-a-1"], ["storage-b-1"]],
   from: seconds(0.5),
@@ -113,7 +118,7 @@ export const transactionReproductions: Readonly<
 > = {
   "commit-without-prepare": bank,
   "answers-before-commit": {
-    ...wanted,
+    ...contended,
     load: {
       mix: { transactWrite: 0.3, get: 0.7 },
       keys: uniformKeys({ keys: 2 }),
@@ -123,10 +128,10 @@ export const transactionReproductions: Readonly<
     judged: [linearizable],
   },
   "decides-by-itself": {
-    ...wanted,
-    // What a paused coordinator was about to decide another one has decided since.
-    system: { ...recovering, stalledAfter: ms(50), ledgerScan: ms(50) },
-    faults: often(240, 150, pause, 4_000),
+    ...contended,
+    // While a coordinator is paused, another one decides its transaction.
+    system: { ...fastRecovery, stalledAfter: ms(50), ledgerScan: ms(50) },
+    faults: repeatOnCoordinators(240, 150, pause, 4_000),
     perSecond: 200,
     load: {
       mix: { transactWrite: 1 },
@@ -136,23 +141,23 @@ export const transactionReproductions: Readonly<
     lasts: 3,
   },
   "no-recovery": {
-    ...wanted,
-    tenants: early(wanted),
-    faults: often(300, 60, crash, 4_000),
+    ...contended,
+    tenants: createEarlyTenant(contended),
+    faults: repeatOnCoordinators(300, 60, crash, 4_000),
     lasts: 8,
     judged: [noItemIsPreparedForever],
   },
   "placeholder-outlives-cancel": {
-    ...wanted,
-    tenants: early(wanted),
+    ...contended,
+    tenants: createEarlyTenant(contended),
     lasts: 8,
     judged: [noItemIsPreparedForever],
   },
-  "stamp-not-checked": behind,
-  "delete-stamp-not-checked": behind,
+  "stamp-not-checked": slowCoordinatorClock,
+  "delete-stamp-not-checked": slowCoordinatorClock,
   "reads-once": {
     ...bank,
-    // One read may come long after another: in between a transfer begins and ends.
+    // One read can arrive so long after another that a whole transfer fits between them.
     faults: [
       slowLink({
         delay: ms(12),
@@ -164,11 +169,12 @@ export const transactionReproductions: Readonly<
     ],
   },
   "readers-leave-no-stamp": {
-    ...wanted,
-    system: { ...recovering, readsInOneRound: true },
-    // Another coordinator's clock is behind: its transactions are older than whoever has read by then.
+    ...contended,
+    system: { ...fastRecovery, readsInOneRound: true },
+    // Another coordinator's clock is behind, so its transactions are older than reads that have
+    // already happened.
     faults: [
-      readsLate,
+      delayedReads,
       clockOffset({
         machine: "coordinator-c-1",
         by: ms(-20),
@@ -185,9 +191,9 @@ export const transactionReproductions: Readonly<
     judged: [transactionsSerializable],
   },
   "writes-slip-before-readers": {
-    ...wanted,
-    system: { ...recovering, readsInOneRound: true },
-    faults: [readsLate],
+    ...contended,
+    system: { ...fastRecovery, readsInOneRound: true },
+    faults: [delayedReads],
     load: {
       mix: { put: 0.5, transactGet: 0.5 },
       keys: uniformKeys({ keys: 4 }),
@@ -197,16 +203,16 @@ export const transactionReproductions: Readonly<
     judged: [transactionsSerializable],
   },
   "split-forgets-transactions": {
-    ...wanted,
+    ...contended,
     table: { partitions: 4, bytes: 400_000_000 },
     system: {
-      ...recovering,
+      ...fastRecovery,
       splitSize: 100_001_000,
       splitWatch: seconds(0.5),
       splitAtLeast: seconds(1),
       splitAtMost: seconds(2),
     },
-    // Slow disks: many items wait for a transaction when the split comes.
+    // With slow disks, many items are prepared when the split happens.
     faults: zones.map((zone) =>
       slowDisk({ machine: `storage-${zone}-1`, factor: 60, from: seconds(1), until: seconds(4) }),
     ),
@@ -219,8 +225,8 @@ export const transactionReproductions: Readonly<
     lasts: 4,
   },
   "waits-with-what-it-found": {
-    ...wanted,
-    system: { ...recovering, singleWritesWait: true },
+    ...contended,
+    system: { ...fastRecovery, singleWritesWait: true },
     load: {
       mix: { transactWrite: 0.5, update: 0.5 },
       keys: uniformKeys({ keys: 4 }),
@@ -230,16 +236,16 @@ export const transactionReproductions: Readonly<
     judged: [linearizable],
   },
   "last-to-end-wins": {
-    ...wanted,
-    system: { ...recovering, transactionsWaitTogether: true },
+    ...contended,
+    system: { ...fastRecovery, transactionsWaitTogether: true },
     load: { mix: { transactWrite: 1 }, keys: uniformKeys({ keys: 4 }), transactions: { items: 2 } },
     perSecond: 200,
   },
   "half-a-transaction-inherited": {
-    ...wanted,
+    ...contended,
     table: { sorted: true },
-    // Followers that are behind are sent one record at a time, and then leaders die.
-    system: { ...recovering, onePartitionAtOnce: true, appendBatch: 1, followInterval: ms(100) },
+    // Lagging followers receive one record at a time, and then the leaders crash.
+    system: { ...fastRecovery, onePartitionAtOnce: true, appendBatch: 1, followInterval: ms(100) },
     faults: [
       packetLoss({
         share: 0.3,

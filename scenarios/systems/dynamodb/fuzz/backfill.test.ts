@@ -1,7 +1,7 @@
 import test from "ava";
 import { backfillsAreComplete } from "../../../../properties/dynamodb/detailed-invariants/backfills-are-complete.ts";
 import type { Invariant } from "../../../../properties/property.ts";
-import { checksOf, underTest } from "../../../../properties/system-checks.ts";
+import { getSystemChecks, underTest } from "../../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { fuzzScenario } from "../../../engine/fuzz/fuzz-scenario.ts";
@@ -18,7 +18,7 @@ const withoutIndexCommits: Invariant = {
 test("a backfill passes its check only if the index has committed the entries", (t) => {
   const scenario = fuzzScenario("dynamodb", (random) => {
     const run = drawDynamodbRun(random);
-    const checks = checksOf(run.system);
+    const checks = getSystemChecks(run.system);
     const invariants = [...checks.invariants, withoutIndexCommits];
     return { ...run, system: underTest(run.system, { ...checks, invariants }, dynamodbDriver) };
   });

@@ -1,4 +1,4 @@
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { hotSpot, uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
@@ -28,7 +28,7 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
   const capacity = oneIn(random, 8)
     ? ({ mode: "on-demand", peakRead: provisioned, peakWrite: provisioned } as const)
     : ({ mode: "provisioned", read: provisioned, write: provisioned, ...scaling } as const);
-  const restartAt = seconds(wholeFrom(random, 2, 5));
+  const restartAt = seconds(drawInteger(random, 2, 5));
   const writes = pick(random, [0.15, 0.15, 0.5, 1, 1]);
   return {
     system: fleet({
@@ -46,7 +46,7 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
     // The second tenant claims capacity that the first one has been borrowing.
     tenants: [
       drawTenant(random, 0, writes, seconds(pick(random, [0, 0, 2]))),
-      drawTenant(random, 1, writes, seconds(wholeFrom(random, 3, 6))),
+      drawTenant(random, 1, writes, seconds(drawInteger(random, 3, 6))),
     ],
     faults: !oneIn(random, 4)
       ? ["a", "b", "c"].map((zone) => restart({ machine: `admission-${zone}`, from: restartAt }))

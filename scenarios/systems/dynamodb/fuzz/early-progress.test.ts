@@ -3,7 +3,7 @@ import { acknowledgedRecordsWereReceived } from "../../../../properties/dynamodb
 import { indexWritesStayPending } from "../../../../properties/dynamodb/detailed-invariants/index-writes-stay-pending.ts";
 import type { ReplicaView } from "../../../../properties/dynamodb/groups/replication-groups.ts";
 import type { Invariant, Step } from "../../../../properties/property.ts";
-import { checksOf, underTest } from "../../../../properties/system-checks.ts";
+import { getSystemChecks, underTest } from "../../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { fuzzScenario } from "../../../engine/fuzz/fuzz-scenario.ts";
@@ -26,7 +26,7 @@ function checkBothWays(invariant: Invariant, alter: (move: Move) => object) {
   };
   const scenario = fuzzScenario("dynamodb", (random) => {
     const run = drawDynamodbRun(random);
-    const checks = { ...checksOf(run.system), invariants: [invariant, altered] };
+    const checks = { ...getSystemChecks(run.system), invariants: [invariant, altered] };
     return { ...run, system: underTest(run.system, checks, dynamodbDriver) };
   });
   const { result } = runScenario(scenario, {

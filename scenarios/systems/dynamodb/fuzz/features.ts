@@ -1,6 +1,6 @@
 /** The optional features of a table. Each run combines a random subset of them. */
 
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
@@ -16,10 +16,10 @@ export function drawGlobalIndex(random: RandomStream, duration: Duration): Table
   const index: IndexSpec = {
     name: "by-color",
     key: "color",
-    partitions: wholeFrom(random, 1, 2),
+    partitions: drawInteger(random, 1, 2),
     projection: pick(random, ["all", "all", "keys-only", { bytes: 50 }] as const),
     ...(oneIn(random, 2) && { sort: "rank" }),
-    ...(oneIn(random, 3) && { from: wholeFrom(random, 1, duration * 0.75) as Duration }),
+    ...(oneIn(random, 3) && { from: drawInteger(random, 1, duration * 0.75) as Duration }),
     ...(oneIn(random, 8) && { until: (duration * 0.8) as Duration }),
   };
   return {

@@ -1,9 +1,9 @@
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import { clockJump } from "../../../../sim/faults/clock-jump.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { lognormal } from "../../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
-import { overRegions } from "../../../../sim/systems/dynamodb/hardware.ts";
+import { createMultiRegionTopology } from "../../../../sim/systems/dynamodb/hardware.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { fleet } from "../../dynamodb.ts";
@@ -54,16 +54,17 @@ export const drawGlobalTableRun: FuzzGenerator = (random) => {
   };
   const partition = cut({
     groups: [regions.us, regions.eu],
-    from: ms(wholeFrom(random, 100, 900)),
+    from: ms(drawInteger(random, 100, 900)),
     until: duration,
   });
-  // All clocks of one Region jump forward together, before any lease can be in doubt.
+  // All clocks of one Region jump forward together at the start, before this could affect any
+  // lease.
   const skew = regions.eu.map((zone) =>
     clockJump({ machine: `storage-${zone}-1`, by: ms(300), from: ms(1) }),
   );
   return {
     system: fleet({ ...drawFleetSettings(random), ...options, tables: [table] }),
-    topology: overRegions(regions, () => regionDelay),
+    topology: createMultiRegionTopology(regions, () => regionDelay),
     tenants: Object.keys(regions).map((name) => ({
       name,
       zones: { [`${name}-a`]: 1, [`${name}-b`]: 1 },
@@ -86,7 +87,7 @@ export const drawGlobalTableRun: FuzzGenerator = (random) => {
 /** A table with multi-Region strong consistency, with or without a witness. */
 export const drawStrongTableRun: FuzzGenerator = (random) => {
   const duration = seconds(2);
-  const { zones, ...network } = overRegions(
+  const { zones, ...network } = createMultiRegionTopology(
     { us: ["us-a"], eu: ["eu-a"], ap: ["ap-a"] },
     () => regionDelay,
   );
@@ -105,7 +106,7 @@ export const drawStrongTableRun: FuzzGenerator = (random) => {
       ...drawFleetSettings(random),
       ...options,
       tables: [table],
-      // The old lease outlasts an election, so quorum reads meet two leaders.
+      // The old lease outlasts an election, so quorum reads can encounter two leaders.
       leaderLease: ms(400),
     }),
     topology: { zones: zones.map((zone) => ({ ...zone, clients: 1 })), ...network },

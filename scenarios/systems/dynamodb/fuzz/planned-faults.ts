@@ -1,6 +1,6 @@
 /** Faults and operator actions that need knowledge of DynamoDB's roles. The shared generator adds the rest. */
 
-import { oneIn, pick, shuffled, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick, shuffled } from "../../../../properties/generators/draw.ts";
 import { clockOffset } from "../../../../sim/faults/clock-offset.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { duplication } from "../../../../sim/faults/duplication.ts";
@@ -22,14 +22,16 @@ export function drawDegradation(
   storage: readonly string[],
   until: Duration,
 ): readonly FaultSpec[] {
-  const whole = { from: ms(1), until };
+  const wholeRun = { from: ms(1), until };
   return [
-    storage.map((machine) => slowDisk({ machine, factor: pick(random, [10, 40, 100]), ...whole })),
+    storage.map((machine) =>
+      slowDisk({ machine, factor: pick(random, [10, 40, 100]), ...wholeRun }),
+    ),
     [
-      duplication({ share: 0.15, ...whole }),
-      reordering({ share: 0.2, delay: ms(pick(random, [10, 60])), ...whole }),
+      duplication({ share: 0.15, ...wholeRun }),
+      reordering({ share: 0.2, delay: ms(pick(random, [10, 60])), ...wholeRun }),
     ],
-    [packetLoss({ share: 0.15, between: [storage.slice(0, 1), storage.slice(1)], ...whole })],
+    [packetLoss({ share: 0.15, between: [storage.slice(0, 1), storage.slice(1)], ...wholeRun })],
   ].flatMap((faults): readonly FaultSpec[] => (oneIn(random, 5) ? faults : []));
 }
 
@@ -42,14 +44,15 @@ export function drawDeployment(
   readonly updates: readonly { readonly node: string; readonly at: Duration }[];
   readonly restarts: readonly FaultSpec[];
 } {
-  // A node whose restart overtakes its drain never leads again, so one node of each group is spared.
+  // A node that restarts before its drain arrives never becomes leader again, so one node of each
+  // group is spared.
   const nodes = oneIn(random, 3) ? shuffled(random, storage).slice(0, 2) : [];
   const updates = [...nodes, ...nodes].map((node) => ({
     node,
-    at: ms(wholeFrom(random, 50, duration / 1_000 - 300)),
+    at: ms(drawInteger(random, 50, duration / 1_000 - 300)),
   }));
   const restarts = updates.map(({ node, at }) =>
-    restart({ machine: node, from: us(at + ms(wholeFrom(random, 5, 200))) }),
+    restart({ machine: node, from: us(at + ms(drawInteger(random, 5, 200))) }),
   );
   return { updates, restarts };
 }
@@ -63,8 +66,8 @@ export function drawInterruptions(
   const count = machines.length === 0 ? 0 : pick(random, [0, 2, 6]);
   return Array.from({ length: count }, (_, turn) => {
     const slot = Math.floor(duration / 1_000 / count);
-    const from = turn * slot + wholeFrom(random, 1, Math.floor(slot / 2));
-    const until = from + wholeFrom(random, 1, Math.floor(slot / 2));
+    const from = turn * slot + drawInteger(random, 1, Math.floor(slot / 2));
+    const until = from + drawInteger(random, 1, Math.floor(slot / 2));
     return pick(random, [crash, crash, pause])({
       machine: pick(random, machines),
       from: ms(from),
@@ -80,15 +83,15 @@ export function drawCoordinatorLag(
   storage: readonly string[],
   until: Duration,
 ): readonly FaultSpec[] {
-  const whole = { from: ms(1), until };
+  const wholeRun = { from: ms(1), until };
   return coordinators.flatMap((machine) =>
     [
-      clockOffset({ machine, by: ms(pick(random, [-200, -20, -5, 10])), ...whole }),
+      clockOffset({ machine, by: ms(pick(random, [-200, -20, -5, 10])), ...wholeRun }),
       slowLink({
         delay: ms(15),
         jitter: ms(14),
         between: [[machine], oneIn(random, 2) ? storage : [pick(random, storage)]],
-        ...whole,
+        ...wholeRun,
       }),
     ].filter(() => oneIn(random, 3)),
   );
@@ -102,7 +105,7 @@ export function drawLongAbsence(
 ): readonly FaultSpec[] {
   const outage = {
     machine: pick(random, storage),
-    from: ms(wholeFrom(random, 1, 300)),
+    from: ms(drawInteger(random, 1, 300)),
     until: us(duration * 0.8),
   };
   return oneIn(random, 4) ? [pick(random, [crash, wipe])(outage)] : [];
@@ -124,7 +127,7 @@ export function drawGradualPartitions(
       oneWayCut({
         senders: [machine],
         receivers: peers,
-        from: us(from + ms(wholeFrom(random, 20, 90))),
+        from: us(from + ms(drawInteger(random, 20, 90))),
         until,
       }),
     ];

@@ -1,15 +1,18 @@
-/** Draws the requests of a run one by one, so that every kind of request meets on the same few items. */
+/**
+ * Draws the requests of a run individually, so that all kinds of requests contend for the same few
+ * items.
+ */
 
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import type {
   AnyCall,
   Call,
   GetCall,
-  Requirement,
   WriteCall,
+  WriteRequirement,
 } from "../../../../sim/client/call.ts";
-import { type ItemKey, itemKeyOf, itemName } from "../../../../sim/client/item-key.ts";
-import type { Attributes, SortWanted } from "../../../../sim/client/operation.ts";
+import { type ItemKey, itemName, toItemKey } from "../../../../sim/client/item-key.ts";
+import type { Attributes, SortKeyCondition } from "../../../../sim/client/operation.ts";
 import { writtenLog } from "../../../../sim/client/request-log/written-log.ts";
 import { recorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
@@ -51,7 +54,7 @@ export function drawRequests(random: RandomStream, options: RequestOptions): Wor
   while (times.length < options.count) {
     // Requests in a burst overlap, which evenly spread requests would rarely do at this rate.
     const start = random.below(options.duration - burstLength);
-    for (let left = wholeFrom(random, 1, maxBurst); left > 0; left -= 1)
+    for (let left = drawInteger(random, 1, maxBurst); left > 0; left -= 1)
       times.push(start + random.below(burstLength));
   }
   const requests = times
@@ -81,7 +84,7 @@ function drawMix({ random, table, transactions }: RequestContext): readonly Draw
 }
 
 const drawItem = ({ random, table, partitionKeys, sortKeys }: RequestContext): ItemKey =>
-  itemKeyOf({
+  toItemKey({
     table: table?.name,
     key: `key-${random.below(partitionKeys)}`,
     sort: table?.sorted ? random.below(sortKeys) : undefined,
@@ -89,7 +92,7 @@ const drawItem = ({ random, table, partitionKeys, sortKeys }: RequestContext): I
 
 function drawItems(context: RequestContext): readonly ItemKey[] {
   const { key } = drawItem(context);
-  const items = Array.from({ length: wholeFrom(context.random, 2, 5) }, () => ({
+  const items = Array.from({ length: drawInteger(context.random, 2, 5) }, () => ({
     ...drawItem(context),
     ...(context.singlePartition && { key }),
   }));
@@ -137,7 +140,7 @@ const conditions = [{ kind: "absent" }, { kind: "exists" }] as const;
 
 const drawConditionalWrite = (context: RequestContext): WriteCall => ({
   ...drawAnyWrite(context),
-  condition: pick<Requirement>(context.random, [...conditions, "unchanged"]),
+  condition: pick<WriteRequirement>(context.random, [...conditions, "unchanged"]),
 });
 
 /** The expiry times are in seconds: too old to count, already past, during the run, and after it. */
@@ -183,9 +186,9 @@ const drawScan = (context: RequestContext): Call => ({
 function drawQuery(context: RequestContext): Extract<Call, { kind: "query" }> {
   const { random, sortKeys, table } = context;
   const value = random.below(sortKeys);
-  const wanted: SortWanted =
+  const wanted: SortKeyCondition =
     table?.sorted && oneIn(random, 2)
-      ? pick<SortWanted>(random, [
+      ? pick<SortKeyCondition>(random, [
           { kind: "between", low: value, high: value + 2 },
           ...(["equals", "before", "at-most", "after", "at-least"] as const).map((kind) => ({
             kind,

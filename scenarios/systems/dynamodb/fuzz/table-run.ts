@@ -1,5 +1,5 @@
 import { collectionsWithinLimit } from "../../../../properties/dynamodb/finals/collections-within-limit.ts";
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import { unitsAgree } from "../../../../properties/histories/units-agree.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
 import { nodeName } from "../../../../sim/systems/dynamodb/layout.ts";
@@ -51,7 +51,7 @@ export const drawTableRun: FuzzGenerator = (random) => {
     {
       name: "orders",
       capacity: { mode: "on-demand" },
-      partitions: wholeFrom(random, 1, 3),
+      partitions: drawInteger(random, 1, 3),
       sorted: sortKeys > 1,
     },
     [

@@ -1,4 +1,4 @@
-import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
 import { writtenWorkload } from "../../../../properties/generators/workloads.ts";
 import type { Call } from "../../../../sim/client/call.ts";
 import type { WrittenRequest } from "../../../../sim/client/request-log/written-log.ts";
@@ -49,7 +49,7 @@ export const drawTransactionRun: FuzzGenerator = (random) => ({
 function drawRaces(random: RandomStream): Workload {
   const requests: WrittenRequest[] = [];
   for (let race = 0; race < 20; race += 1) {
-    const items = Array.from({ length: wholeFrom(random, 2, 3) }, (_, index) => ({
+    const items = Array.from({ length: drawInteger(random, 2, 3) }, (_, index) => ({
       table: table.name,
       key: `key-${race % 10}-${index}`,
     }));

@@ -1,10 +1,10 @@
-/** DynamoDB's replicas in step scripts: every command, with an example of its use. */
+/** The step-script commands for DynamoDB replicas, each with an example. */
 
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { sharedCommands } from "../../../engine/step-scripts/commands.ts";
 import type { ScriptedRole } from "../../../engine/step-scripts/run-script.ts";
 import { group } from "./group.ts";
-import { again, drain, get, put, remove, update } from "./requests.ts";
+import { drain, get, put, remove, resend, update } from "./requests.ts";
 import { showLeases, showState } from "./show-state.ts";
 
 export const replicas = {
@@ -16,7 +16,7 @@ export const replicas = {
     update: { example: "update a r1 n+=1 if below 5", run: update },
     delete: { example: "delete a r1 k if exists", run: remove },
     get: { example: "get a r1 k strong", most: 4, run: get },
-    again: { example: "again r1", most: 1, run: again },
+    again: { example: "again r1", most: 1, run: resend },
     drain: { example: "drain a", most: 1, run: drain },
 
     ...sharedCommands,

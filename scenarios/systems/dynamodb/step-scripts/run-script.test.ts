@@ -8,11 +8,11 @@ const run = (...blocks: string[]): string =>
 
 const refuses = (message: RegExp) => ({ instanceOf: Error, message });
 
-test("a block that prints nothing says ok", (t) => {
+test("a block without output prints ok", (t) => {
   t.is(run("silent tick 1s"), "group a b c leader=a\n----\nok\n\nsilent tick 1s\n----\nok\n");
 });
 
-test("what a script gets wrong is told with the line and what was expected", (t) => {
+test("an error in a script is reported with its line and what was expected", (t) => {
   t.throws(() => run("dleiver a"), refuses(/^line 3, "dleiver a": unknown command "dleiver"/));
   t.throws(() => run("disk x"), refuses(/no replica "x": expected one of a, b, c$/));
   t.throws(() => run("deliver a b c"), refuses(/expected "to" or "from to", got "a b c"$/));
@@ -31,7 +31,7 @@ test("what a script gets wrong is told with the line and what was expected", (t)
   t.throws(() => run("group a b"), refuses(/expected one group in a script, not two$/));
 });
 
-test("a timer does not fire before its time, or backwards in time", (t) => {
+test("a timer cannot fire early or in the past", (t) => {
   t.regex(run("timer b detect at 1200ms"), /b {2}timer detect fires at 1200 ms/);
   t.throws(
     () => run("timer b detect at 999ms"),
@@ -39,7 +39,7 @@ test("a timer does not fire before its time, or backwards in time", (t) => {
   );
 });
 
-test("a machine that is down does nothing, and loses what was on its way to it", (t) => {
+test("a machine that is down does nothing and loses the messages in flight to it", (t) => {
   const text = run("silent put a r1 k=v1", "crash b", "silent restart b", "deliver b");
   t.regex(text, /a -> b {2}append record 2 r1 k=v1 .*: lost/);
   t.regex(text, /deliver b\n----\nno message to b\n/);
@@ -47,7 +47,7 @@ test("a machine that is down does nothing, and loses what was on its way to it",
   t.throws(() => run("restart b"), refuses(/b is up: crash it first$/));
 });
 
-test("a crash keeps so many of the records being written, and may tear the next", (t) => {
+test("a crash keeps the given number of unflushed records and may tear the next", (t) => {
   const written = ["silent put a r1 k=v1", "silent put a r2 k=v2"];
   t.regex(run(...written, "crash a keep=1"), /a {2}keeps record 2 .*\na {2}loses record 3/);
   t.regex(run(...written, "crash a torn"), /a {2}tears record 2 .*\na {2}loses record 3/);
@@ -55,13 +55,13 @@ test("a crash keeps so many of the records being written, and may tear the next"
   t.throws(() => run(...written, "crash a keep=2 torn"), refuses(/expected at most 1$/));
 });
 
-test("settling some leaves alone what concerns the others", (t) => {
+test("settling some replicas does not affect the others", (t) => {
   const text = run("silent put a r1 k=v1", "silent settle a b", "deliver c", "state a");
   t.regex(text, /a -> c {2}append record 2 r1 k=v1/);
   t.regex(text, /a {2}log: .*; committed 2, on disk 2/);
 });
 
-test("a group without a leader has not been served yet", (t) => {
+test("a group without a leader has not served any request", (t) => {
   const text = formatScript(runScript(parseScript("group a b c\nstate a"), replicas));
   t.regex(text, /a {2}follower, promised none; items: none/);
 });

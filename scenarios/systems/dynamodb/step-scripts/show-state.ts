@@ -1,57 +1,68 @@
-/** Commands that only look: state, leases. */
+/** Read-only step-script commands: `state` and `leases`. */
 
-import { type Ballot, ballotText, noBallot } from "../../../../sim/parts/ballot.ts";
-import { entriesOf } from "../../../../sim/parts/bucket-map.ts";
+import { type Ballot, formatBallot, noBallot } from "../../../../sim/parts/ballot.ts";
+import { listSortedEntries } from "../../../../sim/parts/bucket-map.ts";
 import { recordsBetween } from "../../../../sim/parts/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { type Actor, type Stage, say } from "../../../engine/step-scripts/hand-kernel.ts";
-import { actorNamed, runningActor, timeText } from "../../../engine/step-scripts/words.ts";
+import {
+  findActor,
+  findRunningActor,
+  formatStageTime,
+} from "../../../engine/step-scripts/command-arguments.ts";
+import { type Actor, printLine, type Stage } from "../../../engine/step-scripts/manual-kernel.ts";
 
-/** `state a`, `state a b`: role and ballot, how far it is, its log and its items. */
+/**
+ * `state a` or `state a b` prints each replica's role, ballot, items, log, and committed and
+ * durable positions.
+ */
 export function showState(stage: Stage, names: readonly string[]): void {
   for (const name of names) {
-    const actor = actorNamed(stage, name);
-    if (actor.state === undefined) say(stage, `${name}  down`);
-    else for (const line of linesOf(stateOf(actor))) say(stage, `${name}  ${line}`);
+    const actor = findActor(stage, name);
+    if (actor.state === undefined) printLine(stage, `${name}  down`);
+    else
+      for (const line of formatState(getReplicaState(actor))) printLine(stage, `${name}  ${line}`);
   }
 }
 
-const stateOf = (actor: Actor): ReplicaState => actor.state as ReplicaState;
+const getReplicaState = (actor: Actor): ReplicaState => actor.state as ReplicaState;
 
-function linesOf(state: ReplicaState): string[] {
+function formatState(state: ReplicaState): string[] {
   const { committed, durable, log } = state;
-  const records = recordsBetween(log, log.first, log.last).map(recordText);
-  const items = entriesOf(state.items).map(([key, { value }]) => `${key}=${value}`);
+  const records = recordsBetween(log, log.first, log.last).map(formatRecord);
+  const items = listSortedEntries(state.items).map(([key, { value }]) => `${key}=${value}`);
   return [
-    `${standing(state)}; items: ${items.join(", ") || "none"}`,
+    `${formatRole(state)}; items: ${items.join(", ") || "none"}`,
     `log: ${records.join(", ") || "empty"}; committed ${committed}, on disk ${durable}`,
   ];
 }
 
-/** "leader of 1.a until 1950 ms", "follower of a, promised 1.a". */
-function standing({ role, promised, leader, leaseEnd }: ReplicaState): string {
-  const ballot = ballotText(promised);
-  if (role === "leader") return `leader of ${ballot} until ${timeText(leaseEnd)}`;
+/** Examples: "leader of 1.a until 1950 ms", "follower of a, promised 1.a". */
+function formatRole({ role, promised, leader, leaseEnd }: ReplicaState): string {
+  const ballot = formatBallot(promised);
+  if (role === "leader") return `leader of ${ballot} until ${formatStageTime(leaseEnd)}`;
   if (role === "waiting" || role === "candidate") return `${role}, ballot ${ballot}`;
   return `${role}${leader === undefined ? "" : ` of ${leader}`}, promised ${ballot}`;
 }
 
-/** "2 k=v1 (1.a)"; a leader's own record: "1 own (1.a)". */
-function recordText({ lsn, ballot, key, value }: LogRecord): string {
-  const what = key === "" ? "own" : `${key}=${value ?? "none"}`;
-  return `${lsn} ${what} (${ballotText(ballot)})`;
+/** Example: "2 k=v1 (1.a)". A new leader's no-op record prints as "1 own (1.a)". */
+function formatRecord({ lsn, ballot, key, value }: LogRecord): string {
+  const content = key === "" ? "own" : `${key}=${value ?? "none"}`;
+  return `${lsn} ${content} (${formatBallot(ballot)})`;
 }
 
-/** `leases b`: what it has granted and still runs. */
+/** `leases b` prints the unexpired leases that the replica has granted. */
 export function showLeases(stage: Stage, [name]: readonly string[]): void {
-  const { grants } = stateOf(runningActor(stage, name));
-  const running = grants.filter(({ until }) => until > stage.now);
-  for (const { ballot, until } of running) {
-    say(stage, `${name}  lease granted to ${holderText(ballot)} until ${timeText(until)}`);
+  const { grants } = getReplicaState(findRunningActor(stage, name));
+  const unexpired = grants.filter(({ until }) => until > stage.now);
+  for (const { ballot, until } of unexpired) {
+    printLine(
+      stage,
+      `${name}  lease granted to ${formatLeaseHolder(ballot)} until ${formatStageTime(until)}`,
+    );
   }
-  if (running.length === 0) say(stage, `${name}  no lease granted that still runs`);
+  if (unexpired.length === 0) printLine(stage, `${name}  no lease granted that still runs`);
 }
 
-const holderText = (ballot: Ballot): string =>
-  ballot === noBallot ? "whom it may have been" : ballotText(ballot);
+const formatLeaseHolder = (ballot: Ballot): string =>
+  ballot === noBallot ? "whom it may have been" : formatBallot(ballot);

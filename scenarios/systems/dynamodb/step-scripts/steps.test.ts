@@ -1,13 +1,14 @@
 /**
- * Runs every step script. UPDATE_STEPS=1 rewrites the transcripts; read the difference before you
- * keep it: a transcript says what the protocol does, the script's first line what it should.
+ * Runs every step script. UPDATE_STEPS=1 rewrites the transcripts. Review the diff before
+ * committing it: a transcript shows what the protocol does, and the script's first line says what
+ * it should do.
  */
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { groupBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
 import { runScript } from "../../../engine/step-scripts/run-script.ts";
-import { commandsOf, formatScript, parseScript } from "../../../engine/step-scripts/script.ts";
+import { formatScript, listCommands, parseScript } from "../../../engine/step-scripts/script.ts";
 import { replicas } from "./replicas.ts";
 
 const folder = new URL("./", import.meta.url);
@@ -15,7 +16,7 @@ const folder = new URL("./", import.meta.url);
 const sorted = (names: readonly string[]): string[] =>
   names.toSorted((left, right) => (left < right ? -1 : 1));
 
-/** Paths of the scripts, as seen from `folder`. */
+/** Lists the script paths, relative to `folder`. */
 const scriptsIn = (path: string): string[] =>
   sorted(readdirSync(new URL(path, folder)).filter((name) => name.endsWith(".txt"))).map(
     (name) => path + name,
@@ -49,7 +50,7 @@ test("every injected bug of a replication group has a script that shows it", (t)
   t.deepEqual(shown, sorted(Object.keys(groupBugs)));
 });
 
-test("a mistake's script takes the steps of a sound one, and ends elsewhere", (t) => {
+test("a bug's script has the same steps as a correct script but a different outcome", (t) => {
   for (const path of wrong) {
     const bug = bugOf(path);
     const text = textOf(path);
@@ -58,7 +59,7 @@ test("a mistake's script takes the steps of a sound one, and ends elsewhere", (t
     const without = text.replace(` bug=${bug}`, "");
     t.not(without, text, `${path} does not switch ${bug} on`);
     const steps = parseScript(without);
-    t.deepEqual(commandsOf(steps), commandsOf(parseScript(textOf(`./${model}`))), path);
+    t.deepEqual(listCommands(steps), listCommands(parseScript(textOf(`./${model}`))), path);
     t.not(formatScript(runScript(steps, replicas)), without, `${path}: ${bug} makes no difference`);
   }
 });

@@ -1,6 +1,6 @@
 /**
- * A replica's part in lightweight transactions: for each key it remembers the latest ballot that it promised
- * to obey, the latest proposal that it accepted, and the latest one that was committed.
+ * The Paxos acceptor for lightweight transactions. For each key, a replica stores its highest
+ * promised ballot, its latest accepted proposal and its latest committed proposal.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -10,37 +10,40 @@ import type {
   CassandraEffects,
   CassandraRecord,
   Prepare,
-  PromiseGiven,
+  PrepareResponse,
   Propose,
 } from "../messages.ts";
-import { bytesOf } from "../rows.ts";
-import { buggy, type NodeState } from "../state.ts";
-import { rowFor } from "../storage.ts";
-import { noBallot, timestampOf } from "./ballots.ts";
+import { computeRowBytes } from "../rows.ts";
+import { hasCassandraBug, type NodeState } from "../state.ts";
+import { readLocalRow } from "../storage.ts";
+import { getAcceptorState, noteAccepted, notePromise } from "./acceptor-state.ts";
+import { getBallotTimestamp, noBallot } from "./ballots.ts";
 import type { Ballot, Proposal } from "./proposal.ts";
-import { acceptorOf, noteAccepted, notePromise } from "./remembered.ts";
 
-type Promised = Extract<CassandraRecord, { readonly kind: "promised" }>;
-type Accepted = Extract<CassandraRecord, { readonly kind: "accepted" }>;
+type PromisedRecord = Extract<CassandraRecord, { readonly kind: "promised" }>;
+type AcceptedRecord = Extract<CassandraRecord, { readonly kind: "accepted" }>;
 
-/** A refusal, to be sent at once; undefined: the answer follows once the promise is on disk. */
+/**
+ * Handles a prepare. Returns a rejection to send immediately, or undefined if the response will
+ * follow once the promise is durable.
+ */
 export function prepare(
   state: NodeState,
   from: Address,
   { call, key, ballot, isWrite, wantsRow }: Prepare,
   effects: CassandraEffects,
-): PromiseGiven | undefined {
-  const { promised } = acceptorOf(state, key);
-  if (!isLater(state, ballot, promised)) return refusal(call, ballot, promised);
-  // Of a lower ballot's promise nobody was told before it was on disk.
-  const before = acceptorOf(state, key).promisedWrite;
+): PrepareResponse | undefined {
+  const { promised } = getAcceptorState(state, key);
+  if (!isLater(state, ballot, promised)) return createRejection(call, ballot, promised);
+  // A promise for a lower ballot is never sent before it is durable.
+  const before = getAcceptorState(state, key).promisedWrite;
   notePromise(state, key, ballot, isWrite);
   const tell = { to: from, call, wantsRow, before };
   effects.persist({ kind: "promised", key, ballot, isWrite, tell }, key.length + 16);
   return undefined;
 }
 
-const refusal = (call: number, ballot: Ballot, highest: Ballot): PromiseGiven => ({
+const createRejection = (call: number, ballot: Ballot, highest: Ballot): PrepareResponse => ({
   kind: "promise",
   call,
   ballot,
@@ -52,22 +55,22 @@ const refusal = (call: number, ballot: Ballot, highest: Ballot): PromiseGiven =>
   row: undefined,
 });
 
-/** What it answers once its promise is on disk. */
-export function promiseOf(
+/** Builds the response to a prepare once the promise is durable. */
+export function createPrepareResponse(
   state: NodeState,
-  { key, ballot, tell }: Promised,
+  { key, ballot, tell }: PromisedRecord,
   at: LocalTime,
-): PromiseGiven {
-  const { promised, accepted, committed } = acceptorOf(state, key);
+): PrepareResponse {
+  const { promised, accepted, committed } = getAcceptorState(state, key);
   const { call, wantsRow, before } = tell;
-  // Another ballot has come meanwhile.
-  if (promised !== ballot) return refusal(call, ballot, promised);
+  // A higher ballot arrived in the meantime.
+  if (promised !== ballot) return createRejection(call, ballot, promised);
   const { cluster, config } = state.setup;
-  // No longer than deletes are, or it would bring back what has been deleted since.
-  const isForgotten = (proposal: Proposal | undefined): boolean =>
+  // Proposals must not outlive tombstones, or they could resurrect deleted data.
+  const isExpired = (proposal: Proposal | undefined): boolean =>
     proposal !== undefined &&
-    timestampOf(cluster, proposal.ballot) < at - config.gcGrace &&
-    !buggy(state, "old-transactions-remembered");
+    getBallotTimestamp(cluster, proposal.ballot) < at - config.gcGrace &&
+    !hasCassandraBug(state, "old-transactions-remembered");
   return {
     kind: "promise",
     call,
@@ -75,32 +78,38 @@ export function promiseOf(
     isGiven: true,
     highest: promised,
     before,
-    accepted: isForgotten(accepted) ? undefined : accepted,
-    committed: isForgotten(committed) ? undefined : committed,
-    row: wantsRow ? rowFor(state, key, at) : undefined,
+    accepted: isExpired(accepted) ? undefined : accepted,
+    committed: isExpired(committed) ? undefined : committed,
+    row: wantsRow ? readLocalRow(state, key, at) : undefined,
   };
 }
 
-/** As `prepare`. */
+/**
+ * Handles a proposal. Returns a rejection to send immediately, or undefined if the response will
+ * follow once it is durable.
+ */
 export function accept(
   state: NodeState,
   from: Address,
   { call, key, proposal }: Propose,
   effects: CassandraEffects,
 ): Accept | undefined {
-  const { promised } = acceptorOf(state, key);
+  const { promised } = getAcceptorState(state, key);
   const { ballot } = proposal;
-  const isObeyed = ballot === promised || isLater(state, ballot, promised);
-  if (!isObeyed && !buggy(state, "accepts-below-its-promise")) {
+  const isAcceptable = ballot === promised || isLater(state, ballot, promised);
+  if (!isAcceptable && !hasCassandraBug(state, "accepts-below-its-promise")) {
     return { kind: "accept", call, ballot, isAccepted: false, highest: promised };
   }
   noteAccepted(state, key, proposal);
   const record = { kind: "accepted", key, proposal, tell: { to: from, call } } as const;
-  effects.persist(record, key.length + bytesOfProposal(proposal));
+  effects.persist(record, key.length + computeProposalBytes(proposal));
   return undefined;
 }
 
-export const acceptOf = ({ proposal: { ballot }, tell: { call } }: Accepted): Accept => ({
+export const createAcceptResponse = ({
+  proposal: { ballot },
+  tell: { call },
+}: AcceptedRecord): Accept => ({
   kind: "accept",
   call,
   ballot,
@@ -108,8 +117,8 @@ export const acceptOf = ({ proposal: { ballot }, tell: { call } }: Accepted): Ac
   highest: ballot,
 });
 
-export const bytesOfProposal = ({ row }: Proposal): number =>
-  16 + (row === undefined ? 0 : bytesOf(row));
+export const computeProposalBytes = ({ row }: Proposal): number =>
+  16 + (row === undefined ? 0 : computeRowBytes(row));
 
 const isLater = ({ setup }: NodeState, one: Ballot, other: Ballot): boolean =>
-  timestampOf(setup.cluster, one) > timestampOf(setup.cluster, other);
+  getBallotTimestamp(setup.cluster, one) > getBallotTimestamp(setup.cluster, other);

@@ -1,14 +1,14 @@
-/** How a round of a lightweight transaction ends: with an answer, with none, or with another round later. */
+/** The ways in which a Paxos round ends: with a response, a timeout, or a retry after a backoff. */
 
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
-import type { Refusal, TimedOut } from "../errors.ts";
+import type { CassandraRejectionReason, CassandraTimeoutReason } from "../errors.ts";
 import type { CassandraEffects } from "../messages.ts";
-import { bytesOf, itemValue } from "../rows.ts";
+import { computeRowBytes, itemValue } from "../rows.ts";
 import type { NodeState, PaxosCall } from "../state.ts";
 import type { Ballot } from "./proposal.ts";
 import { beginStage } from "./rounds.ts";
 
-export function answer(
+export function respondWithoutWrite(
   state: NodeState,
   paxos: PaxosCall,
   at: LocalTime,
@@ -16,32 +16,38 @@ export function answer(
 ): void {
   const { client, request, row } = paxos;
   state.paxos.delete(paxos.call);
-  if (request.kind !== "get") return refuse(paxos, "condition-failed", effects);
+  if (request.kind !== "get") return rejectPaxos(paxos, "condition-failed", effects);
   const value = itemValue(row!, at);
-  effects.send(client, { kind: "done", request: request.request, value }, bytesOf(row!));
+  effects.send(client, { kind: "done", request: request.request, value }, computeRowBytes(row!));
 }
 
-export function refuse(
+export function rejectPaxos(
   { client, request }: PaxosCall,
-  reason: Refusal,
+  reason: CassandraRejectionReason,
   effects: CassandraEffects,
 ): void {
   effects.send(client, { kind: "rejected", request: request.request, reason });
 }
 
-/** Nobody knows whether it will be seen. */
-export function fail({ client, request }: PaxosCall, effects: CassandraEffects): void {
+/** Reports a timeout. The write may or may not take effect. */
+export function reportPaxosTimeout(
+  { client, request }: PaxosCall,
+  effects: CassandraEffects,
+): void {
   effects.mark("paxos-timed-out");
-  const reason: TimedOut = request.kind === "get" ? "read-timeout" : "write-timeout";
+  const reason: CassandraTimeoutReason = request.kind === "get" ? "read-timeout" : "write-timeout";
   effects.send(client, { kind: "failed", request: request.request, reason });
 }
 
-export function giveUp(state: NodeState, paxos: PaxosCall, effects: CassandraEffects): void {
+export function abandonPaxos(state: NodeState, paxos: PaxosCall, effects: CassandraEffects): void {
   state.paxos.delete(paxos.call);
-  fail(paxos, effects);
+  reportPaxosTimeout(paxos, effects);
 }
 
-/** Another ballot came first: a new one after a random time, so that not all try again at once. */
+/**
+ * Schedules a retry after a higher ballot preempts this one. The delay is random so that competing
+ * coordinators do not retry together.
+ */
 export function backOff(
   state: NodeState,
   paxos: PaxosCall,
@@ -57,13 +63,13 @@ export function backOff(
   watchPaxos(state, at, effects);
 }
 
-/** One timer for all, at the time of whatever is due first. */
+/** Sets a single timer for the earliest retry or timeout among the rounds in progress. */
 export function watchPaxos(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   const { casContentionTimeout } = state.setup.config;
   let first = Number.POSITIVE_INFINITY;
   for (const { stage, since, triesAt } of state.paxos.values()) {
-    const ends = after(since, casContentionTimeout);
-    first = Math.min(first, stage === "waiting" ? Math.min(triesAt, ends) : ends);
+    const deadline = after(since, casContentionTimeout);
+    first = Math.min(first, stage === "waiting" ? Math.min(triesAt, deadline) : deadline);
   }
   if (first >= state.paxosAt) return;
   state.paxosAt = first;

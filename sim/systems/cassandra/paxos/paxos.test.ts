@@ -14,7 +14,7 @@ const putIf = (value: string, was: string, consistency = "QUORUM") =>
   ({ kind: "put", value, bytes: 10, condition: ifEquals(was), consistency }) as const;
 const serialRead = { kind: "get", consistency: "SERIAL" } as const;
 
-/** Three nodes, all of which have "a". */
+/** Creates three nodes that all have the value "a". */
 function ready(changes: Parameters<typeof cluster>[0] = {}): Nodes {
   const nodes = cluster(changes);
   nodes.put("x1", "a", "ALL");
@@ -44,7 +44,7 @@ for (const [id, paxosVariant, what, request, expected] of trips) {
   });
 }
 
-test("CA-70: in v2 a read at SERIAL takes a round trip more while a write is under way", (t) => {
+test("CA-70: in v2, a SERIAL read takes an extra round trip while a write is in progress", (t) => {
   const nodes = ready({ paxosVariant: "v2" });
   nodes.lost.add("promise x1");
   nodes.askOnly("x1", putIf("b", "a"));
@@ -105,7 +105,7 @@ for (const paxosVariant of variants) {
         nodes.lost.clear();
         nodes.lost.add(`prepare ${isAsked ? "x3" : "x1"}`);
         t.like(nodes.get("x2", "SERIAL"), done(value));
-        // Whichever it was, it stays so.
+        // Whichever value was read, later reads return the same one.
         nodes.lost.clear();
         nodes.pass(ms(1));
         for (const one of ["x1", "x3"]) t.like(nodes.get(one, "SERIAL"), done(value));
@@ -120,7 +120,7 @@ for (const paxosVariant of variants) {
     t.like(nodes.get("x2", "SERIAL"), done("ahead"));
   });
 
-  test(`in ${paxosVariant} a promise outlives a restart`, (t) => {
+  test(`in ${paxosVariant}, a promise survives a restart`, (t) => {
     const nodes = ready({ paxosVariant });
     nodes.held.add("propose x2").add("propose x3");
     const first = nodes.askOnly("x1", putIf("b", "a"));
@@ -136,7 +136,7 @@ for (const paxosVariant of variants) {
   });
 }
 
-test("deletes may have a condition", (t) => {
+test("a delete can have a condition", (t) => {
   const nodes = ready();
   t.like(nodes.ask("x2", { kind: "delete", condition: ifEquals("b") }), refused);
   t.like(nodes.ask("x2", { kind: "delete", condition: ifEquals("a") }), done(undefined));
@@ -147,7 +147,7 @@ test("deletes may have a condition", (t) => {
   );
 });
 
-test("CA-20, CA-21: SERIAL needs most replicas of all data centres, LOCAL_SERIAL of its own", (t) => {
+test("CA-20, CA-21: SERIAL needs a majority across all data centers, and LOCAL_SERIAL needs a local majority", (t) => {
   const nodes = cluster({ dataCentres: ["x", "y"] });
   nodes.put("x1", "a", "ALL");
   nodes.crash("x3", "y1", "y2", "y3");

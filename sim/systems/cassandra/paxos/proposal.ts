@@ -1,21 +1,24 @@
 import type { Row } from "../rows.ts";
 
-/** A timestamp and the node that proposes, in one number; 0: none. */
+/** A timestamp and the proposing node, encoded as one number. 0 means no ballot. */
 export type Ballot = number;
 
-/** What a lightweight transaction would write; undefined: nothing, and what came before is settled. */
+/**
+ * The row that a lightweight transaction proposes to write. An empty proposal (no row) only
+ * supersedes earlier proposals.
+ */
 export interface Proposal {
   readonly ballot: Ballot;
   readonly row: Row | undefined;
 }
 
-/** What a replica tells along with its promise. */
-export interface Known {
-  /** The latest ballot of a write that it promised to obey before. */
+/** The state that a replica reports with its promise. */
+export interface ReportedPaxosState {
+  /** The highest ballot that the replica had previously promised to a write. */
   readonly before: Ballot;
-  /** Latest proposals that it has accepted, and has seen committed. */
+  /** The replica's latest accepted and committed proposals. */
   readonly accepted: Proposal | undefined;
   readonly committed: Proposal | undefined;
-  /** If it was wanted. */
+  /** The current row, if it was requested. */
   readonly row: Row | undefined;
 }

@@ -1,7 +1,8 @@
 /**
- * Lightweight transactions: a write with a condition, or a read that is as consistent. The coordinator has a
- * majority of the key's replicas promise to obey its ballot, finishes what they have half-done, looks at the row,
- * proposes what to write, and commits it like any other write (Cassandra's `StorageProxy.cas` and `Paxos`).
+ * The Paxos proposer for lightweight transactions (conditional writes) and serial reads. The
+ * coordinator gets promises from a majority of the key's replicas, completes any in-progress
+ * proposal, reads the row, proposes its write, and commits it through the normal write path
+ * (Cassandra's `StorageProxy.cas` and `Paxos`).
  */
 
 import type { Delete, Get, Put } from "../../../client/operation.ts";
@@ -9,28 +10,35 @@ import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/quorum.ts";
 import type { SerialLevel, WriteLevel } from "../levels.ts";
-import type { Accept, CassandraEffects, Found, PromiseGiven } from "../messages.ts";
-import { bytesOf, merged, noRow, type Row, restamped } from "../rows.ts";
-import { buggy, type NodeState, type PaxosCall } from "../state.ts";
-import { keep, rowFor } from "../storage.ts";
-import { rowOf, spread } from "../writing.ts";
-import { accept, bytesOfProposal, prepare } from "./acceptor.ts";
-import { nextBallot, noBallot, timestampOf } from "./ballots.ts";
-import { answer, backOff, fail, giveUp, refuse, watchPaxos } from "./outcomes.ts";
+import type { Accept, CassandraEffects, PrepareResponse, ReadResponse } from "../messages.ts";
+import { computeRowBytes, emptyRow, mergeRows, type Row, withTimestamp } from "../rows.ts";
+import { hasCassandraBug, type NodeState, type PaxosCall } from "../state.ts";
+import { readLocalRow, storeRow } from "../storage.ts";
+import { createRow, replicateWrite } from "../write-path.ts";
+import { accept, computeProposalBytes, prepare } from "./acceptor.ts";
+import { getBallotTimestamp, nextBallot, noBallot } from "./ballots.ts";
+import {
+  abandonPaxos,
+  backOff,
+  rejectPaxos,
+  reportPaxosTimeout,
+  respondWithoutWrite,
+  watchPaxos,
+} from "./outcomes.ts";
 import type { Proposal } from "./proposal.ts";
 import {
-  aliveOf,
   beginStage,
-  heardBy,
-  isAnyUnderWay,
-  isChangingTwice,
-  isMet,
-  latest,
-  v2,
-  votersOf,
+  findLatestProposal,
+  hasMultiplePendingReplicas,
+  hasWriteInProgress,
+  isConditionMet,
+  isPaxosV2,
+  listLiveVoters,
+  listVoters,
+  recordPaxosResponse,
 } from "./rounds.ts";
 
-interface PaxosAsked {
+interface PaxosParameters {
   readonly client: Address;
   readonly request: Get | Put | Delete;
   readonly key: string;
@@ -38,10 +46,10 @@ interface PaxosAsked {
   readonly level: WriteLevel;
 }
 
-/** False: too few replicas are alive, and nobody was asked. */
+/** Returns false, without contacting any replica, if too few are alive. */
 export function coordinatePaxos(
   state: NodeState,
-  asked: PaxosAsked,
+  asked: PaxosParameters,
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
@@ -66,7 +74,9 @@ export function coordinatePaxos(
   return beginRound(state, paxos, at, effects);
 }
 
-/** Asks for promises, under a ballot later than all that were heard of. False: too few replicas are alive. */
+/**
+ * Sends prepares with a ballot above all ballots seen. Returns false if too few replicas are alive.
+ */
 function beginRound(
   state: NodeState,
   paxos: PaxosCall,
@@ -74,10 +84,12 @@ function beginRound(
   effects: CassandraEffects,
 ): boolean {
   state.paxos.delete(paxos.call);
-  paxos.voters = votersOf(state, paxos);
-  paxos.asked = aliveOf(state, paxos);
-  paxos.needed = majority(paxos.voters.length) - (buggy(state, "agreed-by-too-few") ? 1 : 0);
-  if (paxos.asked.length < paxos.needed || isChangingTwice(state, paxos.key)) return false;
+  paxos.voters = listVoters(state, paxos);
+  paxos.asked = listLiveVoters(state, paxos);
+  paxos.needed =
+    majority(paxos.voters.length) - (hasCassandraBug(state, "agreed-by-too-few") ? 1 : 0);
+  if (paxos.asked.length < paxos.needed || hasMultiplePendingReplicas(state, paxos.key))
+    return false;
   paxos.call = ++state.calls;
   paxos.ballot = nextBallot(state, paxos.highest, at);
   paxos.promises = [];
@@ -89,12 +101,12 @@ function beginRound(
   const { call, key, ballot, request } = paxos;
   const isWrite = request.kind !== "get";
   const wantsRow = state.setup.config.paxosVariant === "v2";
-  const question = { kind: "prepare", call, key, ballot, isWrite, wantsRow } as const;
+  const message = { kind: "prepare", call, key, ballot, isWrite, wantsRow } as const;
   for (const node of paxos.asked) {
-    if (node !== state.self) effects.send(node, question, key.length + 16);
+    if (node !== state.self) effects.send(node, message, key.length + 16);
     else {
-      const refusal = prepare(state, node, question, effects);
-      if (refusal !== undefined) onPromise(state, node, refusal, at, effects);
+      const rejection = prepare(state, node, message, effects);
+      if (rejection !== undefined) onPromise(state, node, rejection, at, effects);
     }
   }
   watchPaxos(state, at, effects);
@@ -104,48 +116,48 @@ function beginRound(
 export function onPromise(
   state: NodeState,
   from: Address,
-  promise: PromiseGiven,
+  promise: PrepareResponse,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const paxos = heardBy(state, promise.call, "prepare", from);
+  const paxos = recordPaxosResponse(state, promise.call, "prepare", from);
   if (paxos === undefined) return;
   if (!promise.isGiven) return backOff(state, paxos, promise.highest, at, effects);
   paxos.promises = [...paxos.promises, promise];
   if (paxos.promises.length < paxos.needed) return;
-  const committed = latest(paxos.promises.map((each) => each.committed));
-  const accepted = latest(paxos.promises.map((each) => each.accepted));
-  const isHalfDone =
+  const committed = findLatestProposal(paxos.promises.map((each) => each.committed));
+  const accepted = findLatestProposal(paxos.promises.map((each) => each.accepted));
+  const isInProgress =
     accepted?.row !== undefined && accepted.ballot > (committed?.ballot ?? noBallot);
-  if (isHalfDone && !buggy(state, "half-done-left-alone")) {
-    // It may have been agreed on, and its client told.
+  if (isInProgress && !hasCassandraBug(state, "half-done-left-alone")) {
+    // The proposal may already have been chosen and acknowledged to its client.
     effects.mark("paxos-finished-for-another");
     paxos.isOthers = true;
-    return propose(state, paxos, stampedBy(state, paxos, accepted.row), at, effects);
+    return propose(state, paxos, withBallotTimestamp(state, paxos, accepted.row), at, effects);
   }
   const heard = paxos.heard;
-  const lacking = heard.filter(
+  const staleReplicas = heard.filter(
     (_, index) => paxos.promises[index]!.committed?.ballot !== committed?.ballot,
   );
-  if (v2(state)) {
+  if (isPaxosV2(state)) {
     const rows = paxos.promises.map(({ row }) => row!);
-    paxos.row = rows.reduce(merged, committed?.row ?? noRow);
+    paxos.row = rows.reduce(mergeRows, committed?.row ?? emptyRow);
   }
-  const isEverywhere = lacking.length === 0 || buggy(state, "commit-not-repeated");
-  if (committed === undefined || isEverywhere) return look(state, paxos, at, effects);
-  // Only what a majority has written outlives the next proposal.
+  const isEverywhere = staleReplicas.length === 0 || hasCassandraBug(state, "commit-not-repeated");
+  if (committed === undefined || isEverywhere) return readOrDecide(state, paxos, at, effects);
+  // A commit must be on a majority before the next proposal replaces it.
   effects.mark("paxos-commit-repeated");
-  repair(state, paxos, committed, lacking, at, effects);
+  sendCommit(state, paxos, committed, staleReplicas, at, effects);
 }
 
-const stampedBy = ({ setup }: NodeState, { ballot }: PaxosCall, row: Row): Row =>
-  restamped(row, timestampOf(setup.cluster, ballot));
+const withBallotTimestamp = ({ setup }: NodeState, { ballot }: PaxosCall, row: Row): Row =>
+  withTimestamp(row, getBallotTimestamp(setup.cluster, ballot));
 
-/** Writes what was agreed on to these replicas, and waits for them. */
-function repair(
+/** Sends a committed proposal to these replicas and waits for their acknowledgments. */
+function sendCommit(
   state: NodeState,
   paxos: PaxosCall,
-  { ballot, row = noRow }: Proposal,
+  { ballot, row = emptyRow }: Proposal,
   nodes: readonly Address[],
   at: LocalTime,
   effects: CassandraEffects,
@@ -154,16 +166,16 @@ function repair(
   beginStage(paxos, "repair");
   paxos.asked = nodes;
   for (const node of nodes) {
-    if (node === state.self) keep(state, key, row, effects, { to: node, call }, ballot);
+    if (node === state.self) storeRow(state, key, row, effects, { to: node, call }, ballot);
     else {
       const write = { kind: "write", call, key, row, ballot } as const;
-      effects.send(node, write, key.length + bytesOf(row));
+      effects.send(node, write, key.length + computeRowBytes(row));
     }
   }
   watchPaxos(state, at, effects);
 }
 
-/** A replica has what `repair` sent it. */
+/** Handles a replica's acknowledgment of `sendCommit`. */
 export function onPaxosWritten(
   state: NodeState,
   from: Address,
@@ -171,21 +183,26 @@ export function onPaxosWritten(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const paxos = heardBy(state, call, "repair", from);
+  const paxos = recordPaxosResponse(state, call, "repair", from);
   if (paxos === undefined) return;
   const { asked, heard, needed, isOthers } = paxos;
   if (heard.length < Math.min(asked.length, needed)) return;
-  if (!isOthers) return look(state, paxos, at, effects);
-  // The other coordinator's write is done: now this request begins anew.
-  if (!beginRound(state, paxos, at, effects)) refuse(paxos, "unavailable", effects);
+  if (!isOthers) return readOrDecide(state, paxos, at, effects);
+  // The other coordinator's write is complete, so restart this request.
+  if (!beginRound(state, paxos, at, effects)) rejectPaxos(paxos, "unavailable", effects);
 }
 
-/** All that came before is settled: what does the row say? */
-function look(state: NodeState, paxos: PaxosCall, at: LocalTime, effects: CassandraEffects): void {
-  if (v2(state)) return decide(state, paxos, at, effects);
-  // The first variant settles first, then reads.
+/** Continues with the current row, once all earlier proposals are resolved. */
+function readOrDecide(
+  state: NodeState,
+  paxos: PaxosCall,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  if (isPaxosV2(state)) return decide(state, paxos, at, effects);
+  // In v1, a serial read sends an empty proposal before it reads the row.
   const isRead = paxos.request.kind === "get";
-  if (isRead && !buggy(state, "serial-read-settles-nothing"))
+  if (isRead && !hasCassandraBug(state, "serial-read-settles-nothing"))
     return propose(state, paxos, undefined, at, effects);
   readRows(state, paxos, at, effects);
 }
@@ -198,13 +215,13 @@ function readRows(
 ): void {
   const { call, key } = paxos;
   beginStage(paxos, "read");
-  paxos.row = noRow;
-  paxos.asked = aliveOf(state, paxos);
+  paxos.row = emptyRow;
+  paxos.asked = listLiveVoters(state, paxos);
   for (const node of paxos.asked) {
     if (node !== state.self) {
       effects.send(node, { kind: "read", call, key, isDigest: false }, key.length);
     } else {
-      const row = rowFor(state, key, at);
+      const row = readLocalRow(state, key, at);
       onPaxosFound(state, node, { kind: "found", call, digest: "", row }, at, effects);
     }
   }
@@ -213,15 +230,15 @@ function readRows(
 export function onPaxosFound(
   state: NodeState,
   from: Address,
-  { call, row }: Found,
+  { call, row }: ReadResponse,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const paxos = heardBy(state, call, "read", from);
+  const paxos = recordPaxosResponse(state, call, "read", from);
   if (paxos === undefined) return;
-  paxos.row = merged(paxos.row!, row!);
+  paxos.row = mergeRows(paxos.row!, row!);
   if (paxos.heard.length < paxos.needed) return;
-  if (paxos.request.kind === "get") return answer(state, paxos, at, effects);
+  if (paxos.request.kind === "get") return respondWithoutWrite(state, paxos, at, effects);
   decide(state, paxos, at, effects);
 }
 
@@ -232,16 +249,19 @@ function decide(
   effects: CassandraEffects,
 ): void {
   const { request, ballot } = paxos;
-  if (request.kind !== "get" && isMet(paxos, at)) {
-    const isByClock = buggy(state, "agreed-write-stamped-by-the-clock");
-    const stamp = isByClock ? at + state.clock.error : timestampOf(state.setup.cluster, ballot);
-    const row = rowOf(state, request, stamp, at);
+  if (request.kind !== "get" && isConditionMet(paxos, at)) {
+    const isByClock = hasCassandraBug(state, "agreed-write-stamped-by-the-clock");
+    const stamp = isByClock
+      ? at + state.clock.error
+      : getBallotTimestamp(state.setup.cluster, ballot);
+    const row = createRow(state, request, stamp, at);
     return propose(state, paxos, row, at, effects);
   }
-  // A write that began before may still be accepted, unless something later is.
-  const isSettled = !isAnyUnderWay(paxos) || buggy(state, "serial-read-settles-nothing");
-  if (!v2(state) || !isSettled) return propose(state, paxos, undefined, at, effects);
-  answer(state, paxos, at, effects);
+  // An earlier write can still be accepted unless a later proposal supersedes it.
+  const isSettled =
+    !hasWriteInProgress(paxos) || hasCassandraBug(state, "serial-read-settles-nothing");
+  if (!isPaxosV2(state) || !isSettled) return propose(state, paxos, undefined, at, effects);
+  respondWithoutWrite(state, paxos, at, effects);
 }
 
 function propose(
@@ -254,16 +274,16 @@ function propose(
   const { call, key, ballot } = paxos;
   paxos.proposal = row;
   paxos.accepts = 0;
-  paxos.asked = aliveOf(state, paxos);
+  paxos.asked = listLiveVoters(state, paxos);
   beginStage(paxos, "propose");
   const proposal = { ballot, row };
-  const question = { kind: "propose", call, key, proposal } as const;
-  const bytes = key.length + bytesOfProposal(proposal);
+  const message = { kind: "propose", call, key, proposal } as const;
+  const bytes = key.length + computeProposalBytes(proposal);
   for (const node of paxos.asked) {
-    if (node !== state.self) effects.send(node, question, bytes);
+    if (node !== state.self) effects.send(node, message, bytes);
     else {
-      const refusal = accept(state, node, question, effects);
-      if (refusal !== undefined) onAccept(state, node, refusal, at, effects);
+      const rejection = accept(state, node, message, effects);
+      if (rejection !== undefined) onAccept(state, node, rejection, at, effects);
     }
   }
 }
@@ -275,7 +295,7 @@ export function onAccept(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const paxos = heardBy(state, call, "propose", from);
+  const paxos = recordPaxosResponse(state, call, "propose", from);
   if (paxos === undefined) return;
   if (isAccepted) paxos.accepts += 1;
   else paxos.highest = Math.max(paxos.highest, highest);
@@ -284,12 +304,13 @@ export function onAccept(
   if (accepts + asked.length - heard.length >= needed) return;
   const isOwn = proposal !== undefined && !isOthers;
   if (!isOwn) return backOff(state, paxos, highest, at, effects);
-  // Whoever comes next may finish what a single replica has accepted.
-  if (accepts > 0) return giveUp(state, paxos, effects);
+  // A later coordinator may complete a proposal that even one replica accepted, so retrying is
+  // unsafe.
+  if (accepts > 0) return abandonPaxos(state, paxos, effects);
   if (heard.length === asked.length) backOff(state, paxos, highest, at, effects);
 }
 
-/** A majority has accepted the proposal. */
+/** Continues after a majority has accepted the proposal. */
 function onAgreed(
   state: NodeState,
   paxos: PaxosCall,
@@ -298,24 +319,24 @@ function onAgreed(
 ): void {
   const { client, request, key, level, ballot, proposal: row, isOthers } = paxos;
   if (row === undefined) {
-    // Nobody has written since the row was read.
-    if (paxos.row !== undefined) return answer(state, paxos, at, effects);
+    // No write has been chosen since the row was read.
+    if (paxos.row !== undefined) return respondWithoutWrite(state, paxos, at, effects);
     return readRows(state, paxos, at, effects);
   }
-  if (isOthers) return repair(state, paxos, { ballot, row }, paxos.asked, at, effects);
+  if (isOthers) return sendCommit(state, paxos, { ballot, row }, paxos.asked, at, effects);
   state.paxos.delete(paxos.call);
   effects.mark("paxos-agreed");
   const write = { client, request: request.request, key, level, row, ballot };
-  if (!spread(state, write, at, effects)) fail(paxos, effects);
+  if (!replicateWrite(state, write, at, effects)) reportPaxosTimeout(paxos, effects);
 }
 
 export function onPaxosTimer(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.paxosAt = Number.POSITIVE_INFINITY;
   const { casContentionTimeout } = state.setup.config;
   for (const paxos of [...state.paxos.values()]) {
-    if (after(paxos.since, casContentionTimeout) <= at) giveUp(state, paxos, effects);
+    if (after(paxos.since, casContentionTimeout) <= at) abandonPaxos(state, paxos, effects);
     else if (paxos.stage === "waiting" && paxos.triesAt <= at) {
-      if (!beginRound(state, paxos, at, effects)) refuse(paxos, "unavailable", effects);
+      if (!beginRound(state, paxos, at, effects)) rejectPaxos(paxos, "unavailable", effects);
     }
   }
   watchPaxos(state, at, effects);

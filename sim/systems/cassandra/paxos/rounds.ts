@@ -1,9 +1,11 @@
-/** A round of a lightweight transaction: who takes part in it, who has answered, and what they know. */
+/**
+ * Helpers for one Paxos round: its participants, their responses and the state that they report.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { satisfies } from "../../../parts/condition.ts";
-import { dataCentreOf, heirsOf, replicasOf } from "../placement.ts";
+import { getDataCenter, getReplicas, listPendingReplicas } from "../placement.ts";
 import { itemValue } from "../rows.ts";
 import { isDown, type NodeState, type PaxosCall } from "../state.ts";
 import { noBallot } from "./ballots.ts";
@@ -14,27 +16,33 @@ export function beginStage(paxos: PaxosCall, stage: PaxosCall["stage"]): void {
   paxos.heard = [];
 }
 
-/** A node that is about to take over the key has a vote as well. */
-export function votersOf(state: NodeState, { key, serial }: PaxosCall): readonly Address[] {
-  const now = replicasOf(state, key);
-  const all = state.ring === state.nextRing ? now : [...now, ...heirsOf(state, key)];
+/** Returns the voters, including pending replicas that are about to own the key. */
+export function listVoters(state: NodeState, { key, serial }: PaxosCall): readonly Address[] {
+  const currentReplicas = getReplicas(state, key);
+  const all =
+    state.ring === state.nextRing
+      ? currentReplicas
+      : [...currentReplicas, ...listPendingReplicas(state, key)];
   if (serial === "SERIAL") return all;
-  const here = dataCentreOf(state, state.self);
-  return all.filter((node) => dataCentreOf(state, node) === here);
+  const localDataCenter = getDataCenter(state, state.self);
+  return all.filter((node) => getDataCenter(state, node) === localDataCenter);
 }
 
-export const aliveOf = (state: NodeState, { voters }: PaxosCall): readonly Address[] =>
+export const listLiveVoters = (state: NodeState, { voters }: PaxosCall): readonly Address[] =>
   voters.filter((node) => !isDown(state, node));
 
 /**
- * Whether more than one node is about to take over the key: majorities of before and afterwards need not
- * overlap then, and nothing is agreed on meanwhile.
+ * Returns true if the key has more than one pending replica. The old and new majorities then need
+ * not overlap, so Paxos is unavailable until the change completes.
  */
-export const isChangingTwice = (state: NodeState, key: string): boolean =>
-  state.ring !== state.nextRing && heirsOf(state, key).length > 1;
+export const hasMultiplePendingReplicas = (state: NodeState, key: string): boolean =>
+  state.ring !== state.nextRing && listPendingReplicas(state, key).length > 1;
 
-/** The call that waits for this answer, if it is the first of this node in this stage. */
-export function heardBy(
+/**
+ * Records a node's response and returns its call. Returns undefined if the call is in another stage
+ * or the response is a duplicate.
+ */
+export function recordPaxosResponse(
   { paxos }: NodeState,
   call: number,
   stage: PaxosCall["stage"],
@@ -46,20 +54,22 @@ export function heardBy(
   return waiting;
 }
 
-export const v2 = ({ setup }: NodeState): boolean => setup.config.paxosVariant === "v2";
+export const isPaxosV2 = ({ setup }: NodeState): boolean => setup.config.paxosVariant === "v2";
 
-export const latest = (proposals: readonly (Proposal | undefined)[]): Proposal | undefined =>
+export const findLatestProposal = (
+  proposals: readonly (Proposal | undefined)[],
+): Proposal | undefined =>
   proposals.reduce((one, other) =>
     (other?.ballot ?? noBallot) > (one?.ballot ?? noBallot) ? other : one,
   );
 
-export const isMet = ({ request, row }: PaxosCall, at: LocalTime): boolean =>
+export const isConditionMet = ({ request, row }: PaxosCall, at: LocalTime): boolean =>
   request.kind === "get" ||
   request.condition === undefined ||
   satisfies(request.condition, itemValue(row!, at));
 
-/** Whether a replica has promised something to a write of which nothing more was seen. */
-export const isAnyUnderWay = ({ promises }: PaxosCall): boolean => {
+/** Returns true if a replica has promised a ballot to a write whose outcome is unknown. */
+export const hasWriteInProgress = ({ promises }: PaxosCall): boolean => {
   // An empty proposal rules out earlier writes only if a majority has accepted it.
   const accepted = promises[0]?.accepted?.ballot ?? noBallot;
   const isChosen = promises.every((each) => each.accepted?.ballot === accepted);

@@ -14,7 +14,10 @@ const config = configure({
 });
 const partitions = ["t-00001", "t-00002", "t-00003", "t-00004"];
 
-/** Writes a second to each partition, in rounds of 5 s with a look of the control plane after each. */
+/**
+ * Sends the given writes per second to each partition in 5 s rounds, and runs the controller after
+ * each round.
+ */
 function rounds(perSecond: readonly number[], count: number): number[] {
   const spec = provisioned(0, 400, 4);
   const node = nodeAdmission(config, tablesOf(spec), at(0));
@@ -40,13 +43,13 @@ function rounds(perSecond: readonly number[], count: number): number[] {
   return served;
 }
 
-test("a partition that is refused gets what the others leave, reports later (§4.1.2)", (t) => {
+test("a throttled partition gets the others' unused capacity after a reporting delay (§4.1.2)", (t) => {
   const served = rounds([250, 50, 50, 50], 12);
   t.true(served[0]! <= 270, `at first 100 for the hot one, and 20 at hand: ${served}`);
   t.true(served[11]! >= 385, `in the end nearly all of 400: ${served}`);
 });
 
-/** What a node says of a partition's writes, units a second. */
+/** Builds a node's report of a partition's writes, in units per second. */
 const use = (
   partition: string,
   even: number,
@@ -75,7 +78,7 @@ test("boosts shrink when the table exceeds its total", (t) => {
   t.deepEqual(next(400, busy), [{ partition: "p0", direction: "write", rate: 250 }]);
 });
 
-test("of a partition's replicas the busiest counts", (t) => {
+test("the busiest replica of a partition determines its allocation", (t) => {
   const [busy, quiet] = [
     report(use("p0", 100, 100, [100, 60])),
     report(use("p0", 100, 100, [20, 0])),
@@ -88,20 +91,20 @@ test("of a partition's replicas the busiest counts", (t) => {
   }
 });
 
-test("a table that was changed is divided as it is now", (t) => {
+test("allocations use a table's updated throughput", (t) => {
   const spec = provisioned(0, 400, 2);
   const changed = { version: 2, read: 0, write: 100, partitions: 2 };
   const reports = [report(use("p0", 50, 50, [50, 40]), use("p1", 50, 50, [50, 40]))];
   t.deepEqual(nextAllocations({ spec, changed, reports }, config), []);
 });
 
-test("a table on demand has no allocations to move", (t) => {
+test("an on-demand table has no allocations to adjust", (t) => {
   const spec = { name: "t", capacity: { mode: "on-demand" } } as const;
   const reports = [report(use("p0", 100, 100, [100, 60]))];
   t.deepEqual(nextAllocations({ spec, changed: undefined, reports }, config), []);
 });
 
-test("a node reports partitions that were asked, and boosted ones that are not any more", (t) => {
+test("a node reports active partitions, and idle partitions that are still boosted", (t) => {
   const node = nodeAdmission(config, tablesOf(provisioned(0, 400, 4)), at(0));
   const named = (now: number): string[] =>
     capacityReport(node, () => [], at(now)).partitions.map(({ partition }) => partition);

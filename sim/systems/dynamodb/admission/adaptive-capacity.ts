@@ -1,9 +1,9 @@
 /**
- * Adaptive capacity (ATC '22, §4.1.2), which global admission control has replaced: storage nodes
- * report what their partitions consume and refuse; at intervals the control plane boosts those that
- * refuse, as long as their table keeps within its total. The controller itself is
- * `parts/adaptive-share.ts`. It needs no list of partitions, which every split would change: what the reported
- * ones leave of the total belongs to idle ones.
+ * Adaptive capacity (ATC '22, §4.1.2), the predecessor of global admission control. Storage nodes
+ * report each partition's consumed and throttled units. The control plane periodically boosts
+ * throttled partitions while the table stays within its total. The controller itself is in
+ * `adaptive-share.ts`. It needs no list of partitions, which would change with every split: the
+ * capacity that the reported partitions leave is attributed to idle ones.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -14,25 +14,30 @@ import { adaptiveShares } from "./adaptive-share.ts";
 import { partitionLimit, tableRate } from "./allocation.ts";
 import type { Direction } from "./demand.ts";
 import type { CapacityReport, CapacitySet, PartitionUse, TableRates } from "./messages.ts";
-import { bucketsOf, evenShare, type NodeAdmission, setAllocation } from "./node-admission.ts";
-import { useOf } from "./partition-watch.ts";
+import {
+  evenShare,
+  getPartitionBuckets,
+  type NodeAdmission,
+  setAllocation,
+} from "./node-admission.ts";
+import { computeMeanUsage } from "./partition-monitor.ts";
 import { type AdmissionConfig, hasBug } from "./settings.ts";
 
-/** A storage node's report of the partitions that were asked, over the controller's period. */
+/** Builds a storage node's report of its active partitions for the controller's period. */
 export function capacityReport(
   state: NodeAdmission,
-  nodesOf: (partition: string) => readonly Address[],
+  getNodes: (partition: string) => readonly Address[],
   at: LocalTime,
 ): CapacityReport {
   const partitions: PartitionUse[] = [];
   for (const [partition, { table }] of state.partitions) {
-    const use = useOfPartition(state, partition, table, nodesOf(partition), at);
+    const use = measurePartitionUse(state, partition, table, getNodes(partition), at);
     if (isWorthReporting(use)) partitions.push(use);
   }
   return { kind: "capacity-report", partitions };
 }
 
-function useOfPartition(
+function measurePartitionUse(
   state: NodeAdmission,
   partition: string,
   table: string,
@@ -42,8 +47,11 @@ function useOfPartition(
   const watch = state.watches.get(partition);
   const { adaptiveInterval, consumptionWindow } = state.config;
   const length = Math.max(1, Math.min(consumptionWindow, Math.floor(toSeconds(adaptiveInterval))));
-  const [reads, writes] = [useOf(watch?.read, length, at), useOf(watch?.write, length, at)];
-  const { read, write } = bucketsOf(state, partition, table);
+  const [reads, writes] = [
+    computeMeanUsage(watch?.read, length, at),
+    computeMeanUsage(watch?.write, length, at),
+  ];
+  const { read, write } = getPartitionBuckets(state, partition, table);
   const even = (direction: Direction): number => evenShare(state, partition, table, direction);
   return {
     partition,
@@ -56,52 +64,55 @@ function useOfPartition(
   };
 }
 
-/** A partition that nobody asks for anything is reported as long as it is boosted. */
+/** An idle partition is still reported while it is boosted. */
 const isWorthReporting = ({ even, allocation, consumed, throttled }: PartitionUse): boolean =>
   directions.some(
     (direction) =>
       consumed[direction] + throttled[direction] > 0 || allocation[direction] > even[direction],
   );
 
-/** A storage node does as the control plane says. Of partitions that it does not host it keeps none. */
+/**
+ * Applies the control plane's allocations on a storage node, ignoring partitions that the node does
+ * not host.
+ */
 export function onCapacitySet(
   state: NodeAdmission,
-  tableOf: (partition: string) => string | undefined,
+  getTable: (partition: string) => string | undefined,
   { allocations }: CapacitySet,
   at: LocalTime,
 ): void {
   for (const { partition, direction, rate } of allocations) {
-    const table = tableOf(partition);
+    const table = getTable(partition);
     if (table !== undefined) setAllocation(state, { partition, table }, direction, rate, at);
   }
 }
 
-/** One table, as the control plane knows it. */
+/** The control plane's view of one table. */
 export interface TableUse {
   readonly spec: TableSpec;
   readonly changed: TableRates | undefined;
-  /** Of all nodes; partitions that none of them names are idle. */
+  /** The reports from all nodes. Partitions that appear in no report are idle. */
   readonly reports: Iterable<CapacityReport>;
 }
 
 type Allocations = CapacitySet["allocations"];
 
 /**
- * The allocations of the next period that differ from those in force, for every node that hosts one
- * of the partitions. Of a partition reported by several of its replicas' nodes the busiest counts, as
- * each replica admits on its own. Tables on demand have no allocation to move.
+ * Returns the allocations that change in the next period, to send to the nodes that host those
+ * partitions. If several replicas report a partition, the busiest one counts, because each replica
+ * admits requests independently. On-demand tables have no allocations.
  */
 export function nextAllocations(
   { spec, changed, reports }: TableUse,
   config: AdmissionConfig,
 ): Allocations {
   if (spec.capacity.mode === "on-demand") return [];
-  const uses = busiestOf(spec.name, reports);
+  const uses = mergeReports(spec.name, reports);
   return directions.flatMap((direction) => {
     const total = tableRate(spec, direction, config.tableQuota, changed);
     const { adaptiveGain: gain, adaptiveDecay } = config;
     const decay = hasBug(config, "boost-never-lowered") ? 0 : adaptiveDecay;
-    const periods = uses.map((use) => periodOf(use, direction));
+    const periods = uses.map((use) => toPartitionPeriod(use, direction));
     const limit = partitionLimit(config, direction);
     const rates = adaptiveShares(total, periods, { gain, decay, limit });
     return uses.flatMap(({ partition, allocation }, index) => {
@@ -113,32 +124,36 @@ export function nextAllocations(
 
 const directions: readonly Direction[] = ["read", "write"];
 
-const periodOf = (use: PartitionUse, direction: Direction) => ({
+const toPartitionPeriod = (use: PartitionUse, direction: Direction) => ({
   even: use.even[direction],
   allocation: use.allocation[direction],
   consumed: use.consumed[direction],
   throttled: use.throttled[direction],
 });
 
-function busiestOf(table: string, reports: Iterable<CapacityReport>): readonly PartitionUse[] {
+function mergeReports(table: string, reports: Iterable<CapacityReport>): readonly PartitionUse[] {
   const found = new Map<string, PartitionUse>();
   for (const { partitions } of reports) {
     for (const use of partitions) {
       if (use.table !== table) continue;
-      const known = found.get(use.partition);
-      found.set(use.partition, known === undefined ? use : busier(known, use));
+      const existing = found.get(use.partition);
+      found.set(use.partition, existing === undefined ? use : mergePartitionUse(existing, use));
     }
   }
   return [...found.values()];
 }
 
-function busier(known: PartitionUse, use: PartitionUse): PartitionUse {
-  const most = (what: "consumed" | "throttled") => ({
-    read: Math.max(known[what].read, use[what].read),
-    write: Math.max(known[what].write, use[what].write),
+function mergePartitionUse(existing: PartitionUse, use: PartitionUse): PartitionUse {
+  const maxByDirection = (field: "consumed" | "throttled") => ({
+    read: Math.max(existing[field].read, use[field].read),
+    write: Math.max(existing[field].write, use[field].write),
   });
-  const asked = ({ consumed, throttled }: PartitionUse): number =>
+  const totalDemand = ({ consumed, throttled }: PartitionUse): number =>
     consumed.read + consumed.write + throttled.read + throttled.write;
-  const busiest = asked(use) > asked(known) ? use : known;
-  return { ...busiest, consumed: most("consumed"), throttled: most("throttled") };
+  const busiest = totalDemand(use) > totalDemand(existing) ? use : existing;
+  return {
+    ...busiest,
+    consumed: maxByDirection("consumed"),
+    throttled: maxByDirection("throttled"),
+  };
 }

@@ -1,48 +1,53 @@
 /**
- * How a table's throughput is divided over its partitions: evenly (Elhemali et al., ATC '22, §4), or
- * by the controller that raised the shares of throttled partitions (§4.1.2, "adaptive capacity").
+ * Divides a table's throughput among its partitions, either evenly (Elhemali et al., ATC '22, §4)
+ * or with the adaptive capacity controller, which raises the shares of throttled partitions
+ * (§4.1.2).
  *
- * Units a second throughout. Shares are rounded down to whole micro-units, so that they never add up
- * to more than the table has.
+ * All rates are in units per second. Shares are rounded down to whole micro-units, so their sum
+ * never exceeds the table's total.
  */
 
 import { assert } from "../../../kernel/assert.ts";
 
-/** One partition in the last period. */
+/** One partition's usage in the last period. */
 export interface PartitionPeriod {
-  /** What it has of the total unless it is boosted; absent: an equal part. */
+  /** The partition's share without a boost. Defaults to an equal share of the total. */
   readonly even?: number;
-  /** What it was allowed. */
+  /** The partition's allocated rate. */
   readonly allocation: number;
-  /** Mean of what it served. */
+  /** The mean consumed rate. */
   readonly consumed: number;
-  /** Mean of what it refused; 0: no throttling. */
+  /** The mean throttled rate. */
   readonly throttled: number;
 }
 
-/** The paper names a proportional controller and none of its figures. */
+/** The paper describes a proportional controller but gives no parameters. */
 export interface ControllerSettings {
-  /** Share of the refused rate by which an allocation is raised in a period. */
+  /** The fraction of the throttled rate that is added to an allocation in each period. */
   readonly gain: number;
-  /** Share of its boost that a partition loses in a period in which the table exceeds its total. */
+  /**
+   * The fraction of its boost that a partition loses in a period in which the table exceeds its
+   * total.
+   */
   readonly decay: number;
-  /** The most that one partition can serve: no allocation is raised above it. */
+  /** The maximum throughput of one partition, which caps every allocation. */
   readonly limit: number;
 }
 
-/** `count` equal shares of `total`. */
+/** Divides `total` into `count` equal shares. */
 export function staticShares(total: number, count: number): number[] {
   assert(Number.isInteger(count) && count > 0, `expected 1 or more partitions, got ${count}`);
   return Array.from({ length: count }, () => equalShare(total, count));
 }
 
 /**
- * How many partitions serve `total` when each can serve `limit`. A new table has as few as will do;
- * one that has `present` splits all in two, and again, until they suffice: 4 partitions of at most
- * 1,000 become 8, not 6, when the table is raised from 3,200 to 6,000 (§4). They never merge.
+ * Returns the number of partitions needed to serve `total` when each can serve `limit`. A new table
+ * gets the minimum. A table with `present` partitions doubles them until they suffice: 4 partitions
+ * of 1,000 become 8, not 6, when the table is raised from 3,200 to 6,000 (§4). Partitions never
+ * merge.
  */
-export function partitionsFor(total: number, limit: number, present = 0): number {
-  assert(limit > 0, `expected a limit above 0, got ${limit}`);
+export function countPartitionsNeeded(total: number, limit: number, present = 0): number {
+  assert(limit > 0, `expected a partition throughput limit greater than 0, got ${limit}`);
   if (present === 0) return Math.max(1, Math.ceil(total / limit));
   let count = present;
   while (total > count * limit) count *= 2;
@@ -50,54 +55,59 @@ export function partitionsFor(total: number, limit: number, present = 0): number
 }
 
 /**
- * The allocations of the next period, in the order of `partitions`. What the total has beyond their
- * even shares belongs to partitions that nobody asked for anything.
+ * Returns the next period's allocations, in the order of `partitions`. Any part of the total beyond
+ * their even shares belongs to idle partitions.
  *
- * A boost is what an allocation has above the even share. While the table keeps within its total,
- * throttled partitions are boosted in proportion to what they refused; all boosts together never
- * exceed what others leave unused of their even shares, and are cut in proportion where they would.
- * When the table exceeds its total, boosts shrink. Otherwise all stays as it is. When `total`
- * changes, begin again with even shares: old ones would pass for boosts.
+ * A boost is the part of an allocation above the even share. While the table stays within its
+ * total, throttled partitions are boosted in proportion to their throttled rate. The boosts are
+ * scaled down if their sum would exceed the unused capacity of other partitions. When the table
+ * exceeds its total, boosts shrink. Otherwise, nothing changes. When `total` changes, restart from
+ * even shares, because the old allocations would be mistaken for boosts.
  */
 export function adaptiveShares(
   total: number,
   partitions: readonly PartitionPeriod[],
   settings: ControllerSettings,
 ): number[] {
-  const evens = partitions.map(({ even = equalShare(total, partitions.length) }) =>
+  const evenShares = partitions.map(({ even = equalShare(total, partitions.length) }) =>
     Math.min(settings.limit, even),
   );
-  const boosts = nextBoosts(total, evens, partitions, settings);
-  return boosts.map((boost, index) => Math.round((evens[index]! + boost) * million) / million);
+  const boosts = nextBoosts(total, evenShares, partitions, settings);
+  return boosts.map((boost, index) => Math.round((evenShares[index]! + boost) * million) / million);
 }
 
 function nextBoosts(
   total: number,
-  evens: readonly number[],
+  evenShares: readonly number[],
   partitions: readonly PartitionPeriod[],
   { gain, decay, limit }: ControllerSettings,
 ): number[] {
-  const boosts = partitions.map(({ allocation }, index) => Math.max(0, allocation - evens[index]!));
+  const boosts = partitions.map(({ allocation }, index) =>
+    Math.max(0, allocation - evenShares[index]!),
+  );
   if (sum(partitions.map(({ consumed }) => consumed)) > total) {
     return boosts.map((boost) => boost * (1 - decay));
   }
   if (partitions.every(({ throttled }) => throttled === 0)) return boosts;
   const wanted = partitions.map(({ throttled }, index) =>
-    Math.min(limit - evens[index]!, boosts[index]! + gain * throttled),
+    Math.min(limit - evenShares[index]!, boosts[index]! + gain * throttled),
   );
-  const idle = Math.max(0, total - sum(evens));
+  const idle = Math.max(0, total - sum(evenShares));
   const unused = sum(
-    partitions.map(({ consumed }, index) => Math.max(0, evens[index]! - consumed)),
+    partitions.map(({ consumed }, index) => Math.max(0, evenShares[index]! - consumed)),
   );
   const all = sum(wanted);
-  const fits = all > unused + idle ? (unused + idle) / all : 1;
-  return wanted.map((boost) => Math.floor(boost * fits * million) / million);
+  const scale = all > unused + idle ? (unused + idle) / all : 1;
+  return wanted.map((boost) => Math.floor(boost * scale * million) / million);
 }
 
 const million = 1_000_000;
 
 const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
 
-/** One of `parts` equal shares of `units`: whole micro-units are divided, so nothing is made. */
+/**
+ * Returns one of `parts` equal shares of `units`, rounded down to micro-units so that no capacity
+ * is created.
+ */
 export const equalShare = (units: number, parts: number): number =>
   Math.floor(Math.round(units * million) / parts) / million;

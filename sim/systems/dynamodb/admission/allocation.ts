@@ -1,21 +1,23 @@
 /**
- * How much of its table a partition may serve when nobody looks at the whole of it: the even
- * division of ATC '22, §4, capped by what a partition can serve. Under global admission control
- * only that cap is left (§4.2).
+ * A partition's static share of its table's throughput: the even division of ATC '22, §4, capped at
+ * the partition limit. With global admission control, only that cap applies (§4.2).
  */
 
-import { partitionsOf, peakOf } from "../partitions.ts";
+import { countInitialPartitions, getPreviousPeak } from "../partitions.ts";
 import type { Capacity, TableSpec } from "../tables.ts";
 import { equalShare } from "./adaptive-share.ts";
 import type { Direction } from "./demand.ts";
 import type { TableRates } from "./messages.ts";
 import type { AdmissionConfig } from "./settings.ts";
 
-/** Units a second that the partition limit allows. */
+/** Returns the partition limit in units per second. */
 export const partitionLimit = (config: AdmissionConfig, direction: Direction): number =>
   direction === "read" ? config.partitionReadLimit : config.partitionWriteLimit;
 
-/** Units a second of the whole table: as it was changed to, or else as the run began. */
+/**
+ * Returns the table's throughput in units per second, from its latest update or else its initial
+ * definition.
+ */
 export function tableRate(
   { capacity }: TableSpec,
   direction: Direction,
@@ -24,11 +26,15 @@ export function tableRate(
 ): number {
   if (changed !== undefined) return changed[direction];
   if (capacity.mode === "provisioned") return capacity[direction];
-  return Math.min(quota, 2 * peakOf(capacity, direction), maximumOf(capacity, direction));
+  return Math.min(
+    quota,
+    2 * getPreviousPeak(capacity, direction),
+    getOnDemandMaximum(capacity, direction),
+  );
 }
 
-/** The mode that a table is in: as it was changed to, or else as the run began. */
-export const modeOf = (
+/** Returns the table's capacity mode, from its latest update or else its initial definition. */
+export const getCapacityMode = (
   table: TableSpec | undefined,
   changed: TableRates | undefined,
 ): Capacity["mode"] => {
@@ -36,23 +42,30 @@ export const modeOf = (
   return table?.capacity.mode ?? "provisioned";
 };
 
-/** The customer's own maximum, units a second. */
-export const maximumOf = (capacity: Capacity, direction: Direction): number => {
+/** Returns the customer's maximum on-demand throughput in units per second. */
+export const getOnDemandMaximum = (capacity: Capacity, direction: Direction): number => {
   if (capacity.mode === "provisioned") return Number.POSITIVE_INFINITY;
   return (direction === "read" ? capacity.maxRead : capacity.maxWrite) ?? Number.POSITIVE_INFINITY;
 };
 
 /**
- * Of how many equal parts of its table the partition has one. A split halves what the parent had
- * (§4): so the n-th child of a partition has as much as that after n splits, and its name tells.
+ * Returns n such that the partition has 1/n of its table's throughput. Each split halves the
+ * parent's share (§4), so a partition's k-th child has the share that the parent had after k
+ * splits. The partition's name encodes this ancestry.
  */
-export function partsOf(table: TableSpec, partition: string, splits: number): number {
-  const births = partition.slice(table.name.length).split(".").slice(1);
-  return partitionsOf(table) * (1 << births.reduce((sum, birth) => sum + Number(birth), splits));
+export function computeShareDivisor(table: TableSpec, partition: string, splits: number): number {
+  const splitIndexes = partition.slice(table.name.length).split(".").slice(1);
+  return (
+    countInitialPartitions(table) *
+    (1 << splitIndexes.reduce((sum, splitIndex) => sum + Number(splitIndex), splits))
+  );
 }
 
-/** What a partition may serve without asking anybody; a table that nobody described: its limit. */
-export function allocationOf(
+/**
+ * Returns the rate that a partition can serve without coordination. For an unknown table, it is the
+ * partition limit.
+ */
+export function computePartitionAllocation(
   config: AdmissionConfig,
   table: TableSpec | undefined,
   direction: Direction,
@@ -61,5 +74,5 @@ export function allocationOf(
   const limit = partitionLimit(config, direction);
   if (config.admission === "gac" || table === undefined) return limit;
   const rate = tableRate(table, direction, config.tableQuota, changed);
-  return Math.min(limit, equalShare(rate, parts ?? partitionsOf(table)));
+  return Math.min(limit, equalShare(rate, parts ?? countInitialPartitions(table)));
 }

@@ -1,39 +1,42 @@
-/** Deliberate mistakes of admission control; part of the table in `../bugs.ts`. */
+/** Injected bugs in admission control. They are part of the table in `../bugs.ts`. */
 export const admissionBugs = {
   "spent-tokens-given-back": {
-    mistake: "Global admission control takes all that a router held for unspent.",
+    mistake: "Global admission control treats all tokens that a router held as unspent.",
     caughtBy: "tokens-within-capacity",
   },
   "bucket-full-after-restart": {
-    mistake: "A server of global admission control that restarts takes every table for rested.",
+    mistake: "A restarted global admission control server gives every table a full token bucket.",
     caughtBy: "tokens-within-capacity",
   },
   "gac-ignores-other-routers": {
-    mistake: "Global admission control vends each router what the whole table has.",
+    mistake: "Global admission control grants each router the table's entire capacity.",
     caughtBy: "tokens-within-capacity",
   },
   "debt-forgotten": {
-    mistake: "A read that turns out larger than it was taken for is not charged for it.",
+    mistake: "A read that is larger than estimated is not charged for the difference.",
     caughtBy: "partitions-within-limits",
   },
   "burst-without-node-check": {
-    mistake: "A partition bursts though its storage node has no room.",
+    mistake: "A partition bursts although its storage node has no spare capacity.",
     caughtBy: "bursts-have-room",
   },
   "rates-of-the-beginning-after-a-restart": {
-    mistake: "A server of global admission control that restarts goes by what was bought at first.",
+    mistake:
+      "A restarted global admission control server uses the table's initial provisioned capacity and ignores later updates.",
     caughtBy: "tokens-within-capacity",
   },
   "split-keeps-the-whole-share": {
-    mistake: "Under static division a split partition keeps what was its parent's, in both parts.",
+    mistake:
+      "With static allocation, both halves of a split partition keep the parent's full share.",
     caughtBy: "shares-within-table",
   },
   "boost-never-lowered": {
-    mistake: "Adaptive capacity lowers no boost, though the table exceeds its total.",
+    mistake:
+      "Adaptive capacity never lowers a boost, even when the table exceeds its provisioned total.",
     caughtBy: "boosts-are-lowered",
   },
   "reads-charged-to-writes": {
-    mistake: "Reads of a partition are paid from its bucket for writes.",
+    mistake: "A partition's reads are charged to its write token bucket.",
     caughtBy: "throttled-only-at-the-limit",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -1,9 +1,10 @@
 /**
- * The admission of one partition on one storage node: its allocated tokens, and a burst bucket of
- * what it lately left unused (Elhemali et al., ATC '22, §4.1.1).
+ * Admission control for one partition on one storage node: a bucket of allocated tokens, and a
+ * burst bucket of recently unused capacity (Elhemali et al., ATC '22, §4.1.1).
  *
- * What runs over in the allocated bucket runs into the burst bucket, so nothing counts twice. Use
- * the functions here on the pair, not those of the token bucket on its halves: they would spill.
+ * Tokens that overflow the allocated bucket go to the burst bucket, so none is counted twice. Use
+ * the functions in this file on the pair. Calling the token bucket functions on one bucket would
+ * lose the overflow.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
@@ -13,48 +14,53 @@ import {
   charge,
   emptyBucket,
   fullBucket,
-  giveBack,
-  holds,
+  hasTokens,
   refill,
+  refundTokens,
   type TokenBucket,
 } from "./token-bucket.ts";
 
 export interface BurstBucket {
-  /** One second of the allocated rate: limits are enforced by the second. */
+  /** Holds one second of the allocated rate, because limits are enforced per second. */
   allocated: TokenBucket;
-  /** Refills by what `allocated` spills, and by nothing else. */
+  /** Refilled only by the overflow from `allocated`. */
   burst: TokenBucket;
-  /** What a partition can serve at most, burst or not; undefined: no such limit. */
+  /** The partition's maximum throughput, including bursts. Undefined if there is no limit. */
   limit: TokenBucket | undefined;
-  /** Seconds of unused rate that the burst bucket holds. */
+  /** The number of seconds of unused capacity that the burst bucket holds. */
   readonly burstSeconds: number;
 }
 
 export interface BurstSettings {
-  /** Allocated units a second. */
+  /** The allocated units per second. */
   readonly rate: number;
-  /** Units a second that no burst exceeds (1,000 write or 3,000 read units, developer guide). */
+  /**
+   * The maximum units per second, including bursts (1,000 WCU or 3,000 RCU in the developer guide).
+   */
   readonly limit?: number | undefined;
-  /** Seconds of unused rate kept; default 300 (§4.1.1). */
+  /** The number of seconds of unused capacity to retain. Defaults to 300 (§4.1.1). */
   readonly burstSeconds?: number | undefined;
 }
 
-/** Who paid for a request; "nobody": it is throttled. */
+/** The bucket that paid for a request. "nobody" means that the request is throttled. */
 export type PaidBy = "allocated" | "burst" | "nobody";
 
-/** What stands around the partition when it is asked; without it the partition decides alone. */
-export interface Surroundings {
-  /** The storage node's own bucket. */
+/**
+ * Constraints from outside the partition. Without them, only the partition's own buckets are
+ * checked.
+ */
+export interface BurstConstraints {
+  /** The storage node's token bucket. */
   readonly node?: TokenBucket | undefined;
   /**
-   * Whether the nodes of the other member replicas have tokens too. A write that bursts needs them,
-   * as it is work for all members; a read is a local decision. The leader collects this at
-   * intervals. Default true.
+   * Whether the other replicas' nodes also have tokens. A bursting write needs them because every
+   * replica performs it, whereas a read is a local decision. The leader collects this information
+   * periodically. Defaults to true.
    */
   readonly membersAllow?: boolean | undefined;
 }
 
-/** A second's worth of allocated tokens at hand, no burst yet. */
+/** Creates the buckets with one second of allocated tokens and no burst tokens. */
 export function burstBucket(settings: BurstSettings, at: LocalTime): BurstBucket {
   const { rate, limit, burstSeconds = 300 } = settings;
   return {
@@ -66,24 +72,27 @@ export function burstBucket(settings: BurstSettings, at: LocalTime): BurstBucket
 }
 
 /**
- * Admits a request of `units`, or throttles it, in the paper's order: allocated tokens first, and
- * they do not ask the node; then burst tokens, as far as the node has room. Whoever pays, the node
- * and the limit are charged.
+ * Admits or throttles a request of `units`, in the order given in the paper. Allocated tokens are
+ * used first, without checking the node. Burst tokens are used only if the node has spare capacity.
+ * In both cases, the node and the partition limit are charged.
  */
 export function admit(
   partition: BurstBucket,
   units: number,
   at: LocalTime,
-  surroundings: Surroundings = {},
+  constraints: BurstConstraints = {},
 ): PaidBy {
-  bringUpToDate(partition, at);
-  const paidBy = whoPays(partition, units, at, surroundings);
+  refillBuckets(partition, at);
+  const paidBy = choosePayingBucket(partition, units, at, constraints);
   if (paidBy === "nobody") return paidBy;
-  chargeMore(partition, paidBy, units, at, surroundings.node);
+  chargeMore(partition, paidBy, units, at, constraints.node);
   return paidBy;
 }
 
-/** Charges more to who paid, into debt if need be: a read turned out larger than it was taken for. */
+/**
+ * Charges extra units to the bucket that paid, even into debt, when a read is larger than
+ * estimated.
+ */
 export function chargeMore(
   partition: BurstBucket,
   paidBy: "allocated" | "burst",
@@ -91,13 +100,13 @@ export function chargeMore(
   at: LocalTime,
   node?: TokenBucket,
 ): void {
-  bringUpToDate(partition, at);
+  refillBuckets(partition, at);
   charge(partition[paidBy], units, at);
   if (partition.limit !== undefined) charge(partition.limit, units, at);
   if (node !== undefined) charge(node, units, at);
 }
 
-/** The other way round: a request turned out smaller, or never ran. */
+/** Refunds units when a request was smaller than estimated or never ran. */
 export function returnUnused(
   partition: BurstBucket,
   paidBy: "allocated" | "burst",
@@ -105,22 +114,22 @@ export function returnUnused(
   at: LocalTime,
   node?: TokenBucket,
 ): void {
-  bringUpToDate(partition, at);
-  const over = giveBack(partition[paidBy], units, at);
-  if (paidBy === "allocated") giveBack(partition.burst, over, at);
-  if (partition.limit !== undefined) giveBack(partition.limit, units, at);
-  if (node !== undefined) giveBack(node, units, at);
+  refillBuckets(partition, at);
+  const overflow = refundTokens(partition[paidBy], units, at);
+  if (paidBy === "allocated") refundTokens(partition.burst, overflow, at);
+  if (partition.limit !== undefined) refundTokens(partition.limit, units, at);
+  if (node !== undefined) refundTokens(node, units, at);
 }
 
-/** From `at` on another allocated rate; tokens above what the new rate may hold are lost. */
+/** Changes the allocated rate as of `at`. Tokens above the new capacity are discarded. */
 export function reallocate(partition: BurstBucket, rate: number, at: LocalTime): void {
-  bringUpToDate(partition, at);
+  refillBuckets(partition, at);
   changeRate(partition.allocated, rate, rate, at);
   changeRate(partition.burst, 0, rate * partition.burstSeconds, at);
 }
 
-/** Units at hand, below 0 when in debt. Changes nothing. */
-export function tokensOf(
+/** Returns the available units, which are negative when in debt. It does not modify the buckets. */
+export function getAvailableTokens(
   partition: BurstBucket,
   at: LocalTime,
 ): { readonly allocated: number; readonly burst: number } {
@@ -129,23 +138,23 @@ export function tokensOf(
     allocated: { ...partition.allocated },
     burst: { ...partition.burst },
   };
-  bringUpToDate(copy, at);
+  refillBuckets(copy, at);
   return { allocated: available(copy.allocated, at), burst: available(copy.burst, at) };
 }
 
-function bringUpToDate(partition: BurstBucket, at: LocalTime): void {
-  giveBack(partition.burst, refill(partition.allocated, at), at);
+function refillBuckets(partition: BurstBucket, at: LocalTime): void {
+  refundTokens(partition.burst, refill(partition.allocated, at), at);
 }
 
-function whoPays(
+function choosePayingBucket(
   partition: BurstBucket,
   units: number,
   at: LocalTime,
-  { node, membersAllow = true }: Surroundings,
+  { node, membersAllow = true }: BurstConstraints,
 ): PaidBy {
   const { allocated, burst, limit } = partition;
-  if (limit !== undefined && !holds(limit, units, at)) return "nobody";
-  if (holds(allocated, units, at)) return "allocated";
-  const nodeAllows = node === undefined || holds(node, units, at);
-  return nodeAllows && membersAllow && holds(burst, units, at) ? "burst" : "nobody";
+  if (limit !== undefined && !hasTokens(limit, units, at)) return "nobody";
+  if (hasTokens(allocated, units, at)) return "allocated";
+  const nodeAllows = node === undefined || hasTokens(node, units, at);
+  return nodeAllows && membersAllow && hasTokens(burst, units, at) ? "burst" : "nobody";
 }

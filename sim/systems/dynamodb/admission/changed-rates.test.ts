@@ -27,7 +27,7 @@ const changeTo = (world: World, rate: number, now: number, version = 1): void =>
 
 const asked = [300, 300, 300];
 
-test("a table that is raised serves more within seconds, one that is lowered less", (t) => {
+test("raising or lowering a table's capacity takes effect within seconds", (t) => {
   const world = worldOf(provisioned(0, 300), noBurst);
   load(world, write, asked, seconds(0, 10));
   changeTo(world, 600, 10_000);
@@ -40,7 +40,7 @@ test("a table that is raised serves more within seconds, one that is lowered les
   t.true(Math.abs(lowered - 150 * 20) < 300, `${lowered} in 20 s`);
 });
 
-test("a server that restarts hears from routers what a table was changed to", (t) => {
+test("a restarted server learns a table's updated capacity from the routers", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   changeTo(world, 150, 0);
   load(world, write, asked, seconds(0, 10));
@@ -50,14 +50,14 @@ test("a server that restarts hears from routers what a table was changed to", (t
   t.true(after >= 150 * 28, `${after} in 30 s`);
 });
 
-test("a change that is heard of twice, or late, counts once", (t) => {
+test("a duplicate or late capacity update is applied only once", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   changeTo(world, 150, 0, 2);
   changeTo(world, 900, 1_000, 1);
   t.is(world.server!.rates.get("t")?.write, 150);
 });
 
-test("a table on demand at the quota of a table is refused in the account's name", (t) => {
+test("an on-demand table at the table quota is throttled with an account limit reason", (t) => {
   const spec = { name: "t", capacity: { mode: "on-demand", peakWrite: 400 } } as const;
   const world = worldOf(spec, { ...noBurst, tableQuota: 500 });
   const admitted = sum(load(world, write, asked, seconds(0, 20)));

@@ -1,37 +1,38 @@
 /**
- * What a request asks of a table's capacity. A write is charged up front by its bytes, a read by its
- * smallest price; both are put right when the price is known (developer guide, read and write
+ * The capacity that a request needs. A write is charged up front by its size and a read at the
+ * minimum cost. Both are adjusted once the actual cost is known (developer guide, read and write
  * operations).
  */
 
 import type { RejectReason, Response } from "../../../client/operation.ts";
 import { readUnits, writeUnits } from "../../../parts/capacity-units.ts";
 import type { NotLeader, OutOfRange } from "../messages/group.ts";
-import type { AnyRequest } from "../messages/own.ts";
-import type { WrongPartition } from "../messages/path.ts";
-import type { WriteTogether } from "../messages/transactions.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
+import type { WrongPartition } from "../messages/routing.ts";
+import type { SinglePartitionWrite } from "../messages/transactions.ts";
 import { soleTable } from "../tables.ts";
 
 export interface Demand {
   readonly table: string;
   readonly kind: "strong-read" | "eventual-read" | "write";
-  /** Of the item written; 0 for reads and deletes. */
+  /** The size of the written item, or 0 for reads and deletes. */
   readonly bytes: number;
-  /** How often it is charged: of a transaction, all at the beginning. Absent: once. */
+  /** The cost multiplier. A transaction is charged in full at the start. Defaults to 1. */
   readonly times?: number;
 }
 
-/** Whether it has been paid for, and so is never refused. */
+/** Returns true if the request is prepaid or free, and is therefore never throttled. */
 export const isPaid = ({ times }: Demand): boolean => times === 0;
 
 export type Direction = "read" | "write";
 
-/** Units a second, or units, of both kinds. */
+/** A read value and a write value, in units or units per second. */
 export type Rates = Readonly<Record<Direction, number>>;
 
-export const directionOf = ({ kind }: Demand): Direction => (kind === "write" ? "write" : "read");
+export const getDemandDirection = ({ kind }: Demand): Direction =>
+  kind === "write" ? "write" : "read";
 
-export function demandOf(request: AnyRequest): Demand {
+export function computeDemand(request: AnyRequest): Demand {
   const { table = soleTable } = request;
   switch (request.kind) {
     case "put":
@@ -51,14 +52,19 @@ export function demandOf(request: AnyRequest): Demand {
       return { table, kind: "write", bytes, times: 2 };
     }
     case "write-together":
-      return { table, kind: "write", bytes: largestOf(request), times: 2 * request.actions.length };
+      return {
+        table,
+        kind: "write",
+        bytes: findLargestActionBytes(request),
+        times: 2 * request.actions.length,
+      };
     case "commit-part":
     case "cancel-part":
       return { table, kind: "write", bytes: 0, times: 0 };
     case "read-part":
       return { table, kind: "strong-read", bytes: 0 };
     default:
-      // Not put together of two texts: one that is made anew is slow to compare.
+      // Use string literals, because a concatenated string is slow to compare.
       return {
         table,
         kind: request.consistency === "strong" ? "strong-read" : "eventual-read",
@@ -67,33 +73,35 @@ export function demandOf(request: AnyRequest): Demand {
   }
 }
 
-const largestOf = ({ actions }: WriteTogether): number =>
-  actions.reduce((most, { action }) => Math.max(most, "bytes" in action ? action.bytes : 0), 0);
+const findLargestActionBytes = ({ actions }: SinglePartitionWrite): number =>
+  actions.reduce((max, { action }) => Math.max(max, "bytes" in action ? action.bytes : 0), 0);
 
-/** Capacity units charged before the request runs. */
-export function estimateOf({ kind, bytes, times }: Demand): number {
+/** Returns the capacity units to charge before the request runs. */
+export function estimateUnits({ kind, bytes, times }: Demand): number {
   if (kind === "write") return (times ?? 1) * writeUnits(0, bytes);
   return readUnits(0, kind === "strong-read" ? "strong" : "eventual");
 }
 
-/** Refusals by whoever looked at the items. */
-const judged: readonly RejectReason[] = [
+/** Rejections that occur after the item has been read, and so consume capacity. */
+const chargedRejections: readonly RejectReason[] = [
   "condition-failed",
   "transaction-conflict",
   "transaction-canceled",
 ];
 
 /**
- * Units that a request has cost by this answer; 0: it never ran. A refusal by whoever looked at the item
- * is charged as it says, or as the write would have been, and so is what may yet take effect.
+ * Returns the units that a request consumed according to its response, or 0 if it never ran. A
+ * rejection after the item was read costs the reported units, or else the estimate. A request with
+ * an unknown outcome also costs the estimate.
  */
-export function costOf(
-  answer: Response | NotLeader | OutOfRange | WrongPartition,
+export function computeActualUnits(
+  response: Response | NotLeader | OutOfRange | WrongPartition,
   demand: Demand,
 ): number {
-  if (answer.kind === "done") return answer.units ?? 0;
-  if (answer.kind === "rejected" && answer.units !== undefined) return answer.units;
+  if (response.kind === "done") return response.units ?? 0;
+  if (response.kind === "rejected" && response.units !== undefined) return response.units;
   const ran =
-    answer.kind === "failed" || (answer.kind === "rejected" && judged.includes(answer.reason));
-  return ran ? estimateOf(demand) : 0;
+    response.kind === "failed" ||
+    (response.kind === "rejected" && chargedRejections.includes(response.reason));
+  return ran ? estimateUnits(demand) : 0;
 }

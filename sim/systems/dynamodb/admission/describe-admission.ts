@@ -1,4 +1,4 @@
-/** Messages of admission control in words, for traces. */
+/** Formats admission control messages for traces. */
 
 import { assertNever } from "../../../kernel/assert.ts";
 import { counted } from "../../../parts/counted.ts";
@@ -7,15 +7,15 @@ import type { AdmissionMessage, CapacitySet, TokenGrant, TokenReport } from "./m
 export function describeAdmission(message: AdmissionMessage): string {
   switch (message.kind) {
     case "ask-tokens":
-      return `ask-tokens ${message.ask} of ${message.table}: ${both(message, report)}`;
+      return `ask-tokens ${message.ask} of ${message.table}: ${formatDirections(message, formatReport)}`;
     case "tokens":
-      return `tokens ${message.ask} of ${message.table}: ${both(message, grant)}`;
+      return `tokens ${message.ask} of ${message.table}: ${formatDirections(message, formatGrant)}`;
     case "node-room":
-      return `node-room for ${short(message.write)} writes, ${short(message.led)} led`;
+      return `node-room for ${formatUnits(message.write)} writes, ${formatUnits(message.led)} led`;
     case "capacity-report":
       return `capacity-report of ${counted(message.partitions.length, "partition")}`;
     case "capacity-set":
-      return `capacity-set ${message.allocations.map(allocation).join(", ")}`;
+      return `capacity-set ${message.allocations.map(formatAllocation).join(", ")}`;
     case "rates-changed": {
       const { version, read, write } = message.rates;
       return `rates-changed ${message.table} to ${read} reads and ${write} writes, version ${version}`;
@@ -25,18 +25,21 @@ export function describeAdmission(message: AdmissionMessage): string {
   }
 }
 
-const both = <Half>(
+const formatDirections = <Half>(
   { read, write }: { readonly read: Half; readonly write: Half },
-  say: (half: Half) => string,
-): string => `read ${say(read)}, write ${say(write)}`;
+  format: (half: Half) => string,
+): string => `read ${format(read)}, write ${format(write)}`;
 
-const report = ({ spent, refused, left, wanted }: TokenReport): string =>
-  `${short(spent)} spent ${short(refused)} refused ${short(left)} left${wanted === undefined ? "" : ` ${short(wanted)} wanted`}`;
+const formatReport = ({ spent, refused, left, wanted }: TokenReport): string =>
+  `${formatUnits(spent)} spent ${formatUnits(refused)} refused ${formatUnits(left)} left${wanted === undefined ? "" : ` ${formatUnits(wanted)} wanted`}`;
 
-const grant = ({ granted, spent }: TokenGrant): string =>
-  `${short(granted)} from ${short(spent)} on`;
+const formatGrant = ({ granted, spent }: TokenGrant): string =>
+  `${formatUnits(granted)} from ${formatUnits(spent)} on`;
 
-const allocation = ({ partition, direction, rate }: CapacitySet["allocations"][number]): string =>
-  `${partition} ${direction} ${short(rate)}`;
+const formatAllocation = ({
+  partition,
+  direction,
+  rate,
+}: CapacitySet["allocations"][number]): string => `${partition} ${direction} ${formatUnits(rate)}`;
 
-const short = (units: number): string => String(Math.round(units * 10) / 10);
+const formatUnits = (units: number): string => String(Math.round(units * 10) / 10);

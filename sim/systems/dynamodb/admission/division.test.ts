@@ -1,8 +1,8 @@
 import test from "ava";
 import { configure } from "../config.ts";
-import { partsOf } from "./allocation.ts";
-import { noteNewcomer, noteSplits, takeRates } from "./division.ts";
-import { bucketsOf, evenShare, nodeAdmission } from "./node-admission.ts";
+import { computeShareDivisor } from "./allocation.ts";
+import { applyRatesChange, noteNewReplica, noteSplits } from "./division.ts";
+import { evenShare, getPartitionBuckets, nodeAdmission } from "./node-admission.ts";
 import { at, provisioned, tablesOf } from "./world.test-helper.ts";
 
 const nodeWith = (admission: "static" | "gac", partitions = 4) =>
@@ -19,11 +19,11 @@ const toRates = (write: number, version = 1) =>
     rates: { version, read: 400, write, partitions: 4 },
   }) as const;
 
-test("a split halves what the parent had, again and again; together they have no more (§4)", (t) => {
+test("each split halves the parent's share, and the total never grows (§4)", (t) => {
   const spec = provisioned(400, 800, 4);
-  // t-00001 was split three times, its first child once.
+  // t-00001 was split three times, and its first child once.
   const family = { "t-00001": 3, "t-00001.1": 1, "t-00001.1.1": 0, "t-00001.2": 0, "t-00001.3": 0 };
-  const parts = Object.entries(family).map(([id, splits]) => partsOf(spec, id, splits));
+  const parts = Object.entries(family).map(([id, splits]) => computeShareDivisor(spec, id, splits));
   t.deepEqual(parts, [32, 16, 16, 16, 32]);
   t.is(
     parts.reduce((sum, count) => sum + 1 / count, 0),
@@ -31,37 +31,37 @@ test("a split halves what the parent had, again and again; together they have no
   );
 });
 
-test("a table of one partition is told from its children, whatever its name", (t) => {
+test("the sole partition of a table is distinguished from its children for any table name", (t) => {
   const spec = { ...provisioned(400, 800), name: "orders.2024" };
-  t.is(partsOf(spec, "orders.2024", 0), 1);
-  t.is(partsOf(spec, "orders.2024.2", 0), 4);
+  t.is(computeShareDivisor(spec, "orders.2024", 0), 1);
+  t.is(computeShareDivisor(spec, "orders.2024.2", 0), 4);
 });
 
-test("a partition here that is split goes on with half, its child with the other half", (t) => {
+test("after a split, the partition and its child each have half of the share", (t) => {
   const node = nodeWith("static");
-  t.is(bucketsOf(node, "t-00001", "t").write.allocated.rate, 200_000_000);
+  t.is(getPartitionBuckets(node, "t-00001", "t").write.allocated.rate, 200_000_000);
   noteSplits(node, "t-00001", "t", 1, at(1_000));
-  noteNewcomer(node, "t-00001.1", "t", at(1_000));
-  t.is(bucketsOf(node, "t-00001", "t").write.allocated.rate, 100_000_000);
-  const child = bucketsOf(node, "t-00001.1", "t").write;
+  noteNewReplica(node, "t-00001.1", "t", at(1_000));
+  t.is(getPartitionBuckets(node, "t-00001", "t").write.allocated.rate, 100_000_000);
+  const child = getPartitionBuckets(node, "t-00001.1", "t").write;
   t.is(child.allocated.rate, 100_000_000);
   t.is(child.burst.level, 0, "what it may burst with is counted from now");
 });
 
-test("what is bought is divided anew; an older word changes nothing", (t) => {
+test("a capacity update is divided among the partitions, and an older update is ignored", (t) => {
   const node = nodeWith("static");
-  const rate = () => bucketsOf(node, "t-00002", "t").write.allocated.rate / 1_000_000;
+  const rate = () => getPartitionBuckets(node, "t-00002", "t").write.allocated.rate / 1_000_000;
   t.is(rate(), 200);
-  t.true(takeRates(node, toRates(900, 2), at(1_000)));
+  t.true(applyRatesChange(node, toRates(900, 2), at(1_000)));
   t.is(rate(), 225);
-  t.false(takeRates(node, toRates(500, 1), at(2_000)));
+  t.false(applyRatesChange(node, toRates(500, 1), at(2_000)));
   t.is(rate(), 225);
   t.is(evenShare(node, "t-00003", "t", "write"), 225, "also where nobody has asked yet");
 });
 
-test("under global admission control a partition has its limit, whatever is bought or split", (t) => {
+test("with global admission control, a partition's allocation is its limit regardless of capacity or splits", (t) => {
   const node = nodeWith("gac");
-  takeRates(node, toRates(100), at(1_000));
+  applyRatesChange(node, toRates(100), at(1_000));
   noteSplits(node, "t-00001", "t", 2, at(1_000));
-  t.is(bucketsOf(node, "t-00001", "t").write.allocated.rate, 1_000_000_000);
+  t.is(getPartitionBuckets(node, "t-00001", "t").write.allocated.rate, 1_000_000_000);
 });

@@ -1,9 +1,9 @@
 /**
- * How the shares of a table's partitions follow what happens to the table (ATC '22, §4): its
- * throughput is changed, or one of them is split. Where tables are not divided nothing follows.
+ * Updates partition shares when a table's throughput changes or a partition splits (ATC '22, §4).
+ * This applies only to static and adaptive admission.
  *
- * The paper has a split for throughput allot all shares anew; ours go on from the parts that they
- * had, so that a table that was once split for size stays uneven.
+ * In the paper, a split for throughput reallocates all shares. Here, each partition keeps its
+ * previous fraction, so a table that was once split for size stays uneven.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
@@ -12,22 +12,25 @@ import type { RatesChanged } from "./messages.ts";
 import { evenShare, type NodeAdmission, openPartition, setAllocation } from "./node-admission.ts";
 import { hasBug } from "./settings.ts";
 
-/** Who bought what has changed. An older word, or the same again, changes nothing; true: it was new. */
-export function takeRates(
+/**
+ * Applies a capacity update. Older and duplicate updates are ignored. Returns true if the update
+ * was new.
+ */
+export function applyRatesChange(
   state: NodeAdmission,
   { table, rates }: RatesChanged,
   at: LocalTime,
 ): boolean {
-  const known = state.rates.get(table);
-  if (known !== undefined && known.version >= rates.version) return false;
+  const current = state.rates.get(table);
+  if (current !== undefined && current.version >= rates.version) return false;
   state.rates.set(table, rates);
   for (const [partition, buckets] of state.partitions) {
-    if (buckets.table === table) allotAnew(state, partition, table, at);
+    if (buckets.table === table) resetAllocation(state, partition, table, at);
   }
   return true;
 }
 
-/** A partition here has been split so often by now: it keeps half of what it had, each time. */
+/** Records how many times a hosted partition has split. Each split halves its share. */
 export function noteSplits(
   state: NodeAdmission,
   partition: string,
@@ -35,25 +38,33 @@ export function noteSplits(
   splits: number,
   at: LocalTime,
 ): void {
-  if (!isDivided(state) || (state.splits.get(partition) ?? 0) >= splits) return;
+  if (!usesPartitionShares(state) || (state.splits.get(partition) ?? 0) >= splits) return;
   if (hasBug(state.config, "split-keeps-the-whole-share")) return;
   state.splits.set(partition, splits);
-  if (state.partitions.has(partition)) allotAnew(state, partition, table, at);
+  if (state.partitions.has(partition)) resetAllocation(state, partition, table, at);
 }
 
-/** A replica that was not here before: what it may burst with is counted from now. */
-export function noteNewcomer(
+/** Registers a new replica on this node. Its burst capacity accumulates from now. */
+export function noteNewReplica(
   state: NodeAdmission,
   partition: string,
   table: string,
   at: LocalTime,
 ): void {
-  if (isDivided(state)) openPartition(state, partition, table, at);
+  if (usesPartitionShares(state)) openPartition(state, partition, table, at);
 }
 
-/** Boosts are gone with it: adaptive capacity begins again (`parts/adaptive-share.ts`). */
-function allotAnew(state: NodeAdmission, partition: string, table: string, at: LocalTime): void {
-  if (!isDivided(state)) return;
+/**
+ * Resets a partition to its even share, which discards any adaptive capacity boost
+ * (`adaptive-share.ts`).
+ */
+function resetAllocation(
+  state: NodeAdmission,
+  partition: string,
+  table: string,
+  at: LocalTime,
+): void {
+  if (!usesPartitionShares(state)) return;
   for (const direction of directions) {
     const rate = evenShare(state, partition, table, direction);
     setAllocation(state, { partition, table }, direction, rate, at);
@@ -62,5 +73,5 @@ function allotAnew(state: NodeAdmission, partition: string, table: string, at: L
 
 const directions: readonly Direction[] = ["read", "write"];
 
-const isDivided = ({ config: { admission } }: NodeAdmission): boolean =>
+const usesPartitionShares = ({ config: { admission } }: NodeAdmission): boolean =>
   admission === "static" || admission === "adaptive";

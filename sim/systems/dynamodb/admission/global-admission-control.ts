@@ -1,8 +1,8 @@
 /**
- * A server of global admission control (ATC '22, §4.2): keeps count of the tokens of the tables that
- * fall to it and vends them to routers. Its state is not kept: a server that restarts begins with
- * empty buckets and learns from routers' reports what they still hold, so that a restart neither
- * makes tokens nor stops anybody. What a table had saved for a burst is lost with it.
+ * A global admission control server (ATC '22, §4.2). It tracks the tokens of its assigned tables
+ * and vends them to routers. Its state is not persisted. After a restart, it begins with empty
+ * buckets and learns from the routers' reports which tokens they still hold, so a restart neither
+ * creates tokens nor blocks requests. A table's accumulated burst capacity is lost.
  */
 
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
@@ -10,20 +10,29 @@ import { type LocalTime, toSeconds } from "../../../kernel/time.ts";
 import { describe } from "../describe.ts";
 import type { TableSteps } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { peakOf } from "../partitions.ts";
-import { askForTables, type FollowedTables, followTables } from "../table-life/following.ts";
+import { getPreviousPeak } from "../partitions.ts";
+import {
+  applyTableSteps,
+  requestTablesAfterRestart,
+  type TrackedTables,
+} from "../table-life/table-tracker.ts";
 import type { TableSpec } from "../tables.ts";
-import { maximumOf, modeOf, tableRate } from "./allocation.ts";
+import { getCapacityMode, getOnDemandMaximum, tableRate } from "./allocation.ts";
 import type { Direction } from "./demand.ts";
 import type {
   AdmissionMessage,
-  AskTokens,
   RatesChanged,
   TableRates,
   TokenGrant,
   TokenReport,
+  TokenRequest,
 } from "./messages.ts";
-import { grow, growthLimit, type OnDemandGrowth, onDemandGrowth } from "./on-demand-growth.ts";
+import {
+  computeOnDemandLimit,
+  type OnDemandGrowth,
+  onDemandGrowth,
+  trackOnDemandPeak,
+} from "./on-demand-growth.ts";
 import { type AdmissionConfig, hasBug } from "./settings.ts";
 import {
   changeTableRate,
@@ -32,24 +41,24 @@ import {
   tableTokens,
   vend,
 } from "./table-tokens.ts";
-import type { Limit } from "./throttles.ts";
+import type { ExceededLimit } from "./throttles.ts";
 
 export interface GlobalAdmissionSetup {
   readonly config: AdmissionConfig;
   readonly tables: ReadonlyMap<string, TableSpec>;
-  /** The control plane, where tables may be created, changed and deleted. */
+  /** The control plane's address, if tables can be created, updated and deleted during the run. */
   readonly control?: Address;
 }
 
 interface DirectionTokens {
   readonly tokens: TableTokens;
-  /** Of a table on demand. */
+  /** Set only for an on-demand table. */
   growth: OnDemandGrowth | undefined;
 }
 
 interface TableAccount {
   readonly spec: TableSpec;
-  /** The newest ask of each router: a copy of it, or an older one, is not answered. */
+  /** The newest token request from each router. Duplicates and older requests are ignored. */
   readonly asks: Map<Address, { readonly life: number; readonly ask: number }>;
   readonly read: DirectionTokens;
   readonly write: DirectionTokens;
@@ -58,15 +67,17 @@ interface TableAccount {
 export interface GlobalAdmissionState {
   readonly setup: GlobalAdmissionSetup;
   readonly restarted: boolean;
-  /** When this server started: its buckets have filled since. */
+  /** The server's start time, from which its buckets have been filling. */
   readonly since: LocalTime;
-  /** Of the tables that were asked about. */
+  /** The accounts of the tables for which tokens have been requested. */
   readonly tables: Map<string, TableAccount>;
-  /** Of the tables whose throughput has been changed, as far as this server has heard. */
+  /** The latest known capacity update for each table that has had one. */
   readonly rates: Map<string, TableRates>;
-  /** Absent: tables are as in the setup. */
-  specs?: FollowedTables;
-  /** Tables that this server has seen created: DynamoDB lets a new table burst at once. */
+  /** If undefined, the table definitions are those in the setup. */
+  specs?: TrackedTables;
+  /**
+   * The tables whose creation this server has seen. DynamoDB lets a new table burst immediately.
+   */
   created?: Set<string>;
 }
 
@@ -82,7 +93,7 @@ export const globalAdmissionControl: Role<
   describe,
 
   start(_self, setup, { restarted }, at, effects) {
-    askForTables(setup.control, restarted, effects);
+    requestTablesAfterRestart(setup.control, restarted, effects);
     return { setup, restarted, since: at, tables: new Map(), rates: new Map() };
   },
 
@@ -95,11 +106,14 @@ export const globalAdmissionControl: Role<
   },
 };
 
-/** Answers a router's ask. A table that nobody has described is not limited: there is no answer. */
+/**
+ * Responds to a router's token request. An unknown table is not limited, and its request gets no
+ * response.
+ */
 export function onAskTokens(
   state: GlobalAdmissionState,
   router: Address,
-  message: AskTokens,
+  message: TokenRequest,
   at: LocalTime,
   effects: GlobalAdmissionEffects,
 ): void {
@@ -110,11 +124,12 @@ export function onAskTokens(
   ) {
     learnRates(state, message.table, rates, at);
   }
-  const account = accountOf(state, message.table);
+  const account = getOrCreateAccount(state, message.table);
   if (account === undefined) return effects.mark("tokens-of-unknown-table");
   const { life, ask, table } = message;
   const newest = account.asks.get(router);
-  if (newest !== undefined && isOld(message, newest)) return effects.mark("ask-copy-ignored");
+  if (newest !== undefined && isStaleRequest(message, newest))
+    return effects.mark("ask-copy-ignored");
   if (newest !== undefined && life > newest.life) {
     for (const { tokens } of [account.read, account.write]) {
       forgetHolder(tokens, `${router} ${newest.life}`, at);
@@ -122,23 +137,25 @@ export function onAskTokens(
   }
   account.asks.set(router, { life, ask });
   const { config } = state.setup;
-  // A router's totals begin anew with each of its lives.
+  // A router's totals reset each time it restarts.
   const holder = `${router} ${life}`;
-  const read = grant(account, "read", holder, message.read, at, config);
-  const write = grant(account, "write", holder, message.write, at, config);
+  const read = grantTokens(account, "read", holder, message.read, at, config);
+  const write = grantTokens(account, "write", holder, message.write, at, config);
   const newestRates = state.rates.get(table);
   const changed = newestRates === undefined ? {} : { rates: newestRates };
   effects.send(router, { kind: "tokens", table, ask, ...changed, read, write });
 }
 
-/** Somebody bought more, or less. Routers pass it on, so that a server that restarts is told again. */
+/**
+ * Handles a capacity update. Routers also relay updates, so a restarted server learns them again.
+ */
 export function onRatesChanged(
   state: GlobalAdmissionState,
   { table, rates }: RatesChanged,
   at: LocalTime,
 ): void {
-  // What a table had saved by now is counted at the rate that it had.
-  accountOf(state, table);
+  // Create the account first, so that tokens accumulated so far are counted at the old rate.
+  getOrCreateAccount(state, table);
   learnRates(state, table, rates, at);
 }
 
@@ -148,8 +165,8 @@ function learnRates(
   rates: TableRates,
   at: LocalTime,
 ): void {
-  const known = state.rates.get(table);
-  if (known !== undefined && known.version >= rates.version) return;
+  const existing = state.rates.get(table);
+  if (existing !== undefined && existing.version >= rates.version) return;
   state.rates.set(table, rates);
   const account = state.tables.get(table);
   if (account === undefined) return;
@@ -159,7 +176,7 @@ function learnRates(
     const side = account[direction];
     side.growth = rates.onDemand ? onDemandGrowth(config, rate / 2, at) : undefined;
     const saved = rates.onDemand ? 0 : config.burstSeconds;
-    changeTableRate(side.tokens, rate, capacityOf(config, rate, saved), at);
+    changeTableRate(side.tokens, rate, computeBucketCapacity(config, rate, saved), at);
   }
 }
 
@@ -169,7 +186,7 @@ function onTableSteps(
   message: TableSteps,
   effects: Effects<DynamoMessage, never>,
 ): void {
-  const followed = followTables(state.specs, state.setup.tables, message, from, effects);
+  const followed = applyTableSteps(state.specs, state.setup.tables, message, from, effects);
   if (followed === undefined) return;
   const { have, specs, fresh } = followed;
   state.specs = { have, specs };
@@ -184,13 +201,13 @@ function onTableSteps(
   }
 }
 
-/** A copy, or what an earlier life of the router had asked. */
-const isOld = (
-  { life, ask }: AskTokens,
+/** Returns true for a duplicate or older request, or for one from before the router restarted. */
+const isStaleRequest = (
+  { life, ask }: TokenRequest,
   newest: { readonly life: number; readonly ask: number },
 ): boolean => life < newest.life || (life === newest.life && ask <= newest.ask);
 
-function grant(
+function grantTokens(
   account: TableAccount,
   direction: Direction,
   holder: string,
@@ -201,51 +218,71 @@ function grant(
   const { tokens, growth } = account[direction];
   const { granted, share, consumed, saved } = vend(tokens, holder, report, at, config);
   const { spent } = report;
-  const more = saved === undefined ? {} : { saved };
+  const savedField = saved === undefined ? {} : { saved };
   if (growth === undefined) {
-    const limit: Limit = { mode: "provisioned", limit: "provisioned" };
-    return { spent, granted, share, limit, peak: 0, ...more };
+    const limit: ExceededLimit = { mode: "provisioned", limit: "provisioned" };
+    return { spent, granted, share, limit, peak: 0, ...savedField };
   }
   growth.peak = Math.max(growth.peak, report.peak);
-  grow(growth, Math.max(0, consumed), at, config);
-  const { rate, limit } = growthLimit(growth, config, maximumOf(account.spec.capacity, direction));
-  if (rate !== tokens.rate) changeTableRate(tokens, rate, capacityOf(config, rate, 0), at);
+  trackOnDemandPeak(growth, Math.max(0, consumed), at, config);
+  const { rate, limit } = computeOnDemandLimit(
+    growth,
+    config,
+    getOnDemandMaximum(account.spec.capacity, direction),
+  );
+  if (rate !== tokens.rate)
+    changeTableRate(tokens, rate, computeBucketCapacity(config, rate, 0), at);
   const { peak } = growth;
-  return { spent, granted, share, limit: { mode: "on-demand", limit }, peak, ...more };
+  return { spent, granted, share, limit: { mode: "on-demand", limit }, peak, ...savedField };
 }
 
-function accountOf(state: GlobalAdmissionState, table: string): TableAccount | undefined {
-  const known = state.tables.get(table);
+function getOrCreateAccount(state: GlobalAdmissionState, table: string): TableAccount | undefined {
+  const existing = state.tables.get(table);
   const spec = (state.specs?.specs ?? state.setup.tables).get(table);
-  if (known !== undefined || spec === undefined) return known;
-  const read = freshTokens(state, spec, "read");
-  const account = { spec, asks: new Map(), read, write: freshTokens(state, spec, "write") };
+  if (existing !== undefined || spec === undefined) return existing;
+  const read = createDirectionTokens(state, spec, "read");
+  const account = {
+    spec,
+    asks: new Map(),
+    read,
+    write: createDirectionTokens(state, spec, "write"),
+  };
   state.tables.set(table, account);
   return account;
 }
 
-function freshTokens(
+function createDirectionTokens(
   { setup: { config }, restarted, since, created, rates }: GlobalAdmissionState,
   spec: TableSpec,
   direction: Direction,
 ): DirectionTokens {
   const { capacity } = spec;
   const changed = rates.get(spec.name);
-  const isOnDemand = modeOf(spec, changed) === "on-demand";
+  const isOnDemand = getCapacityMode(spec, changed) === "on-demand";
   const rate = tableRate(spec, direction, config.tableQuota, changed);
-  const most = capacityOf(config, rate, isOnDemand ? 0 : config.burstSeconds);
+  const bucketCapacity = computeBucketCapacity(config, rate, isOnDemand ? 0 : config.burstSeconds);
   const interval = rate * toSeconds(config.tokenInterval);
   const full =
     created?.has(spec.name) || (restarted && hasBug(config, "bucket-full-after-restart"));
-  const tokens = tableTokens(rate, most, full ? most : restarted ? 0 : interval, since);
+  const tokens = tableTokens(
+    rate,
+    bucketCapacity,
+    full ? bucketCapacity : restarted ? 0 : interval,
+    since,
+  );
   const peak =
-    changed === undefined && capacity.mode === "on-demand" ? peakOf(capacity, direction) : rate / 2;
+    changed === undefined && capacity.mode === "on-demand"
+      ? getPreviousPeak(capacity, direction)
+      : rate / 2;
   const growth = isOnDemand ? onDemandGrowth(config, peak, since) : undefined;
   return { tokens, growth };
 }
 
-/** What is kept for bursts (nothing for tables on demand), and what may be out at routers. */
-export const capacityOf = (
+/**
+ * Returns the bucket size: the burst capacity (none for on-demand tables) plus the tokens that
+ * routers may hold.
+ */
+export const computeBucketCapacity = (
   { tokenExpiry }: Pick<AdmissionConfig, "tokenExpiry">,
   rate: number,
   burstSeconds: number,

@@ -1,5 +1,5 @@
 import test from "ava";
-import { zipfOf } from "../../../client/workload/zipf.ts";
+import { createZipf } from "../../../client/workload/zipf.ts";
 import { configure } from "../config.ts";
 import { onAskTokens } from "./global-admission-control.ts";
 import {
@@ -19,7 +19,7 @@ import {
 const seconds = (from: number, until: number): [number, number] => [from * 1_000, until * 1_000];
 const noBurst = { burstSeconds: 0, tokenCredit: 0 };
 
-test("routers together get a table's rate, and no more (§4.2)", (t) => {
+test("the routers together admit a table's rate and no more (§4.2)", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   load(world, write, [400, 400, 400], seconds(0, 10));
   const all = sum(load(world, write, [400, 400, 400], seconds(10, 40)));
@@ -27,27 +27,27 @@ test("routers together get a table's rate, and no more (§4.2)", (t) => {
   t.true(all >= 600 * 30 * 0.98, `the whole rate is used, got ${all}`);
 });
 
-test("a router's share follows what it is asked for", (t) => {
+test("a router's share follows its demand", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   load(world, write, [900, 300, 0], seconds(0, 10));
   const [busy = 0, calm = 0] = load(world, write, [900, 300, 0], seconds(10, 40));
   t.true(Math.abs(busy / (busy + calm) - 0.75) < 0.05, `${busy} and ${calm}`);
 });
 
-test("below its rate a table is refused nothing, however uneven its routers are", (t) => {
+test("a table below its rate is never throttled, however uneven the load on its routers", (t) => {
   const world = worldOf(provisioned(0, 1_000), noBurst);
   load(world, write, [700, 100, 10], seconds(0, 5));
   t.deepEqual(load(world, write, [700, 100, 10], seconds(5, 35)), [21_000, 3_000, 300]);
 });
 
-test("load that moves from one router to another finds its tokens there", (t) => {
+test("tokens follow a workload that moves from one router to another", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   load(world, write, [500, 0, 0], seconds(0, 10));
   const [, moved = 0] = load(world, write, [0, 500, 0], seconds(10, 40));
   t.true(moved >= 500 * 30 * 0.95, `${moved} of 15,000`);
 });
 
-test("150 units a second, idle for 300 s, carry 200 a second for 900 s", (t) => {
+test("150 units per second, idle for 300 s, sustain 200 per second for 900 s", (t) => {
   const world = worldOf(provisioned(150, 0));
   load(world, strongRead, [1, 1, 1], seconds(0, 1));
   const early = sum(load(world, strongRead, [80, 80, 40], seconds(320, 1_190)));
@@ -57,14 +57,14 @@ test("150 units a second, idle for 300 s, carry 200 a second for 900 s", (t) => 
   t.true(Math.abs(late - 150 * 100) <= 150 * 4, `${late / 100} a second are left of 150`);
 });
 
-test("eventual reads are half the price", (t) => {
+test("eventually consistent reads cost half", (t) => {
   const world = worldOf(provisioned(300, 0), { ...noBurst, routers: 1 });
   load(world, eventualRead, [1_000], seconds(0, 10));
   const [done = 0] = load(world, eventualRead, [1_000], seconds(10, 40));
   t.true(Math.abs(done / 30 - 600) <= 25, `${done / 30} a second`);
 });
 
-test("routers ask about ten times a second when a table is over its rate, else every 2 s", (t) => {
+test("routers request tokens about ten times per second when a table is over its rate, and otherwise every 2 s", (t) => {
   const over = worldOf(provisioned(0, 300), { ...noBurst, routers: 1 });
   load(over, write, [600], seconds(0, 20));
   t.true(over.asks <= 10 * 20 + 1 && over.asks > 50, `${over.asks}`);
@@ -73,24 +73,24 @@ test("routers ask about ten times a second when a table is over its rate, else e
   t.true(calm.asks <= 20, `${calm.asks}`);
 });
 
-test("an answer that comes twice counts once", (t) => {
+test("a duplicate response is applied only once", (t) => {
   const world = worldOf(provisioned(0, 300), noBurst);
   world.copies = 2;
   t.true(sum(load(world, write, [300, 300, 300], seconds(0, 30))) <= 300 * 32);
   t.true(world.marks.includes("tokens-copy-ignored"));
 });
 
-test("a server that takes what was spent back into the bucket limits nothing", (t) => {
+test("a server that returns spent tokens to the bucket enforces no limit", (t) => {
   const world = worldOf(provisioned(0, 300), { ...noBurst, bugs: ["spent-tokens-given-back"] });
   t.true(sum(load(world, write, [300, 300, 300], seconds(0, 30))) > 2 * 300 * 30);
 });
 
-test("a server that ignores other routers lets each have the whole table", (t) => {
+test("a server that ignores other routers grants each one the table's full capacity", (t) => {
   const world = worldOf(provisioned(0, 300), { ...noBurst, bugs: ["gac-ignores-other-routers"] });
   t.true(sum(load(world, write, [300, 300, 300], seconds(0, 30))) > 2 * 300 * 30);
 });
 
-test("a server that restarts neither makes tokens nor stops anybody (§4.2)", (t) => {
+test("a server restart neither creates tokens nor blocks requests (§4.2)", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   load(world, write, [180, 180, 180], seconds(0, 10));
   for (let second = 10; second < 40; second += 5) {
@@ -105,7 +105,7 @@ test("a server that restarts neither makes tokens nor stops anybody (§4.2)", (t
   }
 });
 
-test("a server that takes tables for rested makes tokens at each restart", (t) => {
+test("a server that restarts with full buckets creates tokens on each restart", (t) => {
   const bugs = ["bucket-full-after-restart"] as const;
   const world = worldOf(provisioned(0, 300), { burstSeconds: 10, tokenCredit: 0, bugs });
   load(world, write, [500, 500, 500], seconds(0, 20));
@@ -113,7 +113,7 @@ test("a server that takes tables for rested makes tokens at each restart", (t) =
   t.true(sum(load(world, write, [500, 500, 500], seconds(20, 25))) > 300 * 12);
 });
 
-test("without a server routers go on with their last share", (t) => {
+test("without a server, routers continue with their last share", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   load(world, write, [270, 135, 135], seconds(0, 10));
   world.server = undefined;
@@ -124,7 +124,7 @@ test("without a server routers go on with their last share", (t) => {
   t.true(world.marks.includes("tokens-self-vended"));
 });
 
-test("a router that refuses when it is alone does so once its tokens have expired", (t) => {
+test("a router configured to throttle without a server does so once its tokens expire", (t) => {
   const world = worldOf(provisioned(0, 600), { ...noBurst, tokenFallback: "refuse" });
   load(world, write, [50, 50, 50], seconds(0, 10));
   world.server = undefined;
@@ -132,7 +132,7 @@ test("a router that refuses when it is alone does so once its tokens have expire
   t.deepEqual(load(world, write, [50, 50, 50], seconds(15, 20)), [0, 0, 0]);
 });
 
-test("the first requests of a quiet table are admitted on credit, and charged later", (t) => {
+test("the first requests to an idle table are admitted on credit and charged later", (t) => {
   const world = worldOf(provisioned(0, 10), { routers: 1, burstSeconds: 0, tokenCredit: 50 });
   world.server = undefined;
   const first = Array.from({ length: 80 }, () => ask(world, 0, write, at(0)));
@@ -144,7 +144,7 @@ test("the first requests of a quiet table are admitted on credit, and charged la
   t.true(later <= 10 * 12, `${later}: back to the rate`);
 });
 
-test("a copy of an ask is not answered", (t) => {
+test("a duplicate token request gets no response", (t) => {
   const world = worldOf(provisioned(0, 10));
   const report = { spent: 0, refused: 0, left: 0, peak: 0 };
   const message = {
@@ -168,10 +168,12 @@ test("a copy of an ask is not answered", (t) => {
   t.is(sent[2], "tokens", "a router that restarted numbers anew");
 });
 
-/** Share of a skewed load of 98 % of its table's rate that gets through to its 4 partitions. */
+/**
+ * Returns the admitted fraction of a skewed workload at 98% of the table's rate, on 4 partitions.
+ */
 function skewed(admission: "gac" | "static"): number {
   const world = worldOf(provisioned(0, 600, 4), { admission, ...noBurst });
-  const popularity = zipfOf(1.5);
+  const popularity = createZipf(1.5);
   let seed = 1;
   const u32 = (): number => {
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
@@ -187,12 +189,12 @@ function skewed(admission: "gac" | "static"): number {
   return done / count;
 }
 
-test("a skewed load uses its table's whole capacity, which static shares do not let it", (t) => {
+test("a skewed workload can use the table's full capacity, which static shares prevent", (t) => {
   t.true(skewed("gac") > 0.98, `${skewed("gac")}`);
   t.true(skewed("static") < 0.75, `${skewed("static")}`);
 });
 
-test("no skew gets a partition over its own maximum", (t) => {
+test("no skew takes a partition over its limit", (t) => {
   const world = worldOf(provisioned(0, 4_000, 4), noBurst);
   let done = 0;
   for (let index = 0; index < 2_000 * 10; index += 1) {
@@ -203,7 +205,7 @@ test("no skew gets a partition over its own maximum", (t) => {
   t.true(done >= 1_000 * 10, `${done}`);
 });
 
-test("settings have defaults of their own", (t) => {
+test("the admission settings have their own defaults", (t) => {
   const { admission, partitionReadLimit, partitionWriteLimit, burstSeconds } = configure();
   t.deepEqual(
     [admission, partitionReadLimit, partitionWriteLimit, burstSeconds],

@@ -1,60 +1,66 @@
 /**
- * What a router holds of one table's tokens (ATC '22, §4.2): plain data, and what time and answers do
- * to it. Who is admitted with it: `router-admission.ts`.
+ * A router's local tokens for one table (ATC '22, §4.2), and how expiration and server responses
+ * update them. Admission decisions are in `router-admission.ts`.
  */
 
 import type { RequestId } from "../../../client/operation.ts";
 import { after, between, type LocalTime, toSeconds } from "../../../kernel/time.ts";
-import { type Demand, type Direction, directionOf, estimateOf } from "./demand.ts";
-import type { TableRates, TokenGrant, TokenReport, Tokens } from "./messages.ts";
+import { type Demand, type Direction, estimateUnits, getDemandDirection } from "./demand.ts";
+import type { TableRates, TokenGrant, TokenReport, TokenResponse } from "./messages.ts";
 import type { AdmissionConfig } from "./settings.ts";
-import type { Limit } from "./throttles.ts";
+import type { ExceededLimit } from "./throttles.ts";
 
-/** Reads or writes of one table. Totals in units since the router started. */
+/** The tokens for one table's reads or writes. Totals are in units since the router started. */
 export interface LocalTokens {
   spent: number;
   refused: number;
-  /** What `spent` may rise to. */
+  /** The limit up to which `spent` may grow. */
   upTo: number;
-  /** Size of the last grant. */
+  /** The size of the last grant. */
   granted: number;
-  /** Units a second; undefined: never vended any. */
+  /** This router's share in units per second, or undefined if it has never been granted tokens. */
   share: number | undefined;
-  limit: Limit;
+  limit: ExceededLimit;
   peak: number;
-  /** Whether the table had saved more when requests last waited. Absent: none ever did. */
+  /**
+   * Whether the table had burst capacity left when requests last waited. Undefined if none has
+   * waited.
+   */
   saved?: boolean;
 }
 
-/** A request for which there were no tokens. */
-export interface Waiting {
+/** A request that is waiting for tokens. */
+export interface WaitingRequest {
   readonly request: RequestId;
   readonly demand: Demand;
-  /** Whether the server has been told of it. */
+  /** True once the request has been included in a report to the server. */
   told: boolean;
 }
 
 export interface RouterTable {
   readonly read: LocalTokens;
   readonly write: LocalTokens;
-  /** The newest that the table is said to have been changed to. */
+  /** The latest known capacity update for the table. */
   rates: TableRates | undefined;
-  /** Number of the last ask, and when it was sent. */
+  /** The sequence number of the last token request. `askedAt` is its send time. */
   ask: number;
   askedAt: LocalTime | undefined;
-  /** When the first ask was sent that has had no answer since; undefined: the last one had. */
+  /**
+   * The send time of the oldest token request since the last response, or undefined if none is
+   * outstanding.
+   */
   unanswered: LocalTime | undefined;
-  /** When it was last vended tokens, or vended itself some. */
+  /** The time at which the router last received tokens or granted some to itself. */
   vended: LocalTime | undefined;
-  /** Until when these are good; undefined: there are none. */
+  /** The expiration time of the tokens, or undefined if there are none. */
   expires: LocalTime | undefined;
-  /** In the order in which they came. Absent: none ever had to wait. */
-  waiting?: Waiting[];
+  /** The waiting requests in arrival order. Undefined if no request has had to wait. */
+  waiting?: WaitingRequest[];
 }
 
-export const freshTable = (mode: Limit["mode"]): RouterTable => ({
-  read: noTokens(mode),
-  write: noTokens(mode),
+export const createRouterTable = (mode: ExceededLimit["mode"]): RouterTable => ({
+  read: createEmptyTokens(mode),
+  write: createEmptyTokens(mode),
   rates: undefined,
   ask: 0,
   askedAt: undefined,
@@ -63,7 +69,7 @@ export const freshTable = (mode: Limit["mode"]): RouterTable => ({
   expires: undefined,
 });
 
-const noTokens = (mode: Limit["mode"]): LocalTokens => ({
+const createEmptyTokens = (mode: ExceededLimit["mode"]): LocalTokens => ({
   spent: 0,
   refused: 0,
   upTo: 0,
@@ -73,10 +79,12 @@ const noTokens = (mode: Limit["mode"]): LocalTokens => ({
   peak: 0,
 });
 
-/** The answer to the ask that was sent at `askedAt`: new tokens in place of the old ones. */
-export function takeTokens(
+/**
+ * Applies the response to the token request sent at `askedAt`. The new tokens replace the old ones.
+ */
+export function applyTokenResponse(
   table: RouterTable,
-  message: Tokens,
+  message: TokenResponse,
   askedAt: LocalTime,
   at: LocalTime,
   { tokenExpiry }: AdmissionConfig,
@@ -85,14 +93,15 @@ export function takeTokens(
   table.vended = at;
   const { rates } = message;
   if (rates !== undefined && !(rates.version < (table.rates?.version ?? 0))) table.rates = rates;
-  // As with a lease: counted from asking, so that they are never good longer than was meant.
+  // As with a lease, expiration is measured from the request, so tokens are never valid longer than
+  // intended.
   table.expires = after(askedAt, tokenExpiry);
-  for (const direction of directions) receive(table[direction], message[direction]);
+  for (const direction of directions) applyGrant(table[direction], message[direction]);
 }
 
 const directions: readonly Direction[] = ["read", "write"];
 
-function receive(tokens: LocalTokens, grant: TokenGrant): void {
+function applyGrant(tokens: LocalTokens, grant: TokenGrant): void {
   const { spent, granted, share, limit, peak, saved } = grant;
   tokens.upTo = spent + granted;
   tokens.granted = granted;
@@ -102,8 +111,8 @@ function receive(tokens: LocalTokens, grant: TokenGrant): void {
   if (saved !== undefined) tokens.saved = saved;
 }
 
-/** Voids tokens whose time is over. */
-export function expire(table: RouterTable, at: LocalTime): void {
+/** Discards expired tokens. */
+export function expireTokens(table: RouterTable, at: LocalTime): void {
   if (table.expires === undefined || at < table.expires) return;
   table.expires = undefined;
   for (const direction of directions) {
@@ -112,8 +121,15 @@ export function expire(table: RouterTable, at: LocalTime): void {
   }
 }
 
-/** When nobody answers, a router takes its last share of the table for an interval; true: now. */
-export function vendItself(table: RouterTable, at: LocalTime, config: AdmissionConfig): boolean {
+/**
+ * If the server does not respond, grants the router its last share for one interval. Returns true
+ * if it did so.
+ */
+export function grantFallbackTokens(
+  table: RouterTable,
+  at: LocalTime,
+  config: AdmissionConfig,
+): boolean {
   const { unanswered, vended } = table;
   if (unanswered === undefined || config.tokenFallback === "refuse") return false;
   const isDue = vended === undefined || between(vended, at) >= config.tokenInterval;
@@ -130,13 +146,13 @@ export function vendItself(table: RouterTable, at: LocalTime, config: AdmissionC
   return true;
 }
 
-export function reportOf(table: RouterTable, direction: Direction): TokenReport {
+export function createTokenReport(table: RouterTable, direction: Direction): TokenReport {
   const { spent, refused, upTo, peak } = table[direction];
   let wanted = 0;
-  for (const one of table.waiting ?? []) {
-    if (directionOf(one.demand) !== direction) continue;
-    one.told = true;
-    wanted += estimateOf(one.demand);
+  for (const waiting of table.waiting ?? []) {
+    if (getDemandDirection(waiting.demand) !== direction) continue;
+    waiting.told = true;
+    wanted += estimateUnits(waiting.demand);
   }
   return { spent, refused, left: upTo - spent, peak, ...(wanted > 0 ? { wanted } : {}) };
 }

@@ -1,69 +1,89 @@
-/** What admission control says between machines. */
+/** The messages of admission control. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Direction, Rates } from "./demand.ts";
-import type { Limit } from "./throttles.ts";
+import type { ExceededLimit } from "./throttles.ts";
 
-/** What a table has been changed to since the run began. */
+/** A table's capacity after an update during the run. */
 export interface TableRates extends Rates {
-  /** Grows with every change. */
+  /** Incremented on every update. */
   readonly version: number;
-  /** It has been switched to on demand, and takes these at once. Absent: it has bought them. */
+  /**
+   * Set if the table is on-demand, in which case the rates are what it can serve immediately.
+   * Otherwise they are provisioned.
+   */
   readonly onDemand?: true;
-  /** How many parts of equal size its keys are to be cut into, for what it has or once had. */
+  /**
+   * The number of equal partitions that the table needs for its current or highest past capacity.
+   */
   readonly partitions: number;
 }
 
-/** Control plane to servers of global admission control and storage nodes: from now on these. */
+/** Control plane to admission servers and storage nodes: a table's new capacity. */
 export interface RatesChanged {
   readonly kind: "rates-changed";
   readonly table: string;
   readonly rates: TableRates;
 }
 
-/** Of one router and table. Totals, not differences: a copy or a lost one then does no harm. */
+/**
+ * One router's usage of one table. It holds running totals instead of deltas, so duplicate and lost
+ * reports are harmless.
+ */
 export interface TokenReport {
-  /** Units admitted since the router started. */
+  /** The units admitted since the router started. */
   readonly spent: number;
-  /** Units refused for want of tokens since then. */
+  /** The units throttled for lack of tokens since the router started. */
   readonly refused: number;
-  /** Tokens still good; below 0: units admitted ahead of them. */
+  /** The remaining valid tokens. A negative value means that units were admitted on credit. */
   readonly left: number;
-  /** Highest peak heard of, for tables on demand: a server that restarts is told again. */
+  /**
+   * For an on-demand table, the highest peak that the router knows of, so that a restarted server
+   * can relearn it.
+   */
   readonly peak: number;
-  /** Units of requests that wait for the answer. Absent: none do. */
+  /**
+   * The units needed by requests that are waiting for the response. Omitted if none are waiting.
+   */
   readonly wanted?: number;
 }
 
-/** Router to a server of global admission control: what I spent of this table; vend me more. */
-export interface AskTokens {
+/** Router to admission server: reports usage of a table and requests more tokens. */
+export interface TokenRequest {
   readonly kind: "ask-tokens";
   readonly table: string;
-  /** Numbers this router's asks about this table. */
+  /** The sequence number of this router's token requests for this table. */
   readonly ask: number;
-  /** Tells the router's starts apart: totals begin anew with each. */
+  /** Identifies the router's incarnation. Totals reset on each restart. */
   readonly life: number;
-  /** The newest that it has heard of, if any: a server that restarts is told again. */
+  /**
+   * The latest capacity update that the router knows of, so that a restarted server can relearn it.
+   */
   readonly rates?: TableRates;
   readonly read: TokenReport;
   readonly write: TokenReport;
 }
 
 export interface TokenGrant {
-  /** The report's total that this grant counts from: what was spent since is part of it. */
+  /**
+   * The reported total from which this grant counts. Units spent since the report are deducted from
+   * the grant.
+   */
   readonly spent: number;
   readonly granted: number;
-  /** The router's share of the table, units a second. */
+  /** The router's share of the table's capacity, in units per second. */
   readonly share: number;
-  /** What a router that runs out of tokens has hit. */
-  readonly limit: Limit;
+  /** The limit to report if the router runs out of tokens. */
+  readonly limit: ExceededLimit;
   readonly peak: number;
-  /** Whether the table has saved still more. Absent: nobody waited for this grant. */
+  /**
+   * Whether the table has burst capacity left. Omitted if no request was waiting for this grant.
+   */
   readonly saved?: boolean;
 }
 
-/** The answer: these take the place of the tokens that the router has left. */
-export interface Tokens {
+/** The response to `TokenRequest`. These tokens replace the router's remaining ones. */
+export interface TokenResponse {
   readonly kind: "tokens";
   readonly table: string;
   readonly ask: number;
@@ -72,37 +92,37 @@ export interface Tokens {
   readonly write: TokenGrant;
 }
 
-/** Storage node to those that lead partitions with a member on it: write units I have to spare. */
-export interface NodeRoom {
+/** Storage node to the nodes that lead its replicas: its spare write capacity. */
+export interface NodeSpareCapacity {
   readonly kind: "node-room";
   readonly write: number;
   /**
-   * Write units that groups led by the sender have made for the receiver since the sender started. A
-   * total: a lost message or a copy does no harm.
+   * The write units that groups led by the sender have sent to the receiver since the sender
+   * started. It is a running total, so duplicate and lost messages are harmless.
    */
   readonly led: number;
 }
 
-/** Rates of one partition on one node, means over a period. */
+/** The mean rates of one partition on one node over a period. */
 export interface PartitionUse {
   readonly partition: string;
   readonly table: string;
-  /** Nodes that have a replica of it. */
+  /** The nodes that host a replica of the partition. */
   readonly nodes: readonly Address[];
-  /** What it has of its table unless it is boosted. */
+  /** The partition's share of its table without a boost. */
   readonly even: Rates;
   readonly allocation: Rates;
   readonly consumed: Rates;
   readonly throttled: Rates;
 }
 
-/** Storage node to control plane, under adaptive capacity: the partitions that were asked lately. */
+/** Storage node to control plane, for adaptive capacity: the recently active partitions. */
 export interface CapacityReport {
   readonly kind: "capacity-report";
   readonly partitions: readonly PartitionUse[];
 }
 
-/** Control plane to storage node: what these partitions may serve from now on. */
+/** Control plane to storage node: new allocations for these partitions. */
 export interface CapacitySet {
   readonly kind: "capacity-set";
   readonly allocations: readonly {
@@ -113,9 +133,9 @@ export interface CapacitySet {
 }
 
 export type AdmissionMessage =
-  | AskTokens
-  | Tokens
-  | NodeRoom
+  | TokenRequest
+  | TokenResponse
+  | NodeSpareCapacity
   | CapacityReport
   | CapacitySet
   | RatesChanged;

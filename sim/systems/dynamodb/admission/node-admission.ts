@@ -1,36 +1,39 @@
 /**
- * What a storage node keeps to admit requests by: for each replica that it hosts buckets for reads and for
- * writes, and what was consumed lately (ATC '22, §4.1.1). Only of partitions that are asked.
+ * A storage node's admission state (ATC '22, §4.1.1): read and write token buckets and recent
+ * consumption for each hosted replica. State is created only for partitions that receive requests.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { TableSpec } from "../tables.ts";
-import { allocationOf, partitionLimit, partsOf } from "./allocation.ts";
+import { computePartitionAllocation, computeShareDivisor, partitionLimit } from "./allocation.ts";
 import { type BurstBucket, burstBucket, reallocate } from "./burst-bucket.ts";
 import type { Direction } from "./demand.ts";
 import type { TableRates } from "./messages.ts";
-import { type PartitionWatch, partitionWatch } from "./partition-watch.ts";
+import { createPartitionMonitor, type PartitionMonitor } from "./partition-monitor.ts";
 import type { AdmissionConfig } from "./settings.ts";
 import { fullBucket, type TokenBucket } from "./token-bucket.ts";
 
 export interface NodeAdmission {
   readonly config: AdmissionConfig;
   tables: ReadonlyMap<string, TableSpec>;
-  /** Since when replicas here have had buckets, unless `openPartition` said otherwise. */
+  /** The time from which replicas accumulate tokens, unless `openPartition` set a later one. */
   readonly since: LocalTime;
-  /** Of the partitions that were ever asked: idle ones cost nothing. */
+  /** The buckets of partitions that have received requests. Idle partitions use no memory. */
   readonly partitions: Map<string, PartitionBuckets>;
   readonly node: Readonly<Record<Direction, TokenBucket>> | undefined;
-  /** Other nodes' write units to spare, as they last said. */
+  /** The spare write units that other nodes last reported. */
   readonly rooms: Map<Address, number>;
-  /** Totals of write units that groups led here made for other nodes, and as those say, for this one. */
+  /**
+   * Running totals of the write units that groups led here have sent to each other node. `ledBy`
+   * has the totals that other nodes report for this one.
+   */
   readonly led: Map<Address, number>;
   readonly ledBy: Map<Address, number>;
-  readonly watches: Map<string, PartitionWatch>;
-  /** Of the tables whose throughput was changed since the run began. */
+  readonly watches: Map<string, PartitionMonitor>;
+  /** The latest capacity update for each table that has had one. */
   readonly rates: Map<string, TableRates>;
-  /** How often partitions here have been split, where they have. */
+  /** The number of times that each hosted partition has split, if it has. */
   readonly splits: Map<string, number>;
 }
 
@@ -64,14 +67,14 @@ export function nodeAdmission(
   };
 }
 
-/** A replica has come here: what it may burst with is counted from now. */
+/** Registers a new replica on this node. Its burst capacity accumulates from now. */
 export function openPartition(
   state: NodeAdmission,
   partition: string,
   table: string,
   at: LocalTime,
 ): void {
-  state.partitions.set(partition, freshBuckets(state, partition, table, at));
+  state.partitions.set(partition, createPartitionBuckets(state, partition, table, at));
 }
 
 export function closePartition(state: NodeAdmission, partition: string): void {
@@ -79,7 +82,7 @@ export function closePartition(state: NodeAdmission, partition: string): void {
   state.watches.delete(partition);
 }
 
-/** From now on the partition is allocated `rate` units a second, up to its limit. */
+/** Sets the partition's allocation to `rate` units per second, capped at the partition limit. */
 export function setAllocation(
   state: NodeAdmission,
   { partition, table }: { readonly partition: string; readonly table: string },
@@ -87,24 +90,27 @@ export function setAllocation(
   rate: number,
   at: LocalTime,
 ): void {
-  const bucket = bucketsOf(state, partition, table)[direction];
+  const bucket = getPartitionBuckets(state, partition, table)[direction];
   reallocate(bucket, Math.min(rate, partitionLimit(state.config, direction)), at);
 }
 
-export function bucketsOf(
+export function getPartitionBuckets(
   state: NodeAdmission,
   partition: string,
   table: string,
 ): PartitionBuckets {
   let buckets = state.partitions.get(partition);
   if (buckets === undefined) {
-    buckets = freshBuckets(state, partition, table, state.since);
+    buckets = createPartitionBuckets(state, partition, table, state.since);
     state.partitions.set(partition, buckets);
   }
   return buckets;
 }
 
-/** What the partition has of its table, when nobody boosts it; its limit where nothing is divided. */
+/**
+ * Returns the partition's share of its table without a boost, or the partition limit if capacity is
+ * not divided.
+ */
 export function evenShare(
   { config, tables, rates, splits }: NodeAdmission,
   partition: string,
@@ -112,10 +118,10 @@ export function evenShare(
   direction: Direction,
 ): number {
   const spec = tables.get(table);
-  if (spec === undefined) return allocationOf(config, spec, direction);
-  const parts = partsOf(spec, partition, splits.get(partition) ?? 0);
+  if (spec === undefined) return computePartitionAllocation(config, spec, direction);
+  const parts = computeShareDivisor(spec, partition, splits.get(partition) ?? 0);
   const changed = rates.get(table);
-  return allocationOf(
+  return computePartitionAllocation(
     config,
     spec,
     direction,
@@ -123,26 +129,30 @@ export function evenShare(
   );
 }
 
-function freshBuckets(
+function createPartitionBuckets(
   state: NodeAdmission,
   partition: string,
   table: string,
   at: LocalTime,
 ): PartitionBuckets {
   const { config } = state;
-  const fresh = (direction: Direction): BurstBucket => {
+  const createBucket = (direction: Direction): BurstBucket => {
     const rate = evenShare(state, partition, table, direction);
     const limit = partitionLimit(config, direction);
     if (config.admission === "gac") return burstBucket({ rate, burstSeconds: 0 }, at);
     return burstBucket({ rate, limit, burstSeconds: config.burstSeconds }, at);
   };
-  return { table, read: fresh("read"), write: fresh("write") };
+  return { table, read: createBucket("read"), write: createBucket("write") };
 }
 
-export function watchOf(state: NodeAdmission, partition: string, at: LocalTime): PartitionWatch {
+export function getPartitionMonitor(
+  state: NodeAdmission,
+  partition: string,
+  at: LocalTime,
+): PartitionMonitor {
   let watch = state.watches.get(partition);
   if (watch === undefined) {
-    watch = partitionWatch(state.config, at);
+    watch = createPartitionMonitor(state.config, at);
     state.watches.set(partition, watch);
   }
   return watch;

@@ -2,29 +2,29 @@ import test from "ava";
 import { configure } from "../config.ts";
 import type { TableSpec } from "../tables.ts";
 import { tableRate } from "./allocation.ts";
-import { grow, growthLimit, onDemandGrowth } from "./on-demand-growth.ts";
+import { computeOnDemandLimit, onDemandGrowth, trackOnDemandPeak } from "./on-demand-growth.ts";
 import { throttle } from "./throttles.ts";
 import { at, load, strongRead, sum, worldOf, write } from "./world.test-helper.ts";
 
 const config = configure();
 
-test("a new table on demand takes 12,000 reads and 4,000 writes a second", (t) => {
+test("a new on-demand table serves 12,000 reads and 4,000 writes per second", (t) => {
   const spec: TableSpec = { name: "t", capacity: { mode: "on-demand" } };
   t.is(tableRate(spec, "read", config.tableQuota), 12_000);
   t.is(tableRate(spec, "write", config.tableQuota), 4_000);
 });
 
-test("a table that has served 10,000 a second takes 20,000, and none more than its quota", (t) => {
-  const of = (peak: number) => growthLimit(onDemandGrowth(config, peak, at(0)), config);
+test("a table with a peak of 10,000 per second serves 20,000, and no table exceeds its quota", (t) => {
+  const of = (peak: number) => computeOnDemandLimit(onDemandGrowth(config, peak, at(0)), config);
   t.deepEqual(of(10_000), { rate: 20_000, limit: "key-range" });
   t.deepEqual(of(30_000), { rate: 40_000, limit: "account" });
 });
 
-test("a peak is the mean of a minute, and doubles what is allowed 30 minutes later", (t) => {
+test("a peak is a one-minute mean, and twice that peak is allowed 30 minutes later", (t) => {
   const growth = onDemandGrowth(config, 100, at(0));
   const serve = (perSecond: number, from: number, until: number): void => {
     for (let second = from; second < until; second += 1) {
-      grow(growth, perSecond, at(second * 1_000), config);
+      trackOnDemandPeak(growth, perSecond, at(second * 1_000), config);
     }
   };
   serve(1_000, 10, 12);
@@ -34,10 +34,10 @@ test("a peak is the mean of a minute, and doubles what is allowed 30 minutes lat
   t.is(growth.peak, 100, "30 minutes are not over");
   serve(200, 2_020, 2_100);
   t.is(growth.peak, 200);
-  t.is(growthLimit(growth, config).rate, 400);
+  t.is(computeOnDemandLimit(growth, config).rate, 400);
 });
 
-test("a customer's own maximum holds where it is below what the table takes, and is named", (t) => {
+test("a customer's maximum applies and is reported if it is below the table's throughput", (t) => {
   const spec: TableSpec = {
     name: "t",
     capacity: { mode: "on-demand", warmRead: 30_000, maxRead: 300 },
@@ -54,7 +54,7 @@ test("a customer's own maximum holds where it is below what the table takes, and
   });
 });
 
-test("routers hold a table on demand to twice its peak, and name the partitions' limit", (t) => {
+test("routers limit an on-demand table to twice its peak and report a key range limit", (t) => {
   const spec: TableSpec = {
     name: "t",
     capacity: { mode: "on-demand", peakRead: 1, peakWrite: 150 },

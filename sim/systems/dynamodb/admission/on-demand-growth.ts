@@ -1,9 +1,10 @@
 /**
- * What a table on demand may consume: at once up to twice its previous peak; beyond that once more
- * capacity has been added (ATC '22, §4.5; developer guide: more than twice the peak within 30 minutes
- * may be throttled). Our reading: when the mean of a minute passes the peak, the highest such mean
- * becomes the peak 30 minutes later. That is an upper bound of what is refused: DynamoDB adds capacity
- * as traffic grows, and says neither when nor how much.
+ * The throughput of an on-demand table. It can immediately serve up to twice its previous peak, and
+ * more only after capacity is added (ATC '22, §4.5; developer guide: exceeding twice the peak
+ * within 30 minutes may cause throttling). In our model, when the one-minute mean exceeds the peak,
+ * the highest such mean becomes the new peak 30 minutes later. This gives an upper bound on
+ * throttling, because DynamoDB adds capacity as traffic grows but does not publish when or how
+ * much.
  */
 
 import { between, type LocalTime } from "../../../kernel/time.ts";
@@ -11,9 +12,9 @@ import type { AdmissionConfig } from "./settings.ts";
 import { consume, meanOver, type ThroughputWindow, throughputWindow } from "./throughput-window.ts";
 
 export interface OnDemandGrowth {
-  /** Units a second; what is allowed is twice as much. */
+  /** The previous peak in units per second. Twice this rate is allowed. */
   peak: number;
-  /** Highest mean since it passed the peak, and when it first did. */
+  /** The highest mean since the peak was exceeded, and the time at which it was first exceeded. */
   higher: { mean: number; readonly since: LocalTime } | undefined;
   readonly consumed: ThroughputWindow;
 }
@@ -28,8 +29,8 @@ export const onDemandGrowth = (
   consumed: throughputWindow({ length: config.onDemandPeakWindow, threshold: peak }, at),
 });
 
-/** Notes consumption, and lets the peak grow when it is time. */
-export function grow(
+/** Records consumption and raises the peak once the delay has passed. */
+export function trackOnDemandPeak(
   growth: OnDemandGrowth,
   units: number,
   at: LocalTime,
@@ -48,8 +49,11 @@ export function grow(
   growth.higher = undefined;
 }
 
-/** Units a second, and what holds them there: the peak, the quota, or the customer's own maximum. */
-export function growthLimit(
+/**
+ * Returns the allowed units per second and the limit that applies: the peak, the table quota or the
+ * customer's maximum.
+ */
+export function computeOnDemandLimit(
   { peak }: OnDemandGrowth,
   { tableQuota }: AdmissionConfig,
   maximum = Number.POSITIVE_INFINITY,

@@ -1,33 +1,38 @@
 /**
- * Admission on a storage node: each replica that it hosts has buckets of its own for reads and for
- * writes, apart from one another, and the node may have one for all of them (ATC '22, §4.1.1). Under
- * global admission control these are the second line: a partition's maximum, so that no application
- * takes most of a node (§4.2).
+ * Admission control on a storage node (ATC '22, §4.1.1). Each hosted replica has separate read and
+ * write token buckets, and the node can have a shared one. With global admission control, these are
+ * a second line of defense: the partition limit prevents one application from taking most of a node
+ * (§4.2).
  *
- * Pure functions over plain state. Each replica admits on its own, as it knows of no other: so three
- * replicas together serve three times the eventual reads of one.
+ * These are pure functions over plain state. Each replica admits requests independently, so three
+ * replicas serve three times as many eventually consistent reads as one.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Throttle } from "../errors.ts";
-import { modeOf } from "./allocation.ts";
-import { chargeMore, admit as payFrom, returnUnused, type Surroundings } from "./burst-bucket.ts";
-import { type Demand, type Direction, directionOf, estimateOf } from "./demand.ts";
-import { bucketsOf, type NodeAdmission, watchOf } from "./node-admission.ts";
-import { noteConsumed, noteRefused } from "./partition-watch.ts";
+import { getCapacityMode } from "./allocation.ts";
+import {
+  type BurstConstraints,
+  chargeMore,
+  admit as payFrom,
+  returnUnused,
+} from "./burst-bucket.ts";
+import { type Demand, type Direction, estimateUnits, getDemandDirection } from "./demand.ts";
+import { getPartitionBuckets, getPartitionMonitor, type NodeAdmission } from "./node-admission.ts";
+import { noteConsumed, noteThrottled } from "./partition-monitor.ts";
 import { type AdmissionConfig, hasBug } from "./settings.ts";
 import { throttle } from "./throttles.ts";
 import { available, charge } from "./token-bucket.ts";
 
-/** A request for a partition's replica here. */
+/** A request to a partition's replica on this node. */
 export interface PartitionDemand extends Demand {
   readonly partition: string;
-  /** Nodes of the other members, which a write is work for too. */
+  /** The nodes of the other replicas, which also perform each write. */
   readonly members?: readonly Address[];
 }
 
-/** Admits the request, and charges what it will cost at least; or says why not. */
+/** Admits the request and charges its minimum cost, or returns the throttling error. */
 export function admit(
   state: NodeAdmission,
   demand: PartitionDemand,
@@ -35,20 +40,23 @@ export function admit(
 ): Throttle | undefined {
   const { config } = state;
   if (config.admission === "none") return undefined;
-  const bucket = bucketsOf(state, demand.partition, demand.table)[paysFrom(config, demand)];
-  const units = estimateOf(demand);
-  const around = surroundings(state, demand);
-  if (payFrom(bucket, tokensFor(config, demand, units), at, around) !== "nobody") return undefined;
-  const direction = directionOf(demand);
-  noteRefused(watchOf(state, demand.partition, at), direction, units, at);
-  const mode = modeOf(state.tables.get(demand.table), state.rates.get(demand.table));
+  const bucket = getPartitionBuckets(state, demand.partition, demand.table)[
+    getChargedDirection(config, demand)
+  ];
+  const units = estimateUnits(demand);
+  const constraints = getBurstConstraints(state, demand);
+  if (payFrom(bucket, unitsToTokens(config, demand, units), at, constraints) !== "nobody")
+    return undefined;
+  const direction = getDemandDirection(demand);
+  noteThrottled(getPartitionMonitor(state, demand.partition, at), direction, units, at);
+  const mode = getCapacityMode(state.tables.get(demand.table), state.rates.get(demand.table));
   const { table: resource, partition } = demand;
   return throttle({ mode, limit: "key-range" }, { direction, resource, partition });
 }
 
 /**
- * The request cost `units`: charges or gives back the difference to what `admit` took, into debt if
- * need be. 0: it never ran.
+ * Charges or refunds the difference between the actual cost, `units`, and the estimate that `admit`
+ * charged. The bucket can go into debt. A cost of 0 means that the request never ran.
  */
 export function settle(
   state: NodeAdmission,
@@ -58,17 +66,17 @@ export function settle(
 ): void {
   const { config } = state;
   if (config.admission === "none") return;
-  const direction = paysFrom(config, demand);
-  const bucket = bucketsOf(state, demand.partition, demand.table)[direction];
-  const more = tokensFor(config, demand, units - estimateOf(demand));
+  const direction = getChargedDirection(config, demand);
+  const bucket = getPartitionBuckets(state, demand.partition, demand.table)[direction];
+  const difference = unitsToTokens(config, demand, units - estimateUnits(demand));
   const node = state.node?.[direction];
-  if (more < 0) returnUnused(bucket, "allocated", -more, at, node);
-  else if (more > 0 && !hasBug(config, "debt-forgotten")) {
-    chargeMore(bucket, "allocated", more, at, node);
+  if (difference < 0) returnUnused(bucket, "allocated", -difference, at, node);
+  else if (difference > 0 && !hasBug(config, "debt-forgotten")) {
+    chargeMore(bucket, "allocated", difference, at, node);
   }
 }
 
-/** Notes what a request for `key` consumed, for balancing and splitting. */
+/** Records the units that a request for `key` consumed, for balancing and splitting. */
 export function observe(
   state: NodeAdmission,
   demand: PartitionDemand,
@@ -76,34 +84,34 @@ export function observe(
   units: number,
   at: LocalTime,
 ): void {
-  const watch = watchOf(state, demand.partition, at);
-  noteConsumed(watch, directionOf(demand), key, units, at);
+  const watch = getPartitionMonitor(state, demand.partition, at);
+  noteConsumed(watch, getDemandDirection(demand), key, units, at);
 }
 
-/** Write units that this node has to spare: what it tells the leaders with members here. */
-export const roomOf = ({ node }: NodeAdmission, at: LocalTime): number =>
+/** Returns this node's spare write units, which it reports to the leaders of its replicas. */
+export const getSpareWriteUnits = ({ node }: NodeAdmission, at: LocalTime): number =>
   node === undefined ? Number.MAX_SAFE_INTEGER : available(node.write, at);
 
-/** A write led elsewhere was work for this node, too. */
+/** Charges this node for writes that it replicated for leaders on other nodes. */
 export function chargeNode({ node }: NodeAdmission, units: number, at: LocalTime): void {
   if (node !== undefined) charge(node.write, units, at);
 }
 
-/** Tokens of the bucket for so many units: an eventual read's half units have a price of their own. */
-function tokensFor(config: AdmissionConfig, { kind }: Demand, units: number): number {
+/** Converts units to bucket tokens. Eventually consistent reads have their own conversion rate. */
+function unitsToTokens(config: AdmissionConfig, { kind }: Demand, units: number): number {
   if (kind !== "eventual-read") return units;
   return (units * 2 * config.partitionReadLimit) / config.eventualReadsPerReplica;
 }
 
-const paysFrom = (config: AdmissionConfig, demand: Demand): Direction =>
-  hasBug(config, "reads-charged-to-writes") ? "write" : directionOf(demand);
+const getChargedDirection = (config: AdmissionConfig, demand: Demand): Direction =>
+  hasBug(config, "reads-charged-to-writes") ? "write" : getDemandDirection(demand);
 
-function surroundings(state: NodeAdmission, demand: PartitionDemand): Surroundings {
-  const direction = directionOf(demand);
+function getBurstConstraints(state: NodeAdmission, demand: PartitionDemand): BurstConstraints {
+  const direction = getDemandDirection(demand);
   if (state.node === undefined || hasBug(state.config, "burst-without-node-check")) return {};
-  const units = estimateOf(demand);
+  const units = estimateUnits(demand);
   const { members = [] } = demand;
-  // A node that has not said anything yet has nothing against it.
+  // A node that has not reported yet is assumed to have spare capacity.
   const membersAllow =
     direction === "read" || members.every((member) => (state.rooms.get(member) ?? units) >= units);
   return { node: state.node[direction], membersAllow };

@@ -2,8 +2,8 @@ import test from "ava";
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { configure } from "../config.ts";
-import { costOf, demandOf, estimateOf } from "./demand.ts";
-import type { AdmissionMessage, Tokens } from "./messages.ts";
+import { computeActualUnits, computeDemand, estimateUnits } from "./demand.ts";
+import type { AdmissionMessage, TokenResponse } from "./messages.ts";
 import { admitAtRouter, onTokens, routerAdmission, settleAtRouter } from "./router-admission.ts";
 import { at, eventualRead, provisioned, strongRead, tablesOf, write } from "./world.test-helper.ts";
 
@@ -21,13 +21,13 @@ function bench(changes: Parameters<typeof configure>[0] = {}, servers = gac) {
   return { state, sent, marks, effects };
 }
 
-function tokens(ask: number, granted: number, spent = 0): Tokens {
+function tokens(ask: number, granted: number, spent = 0): TokenResponse {
   const limit = { mode: "provisioned", limit: "provisioned" } as const;
   const grant = { spent, granted, share: granted / 2, limit, peak: 0 };
   return { kind: "tokens", table: "t", ask, read: grant, write: grant };
 }
 
-test("a router without tokens names the table's limit", (t) => {
+test("a router without tokens reports the table's limit as the reason", (t) => {
   const { state, effects } = bench({ tokenCredit: 0 });
   t.deepEqual(admitAtRouter(state, strongRead, at(0), effects), {
     exception: "ProvisionedThroughputExceededException",
@@ -36,7 +36,7 @@ test("a router without tokens names the table's limit", (t) => {
   });
 });
 
-test("what was spent while the answer was under way is part of the grant", (t) => {
+test("units spent while the response is in flight are deducted from the grant", (t) => {
   const { state, effects } = bench();
   for (let count = 0; count < 2; count += 1) admitAtRouter(state, write, at(0), effects);
   onTokens(state, tokens(1, 5), at(1), effects);
@@ -47,7 +47,7 @@ test("what was spent while the answer was under way is part of the grant", (t) =
   );
 });
 
-test("a bucket goes into debt by one request and no further", (t) => {
+test("a bucket goes into debt by at most one request", (t) => {
   const { state, effects } = bench();
   admitAtRouter(state, write, at(0), effects);
   onTokens(state, tokens(1, 1, 0), at(1), effects);
@@ -66,7 +66,7 @@ test("a read is charged in full when its size is known", (t) => {
   t.not(admitAtRouter(state, eventualRead, at(2), effects), undefined);
 });
 
-test("one ask is under way; one that gets no answer is sent again, its late answer is void", (t) => {
+test("only one token request is in flight; after a timeout it is resent and its late response is ignored", (t) => {
   const { state, sent, marks, effects } = bench();
   for (const now of [0, 50, 199, 200, 210]) admitAtRouter(state, write, at(now), effects);
   t.deepEqual(
@@ -79,7 +79,7 @@ test("one ask is under way; one that gets no answer is sent again, its late answ
   t.is(state.tables.get("t")!.write.upTo, 10);
 });
 
-test("tokens expire 4 s after they were asked for, not after they came", (t) => {
+test("tokens expire 4 s after they were requested, not after they arrived", (t) => {
   const { state, effects } = bench({ tokenFallback: "refuse", tokenCredit: 0 });
   admitAtRouter(state, write, at(0), effects);
   onTokens(state, tokens(1, 1_000), at(150), effects);
@@ -87,7 +87,7 @@ test("tokens expire 4 s after they were asked for, not after they came", (t) => 
   t.not(admitAtRouter(state, write, at(4_000), effects), undefined);
 });
 
-test("a router asks again before a grant is gone, and when an interval is over", (t) => {
+test("a router requests tokens before a grant runs out and after each interval", (t) => {
   const { state, sent, effects } = bench();
   admitAtRouter(state, write, at(0), effects);
   onTokens(state, tokens(1, 8), at(1), effects);
@@ -102,7 +102,7 @@ test("a router asks again before a grant is gone, and when an interval is over",
   t.is(sent.length, 3);
 });
 
-test("without servers, and in other modes, routers admit everything", (t) => {
+test("without servers, and in other admission modes, routers admit everything", (t) => {
   for (const { state, sent, effects } of [bench({}, []), bench({ admission: "static" })]) {
     for (let count = 0; count < 500; count += 1) {
       t.is(admitAtRouter(state, write, at(0), effects), undefined);
@@ -111,9 +111,9 @@ test("without servers, and in other modes, routers admit everything", (t) => {
   }
 });
 
-test("a request that ran is charged, a failed condition too; one that did not is not", (t) => {
+test("a request is charged only if it ran, even if its condition failed", (t) => {
   const request = 1 as RequestId;
-  const put = demandOf({
+  const put = computeDemand({
     kind: "put",
     request,
     key: "k",
@@ -121,10 +121,10 @@ test("a request that ran is charged, a failed condition too; one that did not is
     bytes: 3_000,
     condition: undefined,
   });
-  t.is(estimateOf(put), 3);
-  t.is(costOf({ kind: "done", request, value: 1, version: 1, units: 5 }, put), 5);
-  t.is(costOf({ kind: "rejected", request, reason: "condition-failed" }, put), 3);
-  t.is(costOf({ kind: "failed", request, reason: "leader-changed" }, put), 3);
-  t.is(costOf({ kind: "rejected", request, reason: "throttled" }, put), 0);
-  t.is(costOf({ kind: "not-leader", request, leader: undefined }, put), 0);
+  t.is(estimateUnits(put), 3);
+  t.is(computeActualUnits({ kind: "done", request, value: 1, version: 1, units: 5 }, put), 5);
+  t.is(computeActualUnits({ kind: "rejected", request, reason: "condition-failed" }, put), 3);
+  t.is(computeActualUnits({ kind: "failed", request, reason: "leader-changed" }, put), 3);
+  t.is(computeActualUnits({ kind: "rejected", request, reason: "throttled" }, put), 0);
+  t.is(computeActualUnits({ kind: "not-leader", request, leader: undefined }, put), 0);
 });

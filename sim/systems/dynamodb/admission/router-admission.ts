@@ -1,47 +1,52 @@
 /**
- * A router's part of global admission control (ATC '22, §4.2): for each table it uses a bucket of
- * tokens, limited in time, from which requests are paid; it asks for more before they are gone.
+ * The router's side of global admission control (ATC '22, §4.2). For each table, the router pays
+ * for requests from a local bucket of time-limited tokens and requests more before they run out.
  *
- * Where the paper is silent, what we chose. A request for which there are no tokens waits for those
- * that the router asks for, one round trip, and is refused if they do not suffice: what the table has
- * saved for a burst is at the server. A router whose tokens have expired, or that never had any, admits
- * a little on credit until it is answered. A bucket may go into debt by one request. Asks are coalesced:
- * one under way for a table, and, once the table has nothing saved, not more often than `tokenSpacing`;
- * in between, requests are refused at once. They are sent on arrival of requests, so that a table at
- * rest costs nothing.
+ * The following details are our own design. A request that finds no tokens waits one round trip for
+ * the next grant, because the table's burst capacity is at the server, and is throttled if that
+ * grant is too small. A router whose tokens have expired, or that never had any, admits a few units
+ * on credit until the server responds. A bucket can go into debt by one request. Token requests are
+ * coalesced: one is in flight per table and, once the burst capacity is gone, they are at least
+ * `tokenSpacing` apart. In between, requests are throttled immediately. Token requests are
+ * triggered by client requests, so an idle table costs nothing.
  *
- * When nobody answers, an interval after its last tokens the router vends itself its last share of
- * the table, and so on (`tokenFallback`); without a share ever, its credit. What it spends is charged
- * when a server answers again, and partitions still have their own limits.
+ * If the server does not respond, the router grants itself its last share once per interval
+ * (`tokenFallback`), or its credit if it never had a share. That usage is charged when a server
+ * responds again, and partition limits still apply.
  */
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
-import type { AskConsumed, Consumed } from "../auto-scaling/messages.ts";
+import type { ConsumedCapacityReport, ConsumedCapacityRequest } from "../auto-scaling/messages.ts";
 import type { Throttle } from "../errors.ts";
 import type { TableSpec } from "../tables.ts";
-import { account, type Decided, decide, mayWait } from "./awaiting-tokens.ts";
-import { type Demand, directionOf, estimateOf } from "./demand.ts";
+import { type Demand, estimateUnits, getDemandDirection } from "./demand.ts";
 import {
-  expire,
-  freshTable,
+  applyTokenResponse,
+  createRouterTable,
+  createTokenReport,
+  expireTokens,
+  grantFallbackTokens,
   type LocalTokens,
   type RouterTable,
-  reportOf,
-  takeTokens,
-  vendItself,
 } from "./local-tokens.ts";
-import type { AdmissionMessage, Tokens } from "./messages.ts";
+import type { AdmissionMessage, TokenResponse } from "./messages.ts";
 import type { AdmissionConfig } from "./settings.ts";
-import { tokenServerOf } from "./token-server.ts";
+import { findTokenServer } from "./token-server.ts";
+import {
+  type AdmissionDecision,
+  canWaitForTokens,
+  chargeOrThrottle,
+  decideWaitingRequests,
+} from "./token-wait-queue.ts";
 
 export interface RouterAdmission {
   readonly config: AdmissionConfig;
-  /** Servers of global admission control; none: routers admit everything. */
+  /** The global admission control servers. If there are none, the router admits everything. */
   readonly servers: readonly Address[];
   modes: ReadonlyMap<string, TableSpec>;
-  /** Tells the router's starts apart. */
+  /** Identifies the router's incarnation across restarts. */
   readonly life: number;
   readonly tables: Map<string, RouterTable>;
 }
@@ -56,8 +61,9 @@ export const routerAdmission = (
 ): RouterAdmission => ({ config, servers, modes: tables, life: at, tables: new Map() });
 
 /**
- * Admits a request and charges what it will cost at least, or says why not. May ask for tokens. One that
- * is named may have to wait for them: `onTokens` or `stopWaiting` will tell.
+ * Admits a request and charges its minimum cost, or returns the throttling error. It may send a
+ * token request. If a `request` ID is given, the request may wait for tokens, and `onTokens` or
+ * `stopWaiting` returns the decision.
  */
 export function admitAtRouter(
   state: RouterAdmission,
@@ -68,95 +74,100 @@ export function admitAtRouter(
 ): Throttle | "waits" | undefined {
   const { config, servers } = state;
   if (config.admission !== "gac" || servers.length === 0) return undefined;
-  const table = tableOf(state, demand.table);
-  expire(table, at);
-  if (vendItself(table, at, config)) effects.mark("tokens-self-vended");
-  const tokens = table[directionOf(demand)];
+  const table = getRouterTable(state, demand.table);
+  expireTokens(table, at);
+  if (grantFallbackTokens(table, at, config)) effects.mark("tokens-self-vended");
+  const tokens = table[getDemandDirection(demand)];
   const credit = table.expires === undefined ? config.tokenCredit : 0;
   const isAdmitted = tokens.spent < tokens.upTo + credit;
-  const waits = !isAdmitted && request !== undefined && mayWait(table, tokens, at, config);
+  const waits = !isAdmitted && request !== undefined && canWaitForTokens(table, tokens, at, config);
   if (waits) {
     table.waiting ??= [];
     table.waiting.push({ request, demand, told: false });
     effects.mark("waits-for-tokens");
-    if (table.unanswered === undefined) askForTokens(state, demand.table, table, at, effects);
+    if (table.unanswered === undefined) requestTokens(state, demand.table, table, at, effects);
     return "waits";
   }
-  const throttled = account(tokens, demand, isAdmitted, effects);
-  if (shouldAsk(state, table, tokens, at)) askForTokens(state, demand.table, table, at, effects);
+  const throttled = chargeOrThrottle(tokens, demand, isAdmitted, effects);
+  if (shouldRequestTokens(state, table, tokens, at))
+    requestTokens(state, demand.table, table, at, effects);
   return throttled;
 }
 
-/** The request cost `units`; 0: it never ran. */
+/** Adjusts the charge to the request's actual cost, `units`, which is 0 if it never ran. */
 export function settleAtRouter(state: RouterAdmission, demand: Demand, units: number): void {
-  const tokens = state.tables.get(demand.table)?.[directionOf(demand)];
-  if (tokens !== undefined) tokens.spent += units - estimateOf(demand);
+  const tokens = state.tables.get(demand.table)?.[getDemandDirection(demand)];
+  if (tokens !== undefined) tokens.spent += units - estimateUnits(demand);
 }
 
-/** Takes the tokens of the ask under way; those of an older one, and copies, are void. */
+/**
+ * Applies the response to the outstanding token request. Stale and duplicate responses are ignored.
+ */
 export function onTokens(
   state: RouterAdmission,
-  message: Tokens,
+  message: TokenResponse,
   at: LocalTime,
   effects: RouterAdmissionEffects,
-): readonly Decided[] {
+): readonly AdmissionDecision[] {
   const table = state.tables.get(message.table);
   if (table?.askedAt === undefined) return [];
   if (table.unanswered === undefined || message.ask !== table.ask) {
     effects.mark("tokens-copy-ignored");
     return [];
   }
-  takeTokens(table, message, table.askedAt, at, state.config);
+  applyTokenResponse(table, message, table.askedAt, at, state.config);
   if (table.waiting === undefined) return [];
-  const decided = decide(table, true, effects);
-  if (table.waiting.length > 0) askForTokens(state, message.table, table, at, effects);
-  return decided;
+  const decisions = decideWaitingRequests(table, true, effects);
+  if (table.waiting.length > 0) requestTokens(state, message.table, table, at, effects);
+  return decisions;
 }
 
-/** Decides about requests that have waited for a server that does not answer. */
+/** Decides on the requests that have been waiting for an unresponsive server. */
 export function stopWaiting(
   state: RouterAdmission,
   at: LocalTime,
   effects: RouterAdmissionEffects,
-): readonly Decided[] {
+): readonly AdmissionDecision[] {
   const { config, tables } = state;
   return [...tables.values()].flatMap((table) => {
     const { waiting = [], unanswered } = table;
     if (waiting.length === 0) return [];
     if (unanswered !== undefined && between(unanswered, at) < config.tokenPatience) return [];
-    expire(table, at);
-    if (vendItself(table, at, config)) effects.mark("tokens-self-vended");
-    return decide(table, false, effects);
+    expireTokens(table, at);
+    if (grantFallbackTokens(table, at, config)) effects.mark("tokens-self-vended");
+    return decideWaitingRequests(table, false, effects);
   });
 }
 
-/** What it has admitted since it started, for those who scale tables. */
+/** Reports the units admitted since the router started, for auto scaling. */
 export const reportConsumed = (
   { life, tables }: RouterAdmission,
-  { minute, tables: asked }: AskConsumed,
-): Consumed => ({
+  { minute, tables: tableNames }: ConsumedCapacityRequest,
+): ConsumedCapacityReport => ({
   kind: "consumed",
   minute,
   life,
-  totals: asked.flatMap((table) => {
-    const known = tables.get(table);
-    return known === undefined ? [] : [{ table, read: known.read.spent, write: known.write.spent }];
+  totals: tableNames.flatMap((table) => {
+    const routerTable = tables.get(table);
+    return routerTable === undefined
+      ? []
+      : [{ table, read: routerTable.read.spent, write: routerTable.write.spent }];
   }),
 });
 
-function tableOf(state: RouterAdmission, name: string): RouterTable {
+function getRouterTable(state: RouterAdmission, name: string): RouterTable {
   let table = state.tables.get(name);
   if (table === undefined) {
-    table = freshTable(state.modes.get(name)?.capacity.mode ?? "provisioned");
+    table = createRouterTable(state.modes.get(name)?.capacity.mode ?? "provisioned");
     state.tables.set(name, table);
   }
   return table;
 }
 
-/** Share of a grant below which more is asked for. */
-const low = 0.25;
+/** The router requests more tokens when this fraction of a grant remains. */
+const refillThreshold = 0.25;
 
-function shouldAsk(
+function shouldRequestTokens(
   { config }: RouterAdmission,
   table: RouterTable,
   { spent, upTo, granted }: LocalTokens,
@@ -167,17 +178,21 @@ function shouldAsk(
   const since = between(askedAt, at);
   if (unanswered !== undefined) return since >= config.tokenPatience;
   if (since < config.tokenSpacing) return false;
-  return expires === undefined || since >= config.tokenInterval || upTo - spent <= low * granted;
+  return (
+    expires === undefined ||
+    since >= config.tokenInterval ||
+    upTo - spent <= refillThreshold * granted
+  );
 }
 
-function askForTokens(
+function requestTokens(
   state: RouterAdmission,
   name: string,
   table: RouterTable,
   at: LocalTime,
   effects: RouterAdmissionEffects,
 ): void {
-  const server = tokenServerOf(name, state.servers);
+  const server = findTokenServer(name, state.servers);
   if (server === undefined) return;
   table.ask += 1;
   table.askedAt = at;
@@ -190,7 +205,7 @@ function askForTokens(
     ask,
     life,
     ...(rates === undefined ? {} : { rates }),
-    read: reportOf(table, "read"),
-    write: reportOf(table, "write"),
+    read: createTokenReport(table, "read"),
+    write: createTokenReport(table, "write"),
   });
 }

@@ -1,8 +1,11 @@
-/** Every knob of admission control (ATC '22, §4): meaning, unit, default, source. */
+/**
+ * The settings of admission control (ATC '22, §4), each with its description, unit, default and
+ * source.
+ */
 
 import { minutes, ms, seconds, us } from "../../../kernel/time.ts";
 import { choice, count, duration, onOff, share, type Values } from "../../../parts/setting.ts";
-import { firstPeaks, partitionServes } from "../partitions.ts";
+import { initialOnDemandPeaks, maxPartitionThroughput } from "../partitions.ts";
 import type { AdmissionBug } from "./bugs.ts";
 
 export const admissionSettings = {
@@ -10,168 +13,179 @@ export const admissionSettings = {
     words: ["gac", "adaptive", "static", "none"],
     default: "gac",
     meaning:
-      "Who says how much of a table a partition may serve: global admission control; an even " +
-      "division, boosted where it throttles; an even and fixed one; or nobody.",
-    source: "ATC '22, §4.2 (gac), §4.1.2 (adaptive), §4 (static); none is a store without it",
+      "How a table's capacity is shared among its partitions: global admission control (gac), an even " +
+      "split with boosts for throttled partitions (adaptive), a fixed even split (static), or no limits (none).",
+    source: "ATC '22, §4.2 (gac), §4.1.2 (adaptive), §4 (static); none disables admission control",
   }),
   partitionReadLimit: count({
-    default: partitionServes.read,
-    meaning: "Read units a second that a replica of a partition serves at most.",
+    default: maxPartitionThroughput.read,
+    meaning: "Maximum RCU that one replica of a partition serves.",
     source: "developer guide, burst and adaptive capacity",
   }),
   partitionWriteLimit: count({
-    default: partitionServes.write,
-    meaning: "Write units a second that a partition serves at most.",
+    default: maxPartitionThroughput.write,
+    meaning: "Maximum WCU that one partition serves.",
     source: "developer guide, burst and adaptive capacity",
   }),
   eventualReadsPerReplica: count({
     default: 2_000,
     least: 1,
     meaning:
-      "Eventual reads of up to 4 KB a second that one replica serves, if it serves no other.",
+      "Maximum eventually consistent reads of up to 4 KB per second that one replica serves, if it serves no other reads.",
     source:
-      "developer guide: 3,000 units a partition, at half a unit each, are 6,000 over three replicas; " +
-      "3,000 gives the 9,000 that were seen once (AWS database blog, scaling DynamoDB, part 2)",
+      "developer guide: 3,000 RCU per partition at 0.5 RCU per read gives 6,000 reads over three replicas; " +
+      "a value of 3,000 gives the 9,000 that were observed once (AWS database blog, scaling DynamoDB, part 2)",
   }),
   burstSeconds: count({
     default: 300,
-    meaning: "Seconds of unused capacity that are kept for a burst.",
+    meaning: "Seconds of unused capacity that are retained as burst capacity.",
     source: "ATC '22, §4.1.1; developer guide",
   }),
   nodeAdmissionService: duration({
     default: us(5),
-    meaning: "Processor time of a storage node to admit a request, or to refuse it.",
-    source: "assumption: a look at some counters; far below what a request costs",
-    caution: "A node that refuses as slowly as it serves protects nobody.",
+    meaning: "CPU time that a storage node spends to admit or throttle a request.",
+    source: "assumption: checking a few counters, which costs far less than serving a request",
+    caution:
+      "If throttling a request is as slow as serving it, throttling does not protect the node.",
   }),
   nodeBuckets: onOff({
     default: false,
-    meaning: "Whether a storage node has a bucket of its own, which bursts have to ask.",
-    source: "ATC '22, §4.1.1; off, as a node's capacity is not published",
+    meaning: "Whether each storage node has its own token bucket, which limits bursting.",
+    source: "ATC '22, §4.1.1; off by default because node capacity is not published",
   }),
   nodeReadCapacity: count({
     default: 50_000,
-    meaning: "Read units a second of one storage node, over all its partitions.",
-    source: "assumption; AWS publishes none",
+    meaning: "Total RCU of one storage node across all its partitions.",
+    source: "assumption; AWS publishes no value",
   }),
   nodeWriteCapacity: count({
     default: 20_000,
-    meaning: "Write units a second of one storage node, over all its partitions.",
-    source: "assumption; AWS publishes none",
+    meaning: "Total WCU of one storage node across all its partitions.",
+    source: "assumption; AWS publishes no value",
   }),
   nodeRoomInterval: duration({
     default: seconds(1),
-    meaning: "How often a storage node tells the others how many write units it has to spare.",
+    meaning: "How often a storage node reports its spare write capacity to other nodes.",
     source: "assumption; ATC '22, §4.1.1: the leader collects it periodically",
   }),
   tokenInterval: duration({
     default: seconds(2),
-    meaning: "For how long ahead a router is vended tokens, and how often it asks for new ones.",
-    source: "assumption; ATC '22, §4.2: in the order of a few seconds",
+    meaning:
+      "How often a request router asks for admission tokens, and the period that each grant covers.",
+    source: "assumption; ATC '22, §4.2: on the order of a few seconds",
   }),
   tokenExpiry: duration({
     default: seconds(4),
-    meaning: "How long after it asked for them a router may use its tokens.",
-    source: "assumption: two intervals; ATC '22, §4.2 says that they are limited in time",
+    meaning:
+      "How long a request router's admission tokens stay valid, measured from when it requested them.",
+    source: "assumption: two intervals; ATC '22, §4.2 says that tokens are time-limited",
   }),
   tokenSpacing: duration({
     default: ms(100),
-    meaning: "Least time between two asks of one router about a table that has nothing saved.",
-    source: "assumption: a table that is over its capacity must not be asked for on every request",
+    meaning:
+      "Minimum time between one router's token requests for a table that has no burst capacity left.",
+    source:
+      "assumption: a table that is over capacity must not cause a token request for every client request",
   }),
   tokenPatience: duration({
     default: ms(200),
     meaning:
-      "How long a router waits for tokens before it asks again, and decides without them about requests " +
-      "that wait.",
-    source: "assumption: some hundred round trips between zones",
+      "How long a request router waits for tokens before it retries and admits or throttles the waiting requests " +
+      "without them.",
+    source: "assumption: a few hundred round trips between zones",
   }),
   tokenCredit: count({
     default: 100,
     meaning:
-      "Units that a router admits of a table for which it has no tokens that are still good, until " +
-      "it is answered; they are charged later.",
-    source: "assumption: else the first requests to a quiet table would be refused",
+      "Capacity units that a request router admits on credit when it has no valid tokens for a table, until " +
+      "the admission server responds. They are charged later.",
+    source: "assumption: otherwise the first requests to an idle table would be throttled",
   }),
   tokenFallback: choice({
     words: ["last-share", "refuse"],
     default: "last-share",
     meaning:
-      "What a router does when its tokens have expired and nobody vends any: goes on with its last " +
-      "share of the table, or refuses.",
-    source: "assumption, from static stability (ATC '22, §6.5); §4.2 leaves it open",
+      "What a request router does when its tokens have expired and the admission server does not respond: continue with its last " +
+      "share of the table (last-share), or throttle (refuse).",
+    source: "assumption, based on static stability (ATC '22, §6.5); §4.2 does not specify it",
   }),
   onDemandDoubling: duration({
     default: minutes(30),
-    meaning: "How long after a table on demand passed its peak the higher one counts in its place.",
+    meaning:
+      "Time from when an on-demand table exceeds its previous peak until the new peak takes effect.",
     source:
-      "developer guide, on-demand capacity mode: above twice the peak requests may be throttled within 30 " +
-      "minutes; here they all are, which is the worst case",
+      "developer guide, on-demand capacity mode: requests above twice the peak may be throttled within 30 " +
+      "minutes; the simulator throttles all of them, which is the worst case",
   }),
   peakRead: count({
-    default: firstPeaks.read,
+    default: initialOnDemandPeaks.read,
     meaning:
-      "Highest load so far, read units a second, of tables on demand that do not name their own: they " +
-      "take twice as much at once, and have the partitions for it.",
-    source: "developer guide, on-demand capacity mode: 12,000 at once of a new table",
+      "Previous peak in read units per second for on-demand tables that do not specify one. Such a table " +
+      "can immediately serve twice this rate and has enough partitions for it.",
+    source: "developer guide, on-demand capacity mode: a new table serves 12,000 reads per second",
   }),
   peakWrite: count({
-    default: firstPeaks.write,
-    meaning: "The same in write units a second.",
-    source: "developer guide, on-demand capacity mode: 4,000 at once of a new table",
+    default: initialOnDemandPeaks.write,
+    meaning:
+      "Previous peak in write units per second for on-demand tables that do not specify one. Such a table can immediately serve twice this rate.",
+    source: "developer guide, on-demand capacity mode: a new table serves 4,000 writes per second",
   }),
   onDemandPeakWindow: count({
     default: 60,
     least: 1,
-    meaning: "Seconds over which consumption is averaged to find the peak of a table on demand.",
-    source: "assumption; the guide says 'previous peak' alone",
+    meaning:
+      "Seconds over which consumption is averaged to determine the peak of an on-demand table.",
+    source: "assumption; the guide says only 'previous peak'",
   }),
   tableQuota: count({
     default: 40_000,
-    meaning: "Read units, and write units, a second that one table has at most.",
+    meaning: "Per-table quota: the maximum RCU, and the maximum WCU, of one table.",
     source: "developer guide, service quotas",
   }),
   accountQuota: count({
     default: 80_000,
     meaning:
-      "Read units, and write units, a second that all provisioned tables of one tenant have at most.",
+      "Per-account quota: the maximum total RCU, and the maximum total WCU, of one tenant's provisioned tables.",
     source: "developer guide, service quotas",
   }),
   tableUpdate: duration({
     default: minutes(2),
-    meaning: "How long a change of a provisioned table's throughput takes until it is in force.",
+    meaning: "Time until a change to a table's provisioned throughput takes effect.",
     source: "assumption; developer guide, auto scaling: minutes",
   }),
   consumptionWindow: count({
     default: 60,
     least: 1,
-    meaning: "Seconds over which a storage node averages what its partitions consume.",
-    source: "assumption; ATC '22, §4.3 and §4.4 name no window",
+    meaning: "Seconds over which a storage node averages the consumed capacity of its partitions.",
+    source: "assumption; ATC '22, §4.3 and §4.4 give no window",
   }),
   splitThreshold: share({
     default: 0.8,
-    meaning: "Share of its limit above which a partition's consumption asks for a split.",
-    source: "assumption; ATC '22, §4.4 names a threshold without a figure",
+    meaning:
+      "Fraction of the partition throughput limit above which a partition becomes a candidate for a split.",
+    source: "assumption; ATC '22, §4.4 mentions a threshold but gives no value",
   }),
   adaptiveInterval: duration({
     default: seconds(30),
-    meaning: "How often adaptive capacity sets the allocations of a table's partitions anew.",
+    meaning: "How often adaptive capacity recomputes the allocations of a table's partitions.",
     source: "assumption; ATC '22, §4.1.2 calls it reactive",
   }),
   adaptiveGain: share({
     default: 0.5,
-    meaning: "Share of the refused rate by which a throttled partition is boosted in a period.",
+    meaning:
+      "Fraction of a partition's throttled rate that adaptive capacity adds to its allocation in each period.",
     source: "assumption; ATC '22, §4.1.2: proportional",
   }),
   adaptiveDecay: share({
     default: 0.5,
-    meaning: "Share of its boost that a partition loses when its table exceeds its total.",
+    meaning:
+      "Fraction of its adaptive capacity boost that a partition loses when its table exceeds its provisioned total.",
     source: "assumption; ATC '22, §4.1.2: allocations are then decreased",
   }),
 } as const;
 
 export type AdmissionConfig = Values<typeof admissionSettings> & {
-  /** The mistakes switched on, also those of other rooms. */
+  /** All enabled injected bugs, including those of other modules. */
   readonly bugs: readonly string[];
 };
 

@@ -8,7 +8,7 @@ const config = configure();
 const second = (count: number): LocalTime => (count * 1_000_000) as LocalTime;
 const quiet = { spent: 0, refused: 0, left: 0, peak: 0 };
 
-test("a router that has been quiet holds a little, so that its first request is not refused", (t) => {
+test("an idle router holds a few tokens, so that its first request is not throttled", (t) => {
   const tokens = tableTokens(1_000, 10_000, 1_000, second(0));
   for (let time = 0; time <= 20; time += 2) {
     const { granted } = vend(tokens, "router-a", quiet, second(time), config);
@@ -16,14 +16,14 @@ test("a router that has been quiet holds a little, so that its first request is 
   }
 });
 
-test("routers that all come at once are each vended something", (t) => {
+test("routers that request tokens at the same time each get some", (t) => {
   const tokens = tableTokens(1_000, 4_000, 2_000, second(0));
   for (let router = 0; router < 10; router += 1) {
     t.true(vend(tokens, `router-${router}`, quiet, second(0), config).granted >= 1, `${router}`);
   }
 });
 
-test("many quiet routers together hold no more than a quarter of an interval", (t) => {
+test("many idle routers together hold at most a quarter of an interval's tokens", (t) => {
   const tokens = tableTokens(1_000, 10_000, 10_000, second(0));
   const routers = Array.from({ length: 90 }, (_, index) => `router-${index}`);
   for (const router of routers) vend(tokens, router, quiet, second(0), config);
@@ -32,7 +32,7 @@ test("many quiet routers together hold no more than a quarter of an interval", (
   t.true(held <= 1_000 * 2 * 0.25 + 1, `${held} held`);
 });
 
-test("what a router held before it was started again is spent, and its place is free", (t) => {
+test("a restarted router's old tokens count as spent, and its entry is freed", (t) => {
   const tokens = tableTokens(1_000, 2_000, 2_000, second(0));
   const { granted } = vend(tokens, "router-a 0", quiet, second(0), config);
   t.true(granted > 0);
@@ -42,7 +42,7 @@ test("what a router held before it was started again is spent, and its place is 
   t.is(available(tokens.bucket, second(10)), 2_000);
 });
 
-test("one request is no flood, however soon its router asks again", (t) => {
+test("one request does not inflate the demand estimate, however soon its router reports again", (t) => {
   const tokens = tableTokens(5, 1_500, 1_500, second(0));
   for (const time of [0, 2]) vend(tokens, "router-a", quiet, second(time), config);
   const soon = (second(2) + 1_000) as LocalTime;

@@ -1,14 +1,14 @@
 /**
- * The tokens of one table, reads or writes, at the server of global admission control that looks
- * after it (ATC '22, §4.2): how many are left, and how many each router holds.
+ * The read or write tokens of one table at its global admission control server (ATC '22, §4.2): how
+ * many remain and how many each router holds.
  *
- * The paper says that routers are vended their share, by estimated global consumption, of the tokens
- * available. How is ours. Tokens are taken from the table's bucket when they are vended. A report
- * says what the router has spent in all, so that what it did not spend comes back, and what it spent
- * ahead is charged. What a router holds counts as the table's until then: bucket and holdings
- * together never exceed the table's capacity. Tokens of a router that is heard no more are spent.
- * Quiet routers share a quarter of an interval's tokens between them: with a quarter each, ninety of them held
- * the whole table, and the busy ones refused.
+ * The paper says that routers are vended a share of the available tokens based on estimated global
+ * consumption. The algorithm is our own. Tokens leave the table's bucket when they are vended. Each
+ * report gives the router's total spending, so unspent tokens are returned and overspending is
+ * charged. Until then, tokens held by a router count against the table, so the bucket and all
+ * holdings together never exceed its capacity. The tokens of a router that stops reporting count as
+ * spent. Idle routers share a quarter of an interval's tokens. If each had a quarter, many idle
+ * routers would hold the whole table and busy ones would throttle.
  */
 
 import { between, type Duration, type LocalTime, toSeconds } from "../../../kernel/time.ts";
@@ -19,51 +19,54 @@ import {
   changeRate,
   charge,
   emptyBucket,
-  giveBack,
+  refundTokens,
   type TokenBucket,
 } from "./token-bucket.ts";
 
 export interface TableTokens {
-  /** Units a second. */
+  /** The table's rate in units per second. */
   rate: number;
-  /** The most that bucket and holdings may be together. */
+  /** The maximum total of the bucket and all holdings. */
   capacity: number;
   readonly bucket: TokenBucket;
-  readonly holders: Map<string, Holder>;
+  readonly holders: Map<string, TokenHolder>;
 }
 
-/** A router, as the server knows it. */
-export interface Holder {
+/** The server's record of one router. */
+export interface TokenHolder {
   spent: number;
   refused: number;
-  /** Tokens vended to it and not known to be spent. */
+  /** The tokens vended to the router that are not known to be spent. */
   held: number;
-  /** Units a second that it was lately asked for, admitted or not; undefined: not known yet. */
+  /**
+   * The router's recent demand in units per second, including throttled requests. Undefined until
+   * it is known.
+   */
   demand: number | undefined;
   heard: LocalTime;
-  /** What it had said when its demand was last worked out. Absent: that was the last time it was heard. */
-  gauged?: Gauged;
+  /** The report from which the demand was last computed. If omitted, it is the latest report. */
+  gauged?: DemandBaseline;
 }
 
-type Gauged = Pick<Holder, "spent" | "refused" | "heard">;
+type DemandBaseline = Pick<TokenHolder, "spent" | "refused" | "heard">;
 
-export interface Vended {
+export interface VendResult {
   readonly granted: number;
-  /** Units a second. */
+  /** The router's share in units per second. */
   readonly share: number;
-  /** Units that the router's report has added to what it had spent. */
+  /** The units that the router has spent since its previous report. */
   readonly consumed: number;
-  /** Whether the table has saved still more, if requests wait for this. */
+  /** Whether the table has burst capacity left. Set only if requests are waiting for this grant. */
   readonly saved?: boolean;
 }
 
 /**
- * Share of an interval's tokens that is vended to routers, together, whatever they need: one that has
- * been quiet must not refuse the first request that comes.
+ * The fraction of an interval's tokens that the routers share regardless of demand, so that an idle
+ * router does not throttle its first request.
  */
-const toBeginWith = 0.25;
+const idleRouterFraction = 0.25;
 
-/** `startsWith`: tokens at hand at `at`, when the server started. */
+/** `startsWith` is the number of tokens available at `at`, when the server started. */
 export function tableTokens(
   rate: number,
   capacity: number,
@@ -71,7 +74,7 @@ export function tableTokens(
   at: LocalTime,
 ): TableTokens {
   const bucket = emptyBucket(rate, capacity, at);
-  giveBack(bucket, startsWith, at);
+  refundTokens(bucket, startsWith, at);
   return { rate, capacity, bucket, holders: new Map() };
 }
 
@@ -83,84 +86,98 @@ export function changeTableRate(
 ): void {
   tokens.rate = rate;
   tokens.capacity = capacity;
-  makeRoom(tokens, at);
+  resizeBucket(tokens, at);
 }
 
-/** Takes a router's report in and vends it tokens for the time ahead. */
+/** Applies a router's report and vends it tokens for the next interval. */
 export function vend(
   tokens: TableTokens,
   router: string,
   report: TokenReport,
   at: LocalTime,
   config: AdmissionConfig,
-): Vended {
-  const { consumed, holder } = takeIn(tokens, router, report, at, config);
-  forgetSilent(tokens, at, config);
-  const share = shareOf(tokens, holder);
+): VendResult {
+  const { consumed, holder } = applyReport(tokens, router, report, at, config);
+  dropSilentRouters(tokens, at, config);
+  const share = computeDemandShare(tokens, holder);
   if (hasBug(config, "gac-ignores-other-routers")) {
     return { granted: tokens.rate * toSeconds(config.tokenInterval), share: tokens.rate, consumed };
   }
   const { wanted } = report;
-  const forWaiting = wanted === undefined ? 0 : Math.min(wanted, savedOf(tokens, at, config));
-  const granted = Math.max(forWaiting, grantOf(tokens, holder, share, at, config));
+  const forWaiting =
+    wanted === undefined ? 0 : Math.min(wanted, getBurstTokens(tokens, at, config));
+  const granted = Math.max(forWaiting, computeGrant(tokens, holder, share, at, config));
   holder.held = granted;
   charge(tokens.bucket, granted, at);
-  makeRoom(tokens, at);
+  resizeBucket(tokens, at);
   const vended = { granted, share: tokens.rate * share, consumed };
-  return wanted === undefined ? vended : { ...vended, saved: savedOf(tokens, at, config) > 0 };
+  return wanted === undefined
+    ? vended
+    : { ...vended, saved: getBurstTokens(tokens, at, config) > 0 };
 }
 
-/** What the table has beyond the tokens of an interval, which all routers share. */
-const savedOf = (
+/**
+ * Returns the burst capacity: the tokens beyond the one interval's worth that all routers share.
+ */
+const getBurstTokens = (
   { bucket, rate }: TableTokens,
   at: LocalTime,
   { tokenInterval }: AdmissionConfig,
 ): number => Math.max(0, available(bucket, at) - rate * toSeconds(tokenInterval));
 
-/** Charges what was spent, gives back what was not, and estimates what the router needs. */
-function takeIn(
+/** Charges spent tokens, returns unspent ones, and estimates the router's demand. */
+function applyReport(
   tokens: TableTokens,
   router: string,
   report: TokenReport,
   at: LocalTime,
   config: AdmissionConfig,
-): { readonly consumed: number; readonly holder: Holder } {
+): { readonly consumed: number; readonly holder: TokenHolder } {
   const { spent, refused } = report;
   const known = tokens.holders.get(router);
   const consumed = known === undefined ? 0 : spent - known.spent;
-  // To a server that does not know it, a router's own word is all there is.
+  // For an unknown router, the server has to rely on the router's own count of remaining tokens.
   const spentOfHeld = hasBug(config, "spent-tokens-given-back") ? 0 : consumed;
   const unspent = known === undefined ? report.left : known.held - spentOfHeld;
-  const holder = { spent, refused, held: 0, heard: at, ...demandOf(known, report, at, config) };
+  const holder = {
+    spent,
+    refused,
+    held: 0,
+    heard: at,
+    ...estimateDemand(known, report, at, config),
+  };
   tokens.holders.set(router, holder);
-  makeRoom(tokens, at);
-  if (unspent >= 0) giveBack(tokens.bucket, unspent, at);
-  else chargeWithin(tokens, -unspent, at, config);
+  resizeBucket(tokens, at);
+  if (unspent >= 0) refundTokens(tokens.bucket, unspent, at);
+  else chargeWithDebtCap(tokens, -unspent, at, config);
   return { consumed, holder };
 }
 
 /**
- * The mean of what it was and what it has been since, in units a second. A router in which requests wait
- * may ask again so soon that one request would look like a flood: then it stays what it was.
+ * Averages the previous demand with the demand since then, in units per second. A router with
+ * waiting requests can report again so soon that one request would look like a spike, so the
+ * estimate is not updated in that case.
  */
-function demandOf(
-  known: Holder | undefined,
+function estimateDemand(
+  known: TokenHolder | undefined,
   report: TokenReport,
   at: LocalTime,
   { tokenSpacing }: AdmissionConfig,
-): Pick<Holder, "demand" | "gauged"> {
+): Pick<TokenHolder, "demand" | "gauged"> {
   if (known === undefined) return { demand: undefined };
   const { demand } = known;
   const { spent, refused, heard } = known.gauged ?? known;
   const elapsed = between(heard, at);
   if (elapsed <= tokenSpacing / 2) return { demand, gauged: { spent, refused, heard } };
-  const asked = report.spent - spent + (report.refused - refused);
-  const now = Math.max(0, asked / toSeconds(elapsed));
+  const requestedUnits = report.spent - spent + (report.refused - refused);
+  const now = Math.max(0, requestedUnits / toSeconds(elapsed));
   return { demand: demand === undefined ? now : (demand + now) / 2 };
 }
 
-/** A debt of more than an interval is forgiven: it would shut the table for as long. */
-function chargeWithin(
+/**
+ * Caps the debt at one interval's tokens, because a larger debt would block the table for longer.
+ */
+function chargeWithDebtCap(
   { bucket, rate }: TableTokens,
   units: number,
   at: LocalTime,
@@ -170,8 +187,11 @@ function chargeWithin(
   charge(bucket, Math.max(0, Math.min(units, available(bucket, at) - lowest)), at);
 }
 
-/** The router's part of what all routers are asked for. One not known yet counts as an average one. */
-function shareOf({ holders }: TableTokens, holder: Holder): number {
+/**
+ * Returns the router's fraction of the total demand. A router with unknown demand counts as
+ * average.
+ */
+function computeDemandShare({ holders }: TableTokens, holder: TokenHolder): number {
   let sum = 0;
   let known = 0;
   for (const { demand } of holders.values()) {
@@ -184,45 +204,54 @@ function shareOf({ holders }: TableTokens, holder: Holder): number {
   return (holder.demand ?? average) / (sum + average * (holders.size - known));
 }
 
-function grantOf(
+function computeGrant(
   tokens: TableTokens,
-  { demand }: Holder,
-  ofDemand: number,
+  { demand }: TokenHolder,
+  demandShare: number,
   at: LocalTime,
   { tokenInterval }: AdmissionConfig,
 ): number {
   const level = available(tokens.bucket, at);
   if (level <= 0) return 0;
   const interval = toSeconds(tokenInterval);
-  const least = toBeginWith / tokens.holders.size;
-  const share = Math.max(ofDemand, least);
+  const minShare = idleRouterFraction / tokens.holders.size;
+  const share = Math.max(demandShare, minShare);
   const wanted =
     interval *
-    (demand === undefined ? tokens.rate * toBeginWith : Math.max(demand, tokens.rate * least));
-  // Some are left for routers that have not asked yet.
-  const most = demand === undefined ? level / 2 : level;
-  return Math.min(most, (level + held(tokens)) * share, wanted);
+    (demand === undefined
+      ? tokens.rate * idleRouterFraction
+      : Math.max(demand, tokens.rate * minShare));
+  // Leave some tokens for routers that have not requested any yet.
+  const maxGrant = demand === undefined ? level / 2 : level;
+  return Math.min(maxGrant, (level + sumHeldTokens(tokens)) * share, wanted);
 }
 
-/** The router has been started again: what it held is gone, and counts as spent. */
+/** Removes a router that has restarted. The tokens that it held count as spent. */
 export function forgetHolder(tokens: TableTokens, router: string, at: LocalTime): void {
-  if (tokens.holders.delete(router)) makeRoom(tokens, at);
+  if (tokens.holders.delete(router)) resizeBucket(tokens, at);
 }
 
-function forgetSilent(tokens: TableTokens, at: LocalTime, { tokenExpiry }: AdmissionConfig): void {
+function dropSilentRouters(
+  tokens: TableTokens,
+  at: LocalTime,
+  { tokenExpiry }: AdmissionConfig,
+): void {
   const patience = (2 * tokenExpiry) as Duration;
   for (const [router, { heard }] of tokens.holders) {
     if (between(heard, at) > patience) tokens.holders.delete(router);
   }
 }
 
-/** What routers hold is no longer in the bucket, and must still fit when it comes back. */
-function makeRoom(tokens: TableTokens, at: LocalTime): void {
-  const room = Math.max(0, tokens.capacity - held(tokens));
+/**
+ * Shrinks the bucket by the tokens that routers hold, so that they still fit when they are
+ * returned.
+ */
+function resizeBucket(tokens: TableTokens, at: LocalTime): void {
+  const room = Math.max(0, tokens.capacity - sumHeldTokens(tokens));
   changeRate(tokens.bucket, tokens.rate, room, at);
 }
 
-function held({ holders }: TableTokens): number {
+function sumHeldTokens({ holders }: TableTokens): number {
   let sum = 0;
   for (const holder of holders.values()) sum += holder.held;
   return sum;

@@ -1,7 +1,7 @@
 import test from "ava";
-import { type Limit, throttle } from "./throttles.ts";
+import { type ExceededLimit, throttle } from "./throttles.ts";
 
-const published: readonly (readonly [Limit, string, string])[] = [
+const published: readonly (readonly [ExceededLimit, string, string])[] = [
   [
     { mode: "provisioned", limit: "provisioned" },
     "ProvisionedThroughputExceededException",
@@ -33,8 +33,8 @@ for (const [limit, exception, ending] of published) {
   });
 }
 
-test("a partition that refuses is named behind its table", (t) => {
-  const limit: Limit = { mode: "provisioned", limit: "key-range" };
+test("a throttling partition is named after its table in the resource", (t) => {
+  const limit: ExceededLimit = { mode: "provisioned", limit: "key-range" };
   const { resource } = throttle(limit, { direction: "read", resource: "orders", partition: "p7" });
   t.is(resource, "orders/p7");
 });

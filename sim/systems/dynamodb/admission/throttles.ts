@@ -1,30 +1,33 @@
 /**
- * Throttling in the published names (developer guide, throttling diagnostics and programming
- * errors): the table's mode decides the exception, the limit that was hit the reason.
+ * Builds throttling errors with DynamoDB's published names (developer guide, throttling diagnostics
+ * and programming errors). The capacity mode determines the exception, and the exceeded limit
+ * determines the reason.
  */
 
 import type { Throttle } from "../errors.ts";
 import { isIndexTable } from "../tables.ts";
 import type { Direction } from "./demand.ts";
 
-/** Which limit was hit, with the mode of the table. Others do not occur. */
-export type Limit =
+/** The valid combinations of capacity mode and exceeded limit. */
+export type ExceededLimit =
   | {
       readonly mode: "provisioned";
-      /** The table's rate, or what one partition can serve. */
+      /** The table's provisioned capacity, or the limit of one partition. */
       readonly limit: "provisioned" | "key-range";
     }
   | {
       readonly mode: "on-demand";
-      /** What the partitions can serve by now, the quota of one table, or the user's own maximum. */
+      /**
+       * The current throughput of the partitions, the per-table quota, or the customer's maximum.
+       */
       readonly limit: "key-range" | "account" | "maximum";
     };
 
-export interface Throttled {
+export interface ThrottledResource {
   readonly direction: Direction;
-  /** Name of the table or index. */
+  /** The name of the table or index. */
   readonly resource: string;
-  /** The partition that refused; absent: the table as a whole did. */
+  /** The partition that throttled the request. Omitted for a table-level limit. */
   readonly partition?: string;
 }
 
@@ -36,23 +39,26 @@ const reasons = {
 } as const;
 
 export function throttle(
-  { mode, limit }: Limit,
-  { direction, resource, partition }: Throttled,
+  { mode, limit }: ExceededLimit,
+  { direction, resource, partition }: ThrottledResource,
 ): Throttle {
-  const where = isIndexTable(resource) ? "Index" : "Table";
-  const what = direction === "read" ? "Read" : "Write";
+  const resourceType = isIndexTable(resource) ? "Index" : "Table";
+  const access = direction === "read" ? "Read" : "Write";
   return {
-    exception: exceptionOf(mode, limit),
-    reason: `${where}${what}${reasons[limit]}`,
+    exception: getExceptionName(mode, limit),
+    reason: `${resourceType}${access}${reasons[limit]}`,
     resource: partition === undefined ? resource : `${resource}/${partition}`,
   };
 }
 
 /**
- * For account limits the guide's pages disagree (ThrottlingException for an index in one of them);
- * this follows the page on errors.
+ * The guide's pages disagree on account limits (one gives ThrottlingException for an index). This
+ * follows the page on errors.
  */
-function exceptionOf(mode: Limit["mode"], limit: Limit["limit"]): Throttle["exception"] {
+function getExceptionName(
+  mode: ExceededLimit["mode"],
+  limit: ExceededLimit["limit"],
+): Throttle["exception"] {
   if (mode === "provisioned") return "ProvisionedThroughputExceededException";
   return limit === "account" ? "RequestLimitExceeded" : "ThrottlingException";
 }

@@ -1,39 +1,39 @@
 /**
- * Units consumed over the last seconds: what a storage node watches of its partitions to find those
- * that need a split or another node (Elhemali et al., ATC '22, §4.3 and §4.4).
+ * A sliding window of consumed units, which a storage node uses to find partitions that need to be
+ * split or moved (Elhemali et al., ATC '22, §4.3 and §4.4).
  *
- * For each whole second in which something was consumed it keeps how many units that made in all, so
- * any mean is one subtraction, and a partition that is seldom asked takes little room. Units are
- * counted in whole thousandths. A look changes nothing. A clock set back stops time in the window for
- * that step, and it goes on from there.
+ * It stores the cumulative total for each second that had consumption, so any mean is one
+ * subtraction and a rarely used partition takes little memory. Units are counted in whole
+ * thousandths. Reads do not modify the window. If the clock is set back, the window's time stands
+ * still for that step and then continues.
  */
 
 import { InvariantViolation } from "../../../kernel/assert.ts";
 import { between, type Duration, type LocalTime, seconds, us } from "../../../kernel/time.ts";
 
 export interface WindowSettings {
-  /** Whole seconds over which the mean is taken; units before the window's beginning count as 0. */
+  /** The window length in whole seconds. Seconds before the window was created count as 0. */
   readonly length: number;
-  /** Units a second that `aboveFor` compares the mean with. */
+  /** The rate, in units per second, with which `getTimeAboveThreshold` compares the mean. */
   readonly threshold: number;
 }
 
 export interface ThroughputWindow {
   readonly length: number;
   readonly threshold: number;
-  /** Seconds that ended and in which units were consumed, oldest first; none too old to count. */
+  /** The completed seconds that had consumption, oldest first. Expired seconds are removed. */
   readonly busy: number[];
-  /** Thousandths consumed by the end of each of them. */
+  /** The cumulative thousandths of units at the end of each of those seconds. */
   readonly totals: number[];
-  /** Thousandths consumed by now. */
+  /** The cumulative thousandths of units so far. */
   consumed: number;
-  /** The second under way, on the window's own clock. */
+  /** The current second, on the window's own clock. */
   second: number;
-  /** Second from whose beginning on the mean has been above the threshold. */
+  /** The second since whose start the mean has been above the threshold. */
   aboveSince: number | undefined;
-  /** The machine's clock when last told. */
+  /** The machine's clock at the last update. */
   at: LocalTime;
-  /** What to add to the machine's clock to get the window's, which never goes back. */
+  /** The offset from the machine's clock to the window's monotonic clock. */
   ahead: Duration;
 }
 
@@ -42,7 +42,9 @@ const second = seconds(1);
 export function throughputWindow(settings: WindowSettings, at: LocalTime): ThroughputWindow {
   const { length, threshold } = settings;
   if (!Number.isInteger(length) || length < 1) {
-    throw new InvariantViolation(`expected a window of 1 or more whole seconds, got ${length}`);
+    throw new InvariantViolation(
+      `expected a window length of at least 1 whole second, got ${length}`,
+    );
   }
   return {
     length,
@@ -57,42 +59,45 @@ export function throughputWindow(settings: WindowSettings, at: LocalTime): Throu
   };
 }
 
-/** Counts units consumed at `at`. */
+/** Records units consumed at time `at`. */
 export function consume(window: ThroughputWindow, units: number, at: LocalTime): void {
   if (at < window.at) window.ahead = us(window.ahead + window.at - at);
   window.at = at;
-  const now = Math.floor(ownTime(window, at) / second);
+  const now = Math.floor(toWindowTime(window, at) / second);
   if (now > window.second) endSeconds(window, now);
   window.consumed += Math.round(units * 1_000);
 }
 
 /**
- * Mean units a second over the last `length` whole seconds that ended by `at`; the second under way
- * does not count. `length` is at most the window's, which is the default.
+ * Returns the mean units per second over the last `length` completed seconds before `at`. `length`
+ * defaults to the window's length and cannot exceed it.
  */
 export function meanOver(window: ThroughputWindow, at: LocalTime, length = window.length): number {
   if (length > window.length) {
-    throw new InvariantViolation(`expected at most ${window.length} seconds, got ${length}`);
+    throw new InvariantViolation(
+      `cannot average over ${length} seconds: the window holds only ${window.length}`,
+    );
   }
-  return meanUntil(window, Math.floor(ownTime(window, at) / second) - 1, length);
+  return meanUntil(window, Math.floor(toWindowTime(window, at) / second) - 1, length);
 }
 
-/** For how long the mean over the window has been above the threshold; 0 when it is not. */
-export function aboveFor(window: ThroughputWindow, at: LocalTime): Duration {
+/** Returns how long the mean has been above the threshold, or 0 if it is not above it. */
+export function getTimeAboveThreshold(window: ThroughputWindow, at: LocalTime): Duration {
   if (meanOver(window, at) <= window.threshold) return us(0);
-  // In silence a mean only falls: above now, it was so in every second since the last one told of.
+  // Without consumption the mean only falls, so if it is above now, it has been since the last
+  // update.
   const since = window.aboveSince ?? window.second + 1;
-  return us(ownTime(window, at) - since * second);
+  return us(toWindowTime(window, at) - since * second);
 }
 
-/** Whether it is as if nothing had ever been consumed, in this second neither. */
-export const isSilent = (window: ThroughputWindow, at: LocalTime): boolean =>
+/** Returns true if the window holds no consumption, including in the current second. */
+export const isWindowEmpty = (window: ThroughputWindow, at: LocalTime): boolean =>
   window.consumed === 0 || between(window.at, at) > (window.length + 1) * second;
 
-const ownTime = (window: ThroughputWindow, at: LocalTime): number =>
+const toWindowTime = (window: ThroughputWindow, at: LocalTime): number =>
   Math.max(at, window.at) + window.ahead;
 
-/** Closes the seconds before `now`: the one under way, and the silence behind it. */
+/** Closes all seconds before `now`: the current one and any idle ones after it. */
 function endSeconds(window: ThroughputWindow, now: number): void {
   const { busy, totals, length, threshold, second: ended, consumed } = window;
   if (consumed > (totals.at(-1) ?? 0)) {
@@ -102,22 +107,22 @@ function endSeconds(window: ThroughputWindow, now: number): void {
   window.second = now;
   if (meanUntil(window, ended, length) > threshold) window.aboveSince ??= ended + 1;
   else window.aboveSince = undefined;
-  // In silence a mean only falls.
+  // Without consumption, the mean only falls.
   if (meanUntil(window, now - 1, length) <= threshold) window.aboveSince = undefined;
-  // The last one before the window's beginning says what all means count from.
+  // Keep the last entry before the window's start, because it is the baseline for all means.
   while (busy.length > 1 && busy[1]! < now - length) {
     busy.shift();
     totals.shift();
   }
 }
 
-/** Mean over the `length` seconds up to `last`, that one included. */
+/** Returns the mean over the `length` seconds up to and including `last`. */
 const meanUntil = (window: ThroughputWindow, last: number, length: number): number =>
   (consumedBy(window, last) - consumedBy(window, last - length)) / 1_000 / length;
 
 function consumedBy({ busy, totals, second, consumed }: ThroughputWindow, last: number): number {
   if (last >= second) return consumed;
-  let place = busy.length - 1;
-  while (place >= 0 && busy[place]! > last) place -= 1;
-  return place < 0 ? 0 : totals[place]!;
+  let index = busy.length - 1;
+  while (index >= 0 && busy[index]! > last) index -= 1;
+  return index < 0 ? 0 : totals[index]!;
 }

@@ -7,9 +7,9 @@ import {
   charge,
   emptyBucket,
   fullBucket,
-  giveBack,
-  holds,
+  hasTokens,
   refill,
+  refundTokens,
   type TokenBucket,
   take,
 } from "./token-bucket.ts";
@@ -17,7 +17,7 @@ import {
 const local = (us: number) => us as LocalTime;
 const second = 1_000_000;
 
-test("a bucket is full at first, and refills at its rate up to its capacity", (t) => {
+test("a bucket starts full and refills at its rate up to its capacity", (t) => {
   const bucket = fullBucket(100, 50, local(0));
   t.true(take(bucket, 50, local(0)));
   t.is(available(bucket, local(0)), 0);
@@ -42,12 +42,12 @@ test("a request larger than the bucket passes when the bucket is full, and leave
   t.false(take(bucket, 100, local(20 * second + 1)));
 });
 
-test("a bucket of no capacity lets nothing pass", (t) => {
+test("a bucket with zero capacity admits nothing", (t) => {
   t.false(take(fullBucket(0, 0, local(0)), 1, local(second)));
-  t.false(holds(fullBucket(10, 0, local(0)), 0.5, local(second)));
+  t.false(hasTokens(fullBucket(10, 0, local(0)), 0.5, local(second)));
 });
 
-test("a charge may go into debt, which flows back in first", (t) => {
+test("a charge can create a debt, which the refill repays first", (t) => {
   const bucket = fullBucket(10, 10, local(0));
   charge(bucket, 25, local(0));
   t.is(available(bucket, local(0)), -15);
@@ -56,15 +56,15 @@ test("a charge may go into debt, which flows back in first", (t) => {
   t.true(take(bucket, 1, local(1.6 * second)));
 });
 
-test("what is given back fits up to the capacity, and the bucket says what did not", (t) => {
+test("a refund fills the bucket up to its capacity and returns the excess", (t) => {
   const bucket = fullBucket(0, 10, local(0));
   charge(bucket, 4, local(0));
-  t.is(giveBack(bucket, 1, local(0)), 0);
-  t.is(giveBack(bucket, 5, local(0)), 2);
+  t.is(refundTokens(bucket, 1, local(0)), 0);
+  t.is(refundTokens(bucket, 5, local(0)), 2);
   t.is(available(bucket, local(0)), 10);
 });
 
-test("a change of rate counts what flowed in at the old rate, and cuts at the new capacity", (t) => {
+test("a rate change keeps the tokens accrued at the old rate and caps them at the new capacity", (t) => {
   const bucket = emptyBucket(100, 1_000, local(0));
   changeRate(bucket, 10, 1_000, local(2 * second));
   t.is(available(bucket, local(3 * second)), 210);
@@ -72,14 +72,14 @@ test("a change of rate counts what flowed in at the old rate, and cuts at the ne
   t.is(available(bucket, local(3 * second)), 50);
 });
 
-test("refilling says what ran over", (t) => {
+test("refill returns the overflow", (t) => {
   const bucket = emptyBucket(100, 150, local(0));
   t.is(refill(bucket, local(second)), 0);
   t.is(refill(bucket, local(2 * second)), 50);
   t.is(refill(bucket, local(3 * second)), 100);
 });
 
-test("a clock set back brings nothing, and the bucket goes on refilling from there", (t) => {
+test("setting the clock back adds no tokens, and refilling continues from the new time", (t) => {
   const bucket = emptyBucket(10, 100, local(60 * second));
   t.is(available(bucket, local(61 * second)), 10);
   t.is(available(bucket, local(10 * second)), 0);
@@ -89,7 +89,7 @@ test("a clock set back brings nothing, and the bucket goes on refilling from the
   t.is(available(bucket, local(31 * second)), 10);
 });
 
-test("less than no units is a bug", (t) => {
+test("a negative number of units throws", (t) => {
   const bucket = fullBucket(1, 1, local(0));
   t.throws(() => charge(bucket, -1, local(0)), { message: /expected 0 units or more, .* got -1/ });
   t.throws(() => fullBucket(1, Infinity, local(0)), { message: /a finite number, got Infinity/ });

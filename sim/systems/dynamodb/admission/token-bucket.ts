@@ -1,38 +1,41 @@
 /**
- * A bucket of capacity tokens that refills without pause at `rate` a second, up to `capacity`.
+ * A token bucket that refills continuously at `rate` per second, up to `capacity`.
  *
- * There are no timers: what has flowed in is worked out when somebody looks. It is counted in whole
- * micro-units, and the fraction of one is kept, so a bucket holds the same however often it was
- * looked at in between (exact while rate × time away stays below 2^53 micro-units: 34 days at 3,000
- * a second, when any bucket has long been full).
+ * It uses no timers: the refill is computed on access. Tokens are counted in whole micro-units and
+ * the remainder is kept, so the level does not depend on how often the bucket is accessed. This is
+ * exact while rate × idle time is below 2^53 micro-units (34 days at 3,000 per second, by which
+ * time any bucket is full).
  *
- * A clock set back brings nothing, and refilling goes on from the new time: waiting until the clock
- * is where it was before would leave the bucket dry for as long as the step. A clock set forward
- * cannot be told from time gone by.
+ * Setting the clock back adds no tokens, and refilling continues from the new time. Waiting for the
+ * clock to catch up would leave the bucket empty for the length of the step. A forward jump is
+ * indistinguishable from elapsed time.
  */
 
 import { InvariantViolation } from "../../../kernel/assert.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 
 export interface TokenBucket {
-  /** Micro-units a second. */
+  /** The refill rate in micro-units per second. */
   rate: number;
-  /** Micro-units. */
+  /** The capacity in micro-units. */
   capacity: number;
-  /** Micro-units; below 0 it is in debt. */
+  /** The level in micro-units. It is negative when the bucket is in debt. */
   level: number;
-  /** Millionths of a micro-unit that have flowed in beyond `level`. */
+  /** The remainder beyond `level`, in millionths of a micro-unit. */
   rest: number;
-  /** When `level` was worked out. */
+  /** The time at which `level` was computed. */
   at: LocalTime;
 }
 
 const million = 1_000_000;
 
-/** A full bucket; `rate` in units a second, `capacity` in units, both finite and at least 0. */
+/**
+ * Creates a full bucket. `rate` is in units per second and `capacity` is in units. Both must be
+ * finite and non-negative.
+ */
 export function fullBucket(rate: number, capacity: number, at: LocalTime): TokenBucket {
-  const level = inMicroUnits(capacity);
-  return { rate: inMicroUnits(rate), capacity: level, level, rest: 0, at };
+  const level = toMicroUnits(capacity);
+  return { rate: toMicroUnits(rate), capacity: level, level, rest: 0, at };
 }
 
 export const emptyBucket = (rate: number, capacity: number, at: LocalTime): TokenBucket => ({
@@ -40,40 +43,47 @@ export const emptyBucket = (rate: number, capacity: number, at: LocalTime): Toke
   level: 0,
 });
 
-/** Units in the bucket at `at`, below 0 when in debt. Changes nothing. */
+/**
+ * Returns the units in the bucket at time `at`, negative when in debt. It does not modify the
+ * bucket.
+ */
 export const available = (bucket: TokenBucket, at: LocalTime): number =>
   levelAt(bucket, at) / million;
 
 /**
- * Whether `take` would succeed: the units are there, or the bucket is full. A request larger than
- * the bucket could otherwise never pass; it pays by debt. Changes nothing.
+ * Returns true if `take` would succeed, that is, the bucket has the units or is full. A full bucket
+ * admits a request larger than its capacity by going into debt, since the request could otherwise
+ * never pass. It does not modify the bucket.
  */
-export function holds(bucket: TokenBucket, units: number, at: LocalTime): boolean {
+export function hasTokens(bucket: TokenBucket, units: number, at: LocalTime): boolean {
   const { capacity } = bucket;
   const level = levelAt(bucket, at);
-  return level >= inMicroUnits(units) || (level >= capacity && capacity > 0);
+  return level >= toMicroUnits(units) || (level >= capacity && capacity > 0);
 }
 
-/** Takes all the units and says true, or takes none and says false (see `holds`). */
+/** Takes all the units and returns true, or takes none and returns false (see `hasTokens`). */
 export function take(bucket: TokenBucket, units: number, at: LocalTime): boolean {
-  if (!holds(bucket, units, at)) return false;
+  if (!hasTokens(bucket, units, at)) return false;
   charge(bucket, units, at);
   return true;
 }
 
-/** Takes the units, into debt if need be: the size of a read is known only afterwards. */
+/** Takes the units, even into debt. The size of a read is known only after it has run. */
 export function charge(bucket: TokenBucket, units: number, at: LocalTime): void {
   refill(bucket, at);
-  bucket.level -= inMicroUnits(units);
+  bucket.level -= toMicroUnits(units);
 }
 
-/** Puts back units that were taken and not used. Returns how many did not fit. */
-export function giveBack(bucket: TokenBucket, units: number, at: LocalTime): number {
+/** Returns unused units to the bucket. The result is the number that did not fit. */
+export function refundTokens(bucket: TokenBucket, units: number, at: LocalTime): number {
   refill(bucket, at);
-  return pour(bucket, inMicroUnits(units));
+  return addMicroUnits(bucket, toMicroUnits(units));
 }
 
-/** From `at` on another rate and capacity; what is above the new capacity is lost, a debt stays. */
+/**
+ * Changes the rate and capacity as of `at`. Tokens above the new capacity are discarded, and any
+ * debt remains.
+ */
 export function changeRate(
   bucket: TokenBucket,
   rate: number,
@@ -81,25 +91,25 @@ export function changeRate(
   at: LocalTime,
 ): void {
   refill(bucket, at);
-  bucket.rate = inMicroUnits(rate);
-  bucket.capacity = inMicroUnits(capacity);
+  bucket.rate = toMicroUnits(rate);
+  bucket.capacity = toMicroUnits(capacity);
   bucket.level = Math.min(bucket.level, bucket.capacity);
 }
 
-/** Lets in what has flowed since the last time. Returns the units that ran over. */
+/** Adds the tokens accrued since the last update and returns the units that overflowed. */
 export function refill(bucket: TokenBucket, at: LocalTime): number {
-  if (at === bucket.at) return pour(bucket, 0);
+  if (at === bucket.at) return addMicroUnits(bucket, 0);
   const elapsed = Math.max(0, at - bucket.at);
   const inflow = wholeInflow(bucket, elapsed);
   bucket.rest = fineInflow(bucket, elapsed) % million;
   bucket.at = at;
-  return pour(bucket, inflow);
+  return addMicroUnits(bucket, inflow);
 }
 
-function pour(bucket: TokenBucket, microUnits: number): number {
-  const over = Math.max(0, bucket.level + microUnits - bucket.capacity);
-  bucket.level += microUnits - over;
-  return over / million;
+function addMicroUnits(bucket: TokenBucket, microUnits: number): number {
+  const overflow = Math.max(0, bucket.level + microUnits - bucket.capacity);
+  bucket.level += microUnits - overflow;
+  return overflow / million;
 }
 
 function levelAt(bucket: TokenBucket, at: LocalTime): number {
@@ -109,8 +119,8 @@ function levelAt(bucket: TokenBucket, at: LocalTime): number {
 }
 
 /**
- * Whole micro-units that flow in within `elapsed` µs. Seconds and the rest of them, units and the
- * rest of them are multiplied apart: the plain product of both would outgrow 2^53.
+ * Returns the whole micro-units that accrue in `elapsed` µs. The whole and fractional parts of the
+ * time and rate are multiplied separately, because the full product could exceed 2^53.
  */
 function wholeInflow(bucket: TokenBucket, elapsed: number): number {
   const { rate } = bucket;
@@ -119,13 +129,18 @@ function wholeInflow(bucket: TokenBucket, elapsed: number): number {
   return coarse + Math.floor(fineInflow(bucket, elapsed) / million);
 }
 
-/** Millionths of a micro-unit, the kept rest with them, that `wholeInflow` counts a million of as 1. */
+/**
+ * Returns the fractional part of the refill, including the stored remainder, in millionths of a
+ * micro-unit.
+ */
 const fineInflow = (bucket: TokenBucket, elapsed: number): number =>
   (bucket.rate % million) * (elapsed % million) + bucket.rest;
 
-function inMicroUnits(units: number): number {
+function toMicroUnits(units: number): number {
   if (!(units >= 0 && Number.isFinite(units))) {
-    throw new InvariantViolation(`expected 0 units or more, and a finite number, got ${units}`);
+    throw new InvariantViolation(
+      `expected a finite, non-negative number of capacity units, got ${units}`,
+    );
   }
   return Math.round(units * million);
 }

@@ -1,6 +1,7 @@
 /**
- * Routers, one server of global admission control and one storage node in a loop over the pure
- * functions: messages arrive at once unless `deliver` says otherwise, time goes in small steps.
+ * A test harness with routers, one global admission control server and one storage node, built on
+ * the pure functions. Messages arrive immediately unless `deliver` says otherwise, and time
+ * advances in small steps.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -38,10 +39,10 @@ export const eventualRead: Demand = { table: "t", kind: "eventual-read", bytes: 
 export interface World {
   readonly config: Config;
   readonly routers: readonly RouterAdmission[];
-  /** Undefined: it does not answer. */
+  /** Undefined if the server does not respond. */
   server: GlobalAdmissionState | undefined;
   readonly node: NodeAdmission;
-  /** How often each of a server's answers arrives. */
+  /** The number of times that each server response is delivered. */
   copies: number;
   asks: number;
   marks: string[];
@@ -79,7 +80,10 @@ export function worldOf(
   };
 }
 
-/** One request through router `index`, without partitions; true when it is admitted. */
+/**
+ * Sends one request through router `index`, without partition admission. Returns true if it is
+ * admitted.
+ */
 export function ask(world: World, index: number, demand: Demand, now: LocalTime): boolean {
   const router = world.routers[index]!;
   const mark = (name: string): void => {
@@ -98,7 +102,7 @@ export function ask(world: World, index: number, demand: Demand, now: LocalTime)
   return admitAtRouter(router, demand, now, { send, mark }) === undefined;
 }
 
-/** One request through a router to a partition; true when both admit it. */
+/** Sends one request through a router to a partition. Returns true if both admit it. */
 export function serve(
   world: World,
   { router, partition, demand }: { router: number; partition: string; demand: Demand },
@@ -110,7 +114,10 @@ export function serve(
   return false;
 }
 
-/** Requests of each router and second, evenly spread, from `from` to `until` ms; how many got in. */
+/**
+ * Sends evenly spaced requests at each router's rate from `from` to `until` ms, and returns how
+ * many were admitted.
+ */
 export function load(
   world: World,
   demand: Demand,

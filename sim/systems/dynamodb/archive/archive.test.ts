@@ -1,7 +1,7 @@
 import test from "ava";
 import { archiveIsWhole } from "../../../../properties/dynamodb/finals/archive-is-whole.ts";
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
-import { checksumOf } from "../replication-group/healing/checksum.ts";
+import { checksumLogRecords } from "../replication-group/healing/checksum.ts";
 import { type ArchiveState, archive } from "./archive.ts";
 
 const segmentOf = (from: number, to: number) => {
@@ -11,7 +11,13 @@ const segmentOf = (from: number, to: number) => {
     value: index,
     request: index,
   })) as never;
-  const segment = { partition: "orders", table: "orders", from, to, checksum: checksumOf(records) };
+  const segment = {
+    partition: "orders",
+    table: "orders",
+    from,
+    to,
+    checksum: checksumLogRecords(records),
+  };
   return { kind: "message", from: "agent", message: { kind: "archive-segment", segment, records } };
 };
 
@@ -27,14 +33,16 @@ function archived(...segments: readonly (readonly [from: number, to: number])[])
   };
 }
 
-/** Twelve of 5,000 records each; as many positions as `hole` are missing after the first. */
+/**
+ * Creates twelve segments of 5,000 records each, with a gap of `hole` positions after the first.
+ */
 const twelve = (hole = 0) =>
   Array.from({ length: 12 }, (_, index) => {
     const before = index * 5_000 + (index > 0 ? hole : 0);
     return [before + 1, before + 5_000] as const;
   });
 
-test("a long archive keeps what its newest segments hold, and still knows whether any is missing", (t) => {
+test("a long archive retains the records of its newest segments and can still detect missing ones", (t) => {
   const { stored, verdict, checked } = archived(...twelve());
   t.is(verdict, "holds");
   t.is(checked, 60_000);
@@ -44,7 +52,7 @@ test("a long archive keeps what its newest segments hold, and still knows whethe
   );
 });
 
-test("a hole among segments whose records are forgotten is found", (t) => {
+test("a gap is detected among segments whose records were discarded", (t) => {
   const { verdict, reason } = archived(...twelve(3));
   t.is(verdict, "broken");
   t.is(reason, "the archive of orders goes on at 5004, expected 5001");

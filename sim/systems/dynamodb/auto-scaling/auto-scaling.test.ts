@@ -1,11 +1,11 @@
 import test from "ava";
 import myTable from "../../../../scenarios/catalog/general/my-table.ts";
 import type { DescribedTable } from "../../../../scenarios/engine/described-table.ts";
-import { underToldLoad } from "../../../../scenarios/engine/overrides/workload-overrides.ts";
+import { applyWorkloadOverrides } from "../../../../scenarios/engine/overrides/workload-overrides.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { seconds } from "../../../kernel/time.ts";
 
-/** Ten minutes in one: as much as is published, at a tenth. */
+/** The published timings, scaled to a tenth. */
 const faster = {
   scalingPeriod: "6s",
   alarmDelay: "6s",
@@ -15,7 +15,7 @@ const faster = {
 
 function run(table: Partial<DescribedTable>, rate: readonly [from: number, length: number][]) {
   const load = rate.map(([from, length]) => ({ from, to: from, length: seconds(length) }));
-  const scenario = underToldLoad(myTable.about!(table), { rate: load, writes: 1 });
+  const scenario = applyWorkloadOverrides(myTable.about!(table), { rate: load, writes: 1 });
   const changes = { ...faster, "client.retries": "off" };
   const options = { seed: 1, changes, mode: "fast", record: false, usage: true } as const;
   const { recording } = runScenario(scenario, options);
@@ -24,7 +24,7 @@ function run(table: Partial<DescribedTable>, rate: readonly [from: number, lengt
   return { value, verdict: recording.result.verdict, usage: first!.usage! };
 }
 
-test("a table that is asked for more than it has is raised step by step, and lowered when that is over [long]", (t) => {
+test("an overloaded table scales up in steps and scales down when the load ends [long]", (t) => {
   const write = { least: 2, most: 25 };
   const capacity = { mode: "provisioned", read: 5, write: 2, scaling: { write } } as const;
   const { value, verdict, usage } = run({ capacity }, [
@@ -32,14 +32,15 @@ test("a table that is asked for more than it has is raised step by step, and low
     [1, 120],
   ]);
   t.is(verdict, "holds");
-  // 2, 3, 5, 8 and 12, of which 8 are 67 %; then 1 a second is served by few.
+  // Capacity goes through 2, 3, 5, 8 and 12, where a rate of 8 is 67% utilization. Then 1 write per
+  // second needs little capacity.
   t.true(value("writeUnitsBought")! <= 4, `${value("writeUnitsBought")} at the end`);
   t.is(value("readUnitsBought"), 5);
   t.true(value("tableChanges")! >= 5, `${value("tableChanges")} changes`);
   t.true(usage.capacity.write > 3 && usage.capacity.write < 12, `${usage.capacity.write} bought`);
 });
 
-test("a table that is switched to on demand serves what it refused before [long]", (t) => {
+test("a table that is switched to on-demand serves the requests that it throttled before [long]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const updates = [{ at: seconds(40), onDemand: true }] as const;
   const before = run({ capacity }, [[20, 60]]).value("requestsServed")!;

@@ -1,7 +1,8 @@
 /**
- * Auto scaling (developer guide): CloudWatch's metrics and alarms with Application Auto Scaling, in one
- * role. Each minute it asks the request routers what they have admitted of the tables and indexes that
- * have a policy; some time later it looks at that minute, and asks the control plane for a change.
+ * Auto scaling (developer guide). One role models CloudWatch metrics and alarms together with
+ * Application Auto Scaling. Every minute it collects from the request routers the consumed capacity
+ * of each table and index that has a policy. After a delay, it evaluates that minute and requests
+ * any change from the control plane.
  */
 
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
@@ -12,39 +13,39 @@ import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { TableSpec } from "../tables.ts";
-import type { Consumed } from "./messages.ts";
-import { tracked } from "./target-tracking.ts";
+import type { ConsumedCapacityReport } from "./messages.ts";
+import { computeTargetCapacity } from "./target-tracking.ts";
 
 export interface AutoScalingSetup {
   readonly config: Config;
-  /** Those with a policy, by name. */
+  /** The tables that have a scaling policy, by name. */
   readonly tables: ReadonlyMap<string, TableSpec>;
   readonly routers: readonly Address[];
   readonly control: Address;
 }
 
 interface ScaledTable {
-  /** What it has, as far as is known; undefined: it is on demand. */
+  /** The last known provisioned capacity, or undefined if the table is on-demand. */
   bought: Rates | undefined;
   version: number;
-  /** Units a second of the last minutes, the newest last. */
+  /** The consumed units per second in recent minutes, oldest first. */
   readonly used: Record<Direction, number[]>;
-  /** When a change was asked for that is not in force yet. */
+  /** The request time of a change that has not taken effect yet. */
   asked: LocalTime | undefined;
-  /** When it was last raised, and lowered. */
+  /** The times of the last increase (`raised`) and decrease (`lowered`). */
   raised: LocalTime | undefined;
   lowered: LocalTime | undefined;
 }
 
 interface AutoScalingState {
   readonly setup: AutoScalingSetup;
-  /** Then the first totals that it hears are old consumption, and are not counted. */
+  /** After a restart, each router's first totals include old consumption and are not counted. */
   readonly restarted: boolean;
   minute: number;
   readonly tables: Map<string, ScaledTable>;
-  /** The newest totals of each router. */
-  readonly heard: Map<Address, Consumed>;
-  /** Units of the minutes that alarms have not looked at, by minute and table. */
+  /** The latest totals from each router. */
+  readonly heard: Map<Address, ConsumedCapacityReport>;
+  /** The consumed units that alarms have not evaluated yet, by minute and table. */
   readonly counted: Map<number, Map<string, { read: number; write: number }>>;
 }
 
@@ -57,7 +58,9 @@ export const autoScaling: Role<AutoScalingState, DynamoMessage, never, AutoScali
   start(_self, setup, { restarted }, _at, effects) {
     const { scalingPeriod } = setup.config;
     effects.setTimer("minute", scalingPeriod, scalingPeriod);
-    const tables = new Map([...setup.tables].map(([name, spec]) => [name, fresh(spec)]));
+    const tables = new Map(
+      [...setup.tables].map(([name, spec]) => [name, createScaledTable(spec)]),
+    );
     return { setup, restarted, minute: 0, tables, heard: new Map(), counted: new Map() };
   },
 
@@ -67,7 +70,7 @@ export const autoScaling: Role<AutoScalingState, DynamoMessage, never, AutoScali
   },
 };
 
-const fresh = ({ capacity }: TableSpec): ScaledTable => ({
+const createScaledTable = ({ capacity }: TableSpec): ScaledTable => ({
   bought:
     capacity.mode === "provisioned" ? { read: capacity.read, write: capacity.write } : undefined,
   version: 0,
@@ -84,7 +87,8 @@ function onTimer(
   effects: ScalingEffects,
 ): void {
   const { routers, tables, config } = state.setup;
-  if (timer !== "minute") return lookAt(state, Number(timer.slice("look-at-".length)), at, effects);
+  if (timer !== "minute")
+    return evaluateAlarms(state, Number(timer.slice("look-at-".length)), at, effects);
   state.minute += 1;
   const { minute } = state;
   state.counted.set(minute, new Map());
@@ -92,12 +96,12 @@ function onTimer(
     effects.send(router, { kind: "ask-consumed", minute, tables: [...tables.keys()] });
   }
   effects.setTimer("minute", config.scalingPeriod, config.scalingPeriod);
-  // Answers take no longer than that.
-  const delay = Math.max(config.alarmDelay, toAnswer) as Duration;
+  // Wait at least long enough for the routers to respond.
+  const delay = Math.max(config.alarmDelay, maxResponseTime) as Duration;
   effects.setTimer(`look-at-${minute}`, delay, delay);
 }
 
-const toAnswer = 500_000;
+const maxResponseTime = 500_000;
 
 function onMessage(
   state: AutoScalingState,
@@ -108,11 +112,11 @@ function onMessage(
   if (message.kind === "consumed") return onConsumed(state, from, message);
   if (message.kind === "rates-changed") return onRatesChanged(state, message, at);
   const table = message.kind === "update-refused" ? state.tables.get(message.table) : undefined;
-  // The alarm goes on, so it is asked again a minute later.
+  // The alarm stays active, so the change is requested again a minute later.
   if (table !== undefined) table.asked = undefined;
 }
 
-function onConsumed(state: AutoScalingState, from: Address, message: Consumed): void {
+function onConsumed(state: AutoScalingState, from: Address, message: ConsumedCapacityReport): void {
   const before = state.heard.get(from);
   const counted = state.counted.get(message.minute);
   const isOld =
@@ -121,14 +125,14 @@ function onConsumed(state: AutoScalingState, from: Address, message: Consumed): 
   state.heard.set(from, message);
   if (counted === undefined || (before === undefined && state.restarted)) return;
   for (const { table, read, write } of message.totals) {
-    const known =
+    const previousTotal =
       before?.life === message.life
         ? before.totals.find((total) => total.table === table)
         : undefined;
     const sum = counted.get(table) ?? { read: 0, write: 0 };
     counted.set(table, sum);
-    sum.read += Math.max(0, read - (known?.read ?? 0));
-    sum.write += Math.max(0, write - (known?.write ?? 0));
+    sum.read += Math.max(0, read - (previousTotal?.read ?? 0));
+    sum.write += Math.max(0, write - (previousTotal?.write ?? 0));
   }
 }
 
@@ -139,9 +143,9 @@ function onRatesChanged(
 ): void {
   const table = tables.get(name);
   if (table === undefined || rates.version <= table.version) return;
-  const { bought } = table;
-  if (table.asked !== undefined && bought !== undefined) {
-    if (rates.read > bought.read || rates.write > bought.write) table.raised = at;
+  const { bought: provisioned } = table;
+  if (table.asked !== undefined && provisioned !== undefined) {
+    if (rates.read > provisioned.read || rates.write > provisioned.write) table.raised = at;
     else table.lowered = at;
   }
   table.version = rates.version;
@@ -151,7 +155,7 @@ function onRatesChanged(
 
 const directions: readonly Direction[] = ["read", "write"];
 
-function lookAt(
+function evaluateAlarms(
   state: AutoScalingState,
   minute: number,
   at: LocalTime,
@@ -166,36 +170,39 @@ function lookAt(
       used.push((counted?.get(name)?.[direction] ?? 0) / toSeconds(config.scalingPeriod));
       if (used.length > Math.max(config.scaleInAfter, config.scaleOutAfter)) used.shift();
     }
-    const wanted = wantedFor(state, name, table, at);
-    if (wanted === undefined) continue;
+    const desired = computeDesiredCapacity(state, name, table, at);
+    if (desired === undefined) continue;
     table.asked = at;
     effects.mark("table-scaled");
-    effects.send(control, { kind: "update-table", table: name, ...wanted });
+    effects.send(control, { kind: "update-table", table: name, ...desired });
   }
 }
 
-/** Undefined: it stays as it is. */
-function wantedFor(
+/** Returns the desired capacity, or undefined if it should not change. */
+function computeDesiredCapacity(
   { setup: { config, tables } }: AutoScalingState,
   name: string,
-  { bought, used, asked, raised, lowered }: ScaledTable,
+  { bought: provisioned, used, asked, raised, lowered }: ScaledTable,
   at: LocalTime,
 ): Rates | undefined {
-  const isAsked = asked !== undefined && between(asked, at) < 2 * config.tableUpdate;
+  const isChangePending = asked !== undefined && between(asked, at) < 2 * config.tableUpdate;
   const capacity = tables.get(name)?.capacity;
-  if (isAsked || bought === undefined || capacity?.mode !== "provisioned") return undefined;
-  const rests = (since: LocalTime | undefined, cooldown: Duration): boolean =>
+  if (isChangePending || provisioned === undefined || capacity?.mode !== "provisioned")
+    return undefined;
+  const isInCooldown = (since: LocalTime | undefined, cooldown: Duration): boolean =>
     since !== undefined && between(since, at) < cooldown;
-  const wanted = { ...bought };
+  const desired = { ...provisioned };
   for (const direction of directions) {
     const policy = capacity.scaling?.[direction];
     if (policy === undefined) continue;
-    const rate = tracked(used[direction], bought[direction], policy, config);
-    const isResting =
-      rate > bought[direction]
-        ? rests(raised, config.scaleOutCooldown)
-        : rests(lowered, config.scaleInCooldown);
-    if (!isResting) wanted[direction] = rate;
+    const rate = computeTargetCapacity(used[direction], provisioned[direction], policy, config);
+    const isCoolingDown =
+      rate > provisioned[direction]
+        ? isInCooldown(raised, config.scaleOutCooldown)
+        : isInCooldown(lowered, config.scaleInCooldown);
+    if (!isCoolingDown) desired[direction] = rate;
   }
-  return wanted.read === bought.read && wanted.write === bought.write ? undefined : wanted;
+  return desired.read === provisioned.read && desired.write === provisioned.write
+    ? undefined
+    : desired;
 }

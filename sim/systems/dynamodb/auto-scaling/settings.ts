@@ -1,4 +1,4 @@
-/** Every knob of auto scaling: meaning, unit, default, source. */
+/** The settings of auto scaling, each with its description, unit, default and source. */
 
 import { minutes, seconds } from "../../../kernel/time.ts";
 import { count, duration } from "../../../parts/setting.ts";
@@ -9,34 +9,38 @@ export const scalingSettings = {
   scaleOutAfter: count({
     default: 2,
     least: 1,
-    meaning: "Minutes in a row above its target after which auto scaling raises a table.",
+    meaning:
+      "Consecutive minutes above the target utilization after which auto scaling increases a table's capacity.",
     source: guide,
   }),
   scaleInAfter: count({
     default: 15,
     least: 1,
-    meaning: "Minutes in a row 20 points below its target after which auto scaling lowers a table.",
-    source: `${guide}; alarms of its own as Application Auto Scaling creates them`,
+    meaning:
+      "Consecutive minutes at least 20 percentage points below the target utilization after which auto scaling decreases a table's capacity.",
+    source: `${guide}; matches the alarms that Application Auto Scaling creates`,
   }),
   scalingPeriod: duration({
     default: minutes(1),
     least: seconds(1),
-    meaning: "How long such a minute is: consumption is counted by it.",
+    meaning:
+      "Length of the period, normally one minute, over which auto scaling measures consumed capacity.",
     source: guide,
   }),
   alarmDelay: duration({
     default: minutes(1),
-    meaning: "How long after a minute's end alarms look at it.",
+    meaning:
+      "Delay between the end of a measurement period and its evaluation by the auto scaling alarms.",
     source: `assumption; ${guide}: a short delay of up to a few minutes`,
   }),
   scaleOutCooldown: duration({
     default: seconds(0),
-    meaning: "How long auto scaling waits after a raise before the next one.",
+    meaning: "Minimum time between two capacity increases by auto scaling.",
     source: "Application Auto Scaling: 0 for tables and indexes, unless the policy says otherwise",
   }),
   scaleInCooldown: duration({
     default: seconds(0),
-    meaning: "The same after it has lowered a table.",
+    meaning: "Minimum time between two capacity decreases by auto scaling.",
     source: "Application Auto Scaling: 0 for tables and indexes, unless the policy says otherwise",
   }),
 } as const;

@@ -1,12 +1,15 @@
 import test from "ava";
 import { configure } from "../config.ts";
-import { tracked } from "./target-tracking.ts";
+import { computeTargetCapacity } from "./target-tracking.ts";
 
 const policy = { least: 1, most: 1_000 };
 const minutes = (count: number, used: number): readonly number[] =>
   Array.from({ length: count }, () => used);
 
-/** As the alarms of a table with 5 units are: above 210 units a minute for two, below 150 for fifteen. */
+/**
+ * The alarms of a table with 5 units: above 210 units per minute for two minutes, or below 150 for
+ * fifteen.
+ */
 for (const [what, used, expected] of [
   ["one minute above its target", [1, 1, 3.6], 5],
   ["two minutes above it", [1, 3.6, 3.6], 6],
@@ -19,13 +22,13 @@ for (const [what, used, expected] of [
   ["nobody who asks for anything", minutes(15, 0), 1],
 ] as const) {
   test(`a table with 5 units has ${expected} after ${what}`, (t) => {
-    t.is(tracked(used, 5, policy, configure()), expected);
+    t.is(computeTargetCapacity(used, 5, policy, configure()), expected);
   });
 }
 
-test("a table is kept within its bounds", (t) => {
+test("capacity stays between the policy's minimum and maximum", (t) => {
   const bounds = { least: 4, most: 25 };
-  t.is(tracked([100, 100], 5, bounds, configure()), 25);
-  t.is(tracked(minutes(15, 0.1), 5, bounds, configure()), 4);
-  t.is(tracked([], 1, bounds, configure()), 4);
+  t.is(computeTargetCapacity([100, 100], 5, bounds, configure()), 25);
+  t.is(computeTargetCapacity(minutes(15, 0.1), 5, bounds, configure()), 4);
+  t.is(computeTargetCapacity([], 1, bounds, configure()), 4);
 });

@@ -1,14 +1,14 @@
 /**
- * What auto scaling makes of the last minutes of a table or index (developer guide, auto scaling):
- * bought units follow those that are used, so that these stay near a share of them.
+ * Target tracking (developer guide, auto scaling): adjusts the provisioned capacity of a table or
+ * index so that its recent utilization stays near a target.
  */
 
-/** A policy for read or for write units. */
+/** A scaling policy for read or write capacity. */
 export interface ScalingPolicy {
-  /** Units a second, between which the table is kept. */
+  /** The minimum (`least`) and maximum (`most`) provisioned capacity units. */
   readonly least: number;
   readonly most: number;
-  /** The share of what is bought that is to be used. Default 0.7. */
+  /** The target utilization, as a fraction. Defaults to 0.7. */
   readonly target?: number;
 }
 
@@ -17,33 +17,37 @@ interface Alarms {
   readonly scaleInAfter: number;
 }
 
-const usualTarget = 0.7;
-
-/** Of the target: only so far below it is too little used (alarms of a table with 5 units: 210 and 150 a minute). */
-const slack = 0.2;
+const defaultTarget = 0.7;
 
 /**
- * Units a second that the table is to have; `bought`, if it is well as it is. A raise goes by the
- * newest minute. A decrease goes by the busiest: scaling in is to be conservative (Application Auto Scaling).
- *
- * @param used units a second of each minute, the newest last
+ * Utilization must be this far below the target to scale in. For a table with 5 units, the alarm
+ * thresholds are 210 and 150 per minute.
  */
-export function tracked(
+const scaleInMargin = 0.2;
+
+/**
+ * Returns the desired capacity, which is `provisioned` if no change is needed. An increase is based
+ * on the latest minute. A decrease is based on the busiest minute, because Application Auto Scaling
+ * scales in conservatively.
+ *
+ * @param used The consumed units per second in each minute, oldest first.
+ */
+export function computeTargetCapacity(
   used: readonly number[],
-  bought: number,
-  { least, most, target = usualTarget }: ScalingPolicy,
+  provisioned: number,
+  { least: min, most: max, target = defaultTarget }: ScalingPolicy,
   { scaleOutAfter, scaleInAfter }: Alarms,
 ): number {
-  const within = (rate: number): number =>
-    Math.min(most, Math.max(least, Math.ceil(Number((rate / target).toPrecision(12)))));
-  if (bought < least || bought > most) return within(bought * target);
-  const all = (minutes: number, alarms: (rate: number) => boolean): boolean =>
+  const capacityFor = (rate: number): number =>
+    Math.min(max, Math.max(min, Math.ceil(Number((rate / target).toPrecision(12)))));
+  if (provisioned < min || provisioned > max) return capacityFor(provisioned * target);
+  const isSustained = (minutes: number, alarms: (rate: number) => boolean): boolean =>
     used.length >= minutes && used.slice(-minutes).every(alarms);
-  if (all(scaleOutAfter, (rate) => rate > bought * target)) {
-    return Math.max(bought, within(used.at(-1)!));
+  if (isSustained(scaleOutAfter, (rate) => rate > provisioned * target)) {
+    return Math.max(provisioned, capacityFor(used.at(-1)!));
   }
-  if (all(scaleInAfter, (rate) => rate < bought * (target - slack))) {
-    return Math.min(bought, within(Math.max(...used.slice(-scaleInAfter))));
+  if (isSustained(scaleInAfter, (rate) => rate < provisioned * (target - scaleInMargin))) {
+    return Math.min(provisioned, capacityFor(Math.max(...used.slice(-scaleInAfter))));
   }
-  return bought;
+  return provisioned;
 }

@@ -34,7 +34,7 @@ const to = (partition: string, name: string) => ({
   to: node(name),
 });
 
-test("the busiest replica offered goes to the node of its zone with most room", (t) => {
+test("the busiest offered replica moves to the least loaded node in its zone", (t) => {
   const offers = [
     { partition: "p1", share: 0.5 },
     { partition: "p2", share: 0.3 },
@@ -43,7 +43,7 @@ test("the busiest replica offered goes to the node of its zone with most room", 
   t.deepEqual(choose(offers), to("p1", "a-2"), "a node that says nothing has nothing to do");
 });
 
-test("a replica that fits nowhere stays, and the next one goes", (t) => {
+test("a replica that fits nowhere stays, and the next one moves", (t) => {
   const offers = [
     { partition: "p1", share: 0.5 },
     { partition: "p2", share: 0.2 },
@@ -52,7 +52,7 @@ test("a replica that fits nowhere stays, and the next one goes", (t) => {
   t.is(choose(offers, { "a-2": 0.7, "a-3": 0.7 }), undefined);
 });
 
-test("no node is given a second replica of a partition, and none that is not well", (t) => {
+test("a replica never moves to an unhealthy node or to one that already hosts its partition", (t) => {
   t.deepEqual(choose([{ partition: "p1", share: 0.1, on: ["a-1", "a-2"] }]), to("p1", "a-3"));
   t.deepEqual(choose([{ partition: "p1", share: 0.1 }], {}, ["a-2"]), to("p1", "a-3"));
   t.is(choose([{ partition: "p1", share: 0.1, on: ["a-1", "a-2", "a-3"] }]), undefined);

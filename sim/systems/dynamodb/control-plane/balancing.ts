@@ -1,13 +1,14 @@
 /**
- * Balancing consumed capacity (ATC '22, §4.3): nodes are packed above their nominal capacity; one
- * that is too busy offers replicas, and the control plane moves one to a node with room. The paper
- * allows another zone too; ours keeps to the zone, so that the group stays in three of them.
+ * Balancing of consumed capacity (ATC '22, §4.3). Nodes are packed above their nominal capacity. An
+ * overloaded node offers replicas, and the control plane moves one to a node with spare capacity.
+ * The paper also allows moves to another zone; here a replica stays in its zone, so that the group
+ * remains in three zones.
  *
- * Pure functions: who moves where is decided here, and carried out where replicas are built.
+ * These pure functions only choose the move. The replica building code carries it out.
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import type { Offered } from "../messages/nodes.ts";
+import type { MoveCandidate } from "../messages/nodes.ts";
 
 export interface Move {
   readonly partition: string;
@@ -17,30 +18,32 @@ export interface Move {
 
 export interface Fleet {
   readonly nodes: readonly { readonly address: Address; readonly zone: string }[];
-  /** Share of its capacity that each node uses, as it last said; absent: none. */
+  /**
+   * The fraction of its capacity that each node last reported using. A missing node counts as 0.
+   */
   readonly loads: ReadonlyMap<Address, number>;
-  /** Whether it may be given something. */
+  /** Returns true if the node is healthy enough to receive a replica. */
   readonly isWell: (node: Address) => boolean;
 }
 
 /**
- * The busiest of the offered replicas that fits somewhere, and the node of the same zone with most
- * room for it: one that stays at or below `threshold` with it. Undefined: there is none.
+ * Chooses the busiest offered replica that fits somewhere, and the least loaded node in the same
+ * zone that stays at or below `threshold` with it. Returns undefined if there is no such move.
  */
 export function chooseMove(
   from: Address,
-  offers: readonly Offered[],
+  offers: readonly MoveCandidate[],
   fleet: Fleet,
   threshold: number,
 ): Move | undefined {
-  const home = fleet.nodes.find(({ address }) => address === from);
-  if (home === undefined) return undefined;
-  const neighbours = fleet.nodes
-    .filter(({ address, zone }) => zone === home.zone && address !== from)
+  const sourceNode = fleet.nodes.find(({ address }) => address === from);
+  if (sourceNode === undefined) return undefined;
+  const candidates = fleet.nodes
+    .filter(({ address, zone }) => zone === sourceNode.zone && address !== from)
     .map(({ address }) => ({ address, used: fleet.loads.get(address) ?? 0 }))
     .sort((left, right) => left.used - right.used || (left.address < right.address ? -1 : 1));
   for (const { partition, share, nodes } of offers) {
-    const to = neighbours.find(
+    const to = candidates.find(
       ({ address, used }) =>
         used + share <= threshold && !nodes.includes(address) && fleet.isWell(address),
     );

@@ -1,8 +1,8 @@
 /**
- * The control plane's part of adaptive capacity (ATC '22, §4.1.2): storage nodes report at intervals;
- * a moment later, when all have, partitions that throttle are boosted or boosted ones are lowered
- * (`admission/adaptive-capacity.ts`), and a node that has more allocated than it can serve is
- * relieved of a boosted partition. A Region in which nobody is asked for anything costs nothing.
+ * The control plane's part of adaptive capacity (ATC '22, §4.1.2). Storage nodes report
+ * periodically. Shortly afterward, the control plane boosts throttled partitions or lowers boosts
+ * (`admission/adaptive-capacity.ts`), and moves a boosted partition off any node whose allocations
+ * exceed its capacity. An idle Region costs nothing.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -10,12 +10,15 @@ import { between, type Duration, type LocalTime } from "../../../kernel/time.ts"
 import { nextAllocations } from "../admission/adaptive-capacity.ts";
 import type { CapacityReport, CapacitySet, PartitionUse } from "../admission/messages.ts";
 import type { Config } from "../config.ts";
-import type { Offered } from "../messages/nodes.ts";
+import type { MoveCandidate } from "../messages/nodes.ts";
 import type { ControlEffects, ControlState, FleetSetup } from "./control-state.ts";
-import { relieve } from "./moves.ts";
+import { offloadNode } from "./moves.ts";
 
-/** Reports come in within this part of an interval: a hundred times what a message takes. */
-const patience = 1 / 30;
+/**
+ * The fraction of an interval to wait for all reports, which is at least a hundred times the
+ * message latency.
+ */
+const reportWaitFraction = 1 / 30;
 
 export function onCapacityReport(
   { capacity }: ControlState,
@@ -28,11 +31,11 @@ export function onCapacityReport(
   capacity.reports.set(from, { report, at });
   if (capacity.deciding) return;
   capacity.deciding = true;
-  const wait = Math.round(config.adaptiveInterval * patience) as Duration;
+  const wait = Math.round(config.adaptiveInterval * reportWaitFraction) as Duration;
   effects.setTimer("boosts", wait, wait);
 }
 
-/** Decides on what was reported in this round. */
+/** Computes and distributes allocations from this round's reports. */
 export function onBoostsTimer(
   state: ControlState,
   fleet: FleetSetup,
@@ -46,7 +49,7 @@ export function onBoostsTimer(
     if (between(reported, at) > config.adaptiveInterval) capacity.reports.delete(node);
   }
   const reports = [...capacity.reports].map(([node, { report }]) => ({ node, report }));
-  const allocations = decide(
+  const allocations = computeAllocations(
     state,
     fleet,
     reports.map(({ report }) => report),
@@ -55,25 +58,30 @@ export function onBoostsTimer(
   effects.mark("allocations-set");
   for (const { address } of nodes) effects.send(address, { kind: "capacity-set", allocations });
   for (const { node, report } of reports) {
-    relieveOf(state, node, report, allocations, fleet, at, effects);
+    offloadIfOverallocated(state, node, report, allocations, fleet, at, effects);
   }
 }
 
-function decide(
+function computeAllocations(
   { capacity }: ControlState,
   { tables, config }: FleetSetup,
   reports: readonly CapacityReport[],
 ): CapacitySet["allocations"] {
-  const asked = new Set(reports.flatMap(({ partitions }) => partitions.map(({ table }) => table)));
-  return [...asked].flatMap((table) => {
+  const activeTables = new Set(
+    reports.flatMap(({ partitions }) => partitions.map(({ table }) => table)),
+  );
+  return [...activeTables].flatMap((table) => {
     const spec = tables.get(table);
     const changed = capacity.rates.get(table);
     return spec === undefined ? [] : nextAllocations({ spec, changed, reports }, config);
   });
 }
 
-/** A node that could not serve what is allocated on it offers what was boosted, the most first. */
-function relieveOf(
+/**
+ * If a node's allocations exceed its threshold, offers its boosted partitions for a move, largest
+ * first.
+ */
+function offloadIfOverallocated(
   state: ControlState,
   node: Address,
   { partitions }: CapacityReport,
@@ -83,19 +91,22 @@ function relieveOf(
   effects: ControlEffects,
 ): void {
   const { config } = fleet;
-  const shares = partitions.map((use) => ({ use, share: shareOfNode(use, allocations, config) }));
+  const shares = partitions.map((use) => ({
+    use,
+    share: computeNodeFraction(use, allocations, config),
+  }));
   const allocated = shares.reduce((sum, { share }) => sum + share, 0);
   if (allocated <= config.balanceThreshold) return;
   const boosted = new Set(allocations.map(({ partition }) => partition));
-  const offers: Offered[] = shares
+  const offers: MoveCandidate[] = shares
     .filter(({ use }) => boosted.has(use.partition))
     .map(({ use: { partition, nodes }, share }) => ({ partition, share, nodes }))
     .sort((left, right) => right.share - left.share || (left.partition < right.partition ? -1 : 1));
-  relieve(state, node, offers, fleet, at, effects);
+  offloadNode(state, node, offers, fleet, at, effects);
 }
 
-/** What the partition is allocated from now on, of what its node can do. */
-function shareOfNode(
+/** Returns the partition's new allocation as a fraction of its node's capacity. */
+function computeNodeFraction(
   { partition, allocation }: PartitionUse,
   allocations: CapacitySet["allocations"],
   { nodeReadCapacity, nodeWriteCapacity }: Config,

@@ -3,7 +3,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { seconds } from "../../../kernel/time.ts";
 import type { CapacityReport, PartitionUse } from "../admission/messages.ts";
 import { type Config, configure } from "../config.ts";
-import { alone, marks, sent } from "../request-path/alone.test-helper.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
 import type { TableSpec } from "../tables.ts";
 import { controlPlane } from "./control-plane.ts";
 import type { TableChange } from "./table-changes.ts";
@@ -27,12 +27,12 @@ function plane(
   const config = configure({ admission: "adaptive", ...settings });
   const tables = new Map([["t", table]]);
   const fleet = { config, nodes, routes: new Map(), tables, changes, admission };
-  return alone(controlPlane, { drains: [], fleet }, { restarted });
+  return createRoleHarness(controlPlane, { drains: [], fleet }, { restarted });
 }
 
 const raise: TableChange = { table: "t", at: seconds(10), read: 200, write: 3_000 };
 
-test("a change is in force after its time, and servers and storage nodes are told", (t) => {
+test("a capacity change takes effect after its delay, and servers and storage nodes are notified", (t) => {
   const control = plane([raise]);
   const timers = control.started.filter((effect) => effect.kind === "set-timer");
   t.like(
@@ -50,7 +50,7 @@ test("a change is in force after its time, and servers and storage nodes are tol
   t.is(sent(control.fire("health", seconds(132)), "rates-changed").length, told.length, "again");
 });
 
-test("a control plane that comes back knows what was in force, and goes on with the rest", (t) => {
+test("a restarted control plane restores applied changes and continues with the rest", (t) => {
   const before = { ...raise, at: seconds(-200) };
   const control = plane([before, { ...raise, write: 4_000 }], {}, true);
   const [first] = sent(control.fire("health", seconds(2)), "rates-changed");
@@ -59,7 +59,7 @@ test("a control plane that comes back knows what was in force, and goes on with 
   t.like(second?.message, { rates: { version: 2, write: 4_000 } });
 });
 
-test("a change that is refused leaves its reason, and changes nothing", (t) => {
+test("a rejected change records its reason and has no effect", (t) => {
   const control = plane([{ ...raise, write: 50_000 }]);
   t.deepEqual(marks(control.fire("change-0", seconds(10))), ["table-change-refused-table-quota"]);
   t.deepEqual(sent(control.fire("health", seconds(300)), "rates-changed"), []);
@@ -83,7 +83,7 @@ const report = (...partitions: readonly PartitionUse[]): CapacityReport => ({
   partitions,
 });
 
-test("a moment after the first report, throttled partitions are boosted, on all nodes", (t) => {
+test("shortly after the first report, throttled partitions are boosted on all nodes", (t) => {
   const control = plane();
   const first = control.tell("storage-a-1", report(use("t-00001", [100, 80])), seconds(30));
   t.like(first[0], { kind: "set-timer", timer: "boosts", min: seconds(1) });
@@ -95,14 +95,14 @@ test("a moment after the first report, throttled partitions are boosted, on all 
   ]);
 });
 
-test("nobody is told anything while nothing changes, and what was said long ago is forgotten", (t) => {
+test("no allocations are sent while nothing changes, and old reports are discarded", (t) => {
   const control = plane();
   control.tell("storage-a-1", report(use("t-00001", [100, 80])), seconds(30));
   control.tell("storage-b-1", report(use("t-00002", [40, 0])), seconds(90));
   t.deepEqual(control.fire("boosts", seconds(91)), []);
 });
 
-test("a boosted partition leaves a node that could not serve what is allocated on it", (t) => {
+test("a boosted partition moves off an overallocated node", (t) => {
   const control = plane([], { nodeWriteCapacity: 250 });
   for (const { address } of nodes) control.tell(address, { kind: "node-health" }, seconds(30));
   const both = report(use("t-00001", [100, 80]), use("t-00002", [20, 0]));
@@ -116,7 +116,7 @@ test("a boosted partition leaves a node that could not serve what is allocated o
   });
 });
 
-test("a boosted partition stays where there is room for it", (t) => {
+test("a boosted partition stays on a node that has enough capacity", (t) => {
   const control = plane([], { nodeWriteCapacity: 350 });
   for (const { address } of nodes) control.tell(address, { kind: "node-health" }, seconds(30));
   control.tell("storage-a-1", report(use("t-00001", [100, 80]), use("t-00002", [20, 0])));

@@ -1,7 +1,7 @@
 /**
- * The control plane, "autoadmin" (ATC '22, §3): it watches the health of storage nodes, replaces
- * replicas that are lost, splits partitions, and sees updates through. Which code answers which
- * event: read this first.
+ * The control plane, "autoadmin" (ATC '22, §3). It monitors storage nodes, replaces lost replicas,
+ * splits partitions and coordinates software updates. This file dispatches events to their
+ * handlers; start reading here.
  */
 
 import type { Address, Role } from "../../../kernel/role.ts";
@@ -9,31 +9,31 @@ import type { LocalTime } from "../../../kernel/time.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";
 import {
-  onAskTableSteps,
+  announceTableStepCount,
   onSetTable,
   onTablePersisted,
-  readTables,
-  tellHowMany,
-} from "../table-life/deciding.ts";
+  onTableStepsRequest,
+  restoreTableChanges,
+} from "../table-life/table-coordinator.ts";
 import { onBoostsTimer, onCapacityReport } from "./boosts.ts";
 import {
+  broadcastRates,
   onAccepted,
   onChangeTimer,
   onUpdateTable,
   planChanges,
-  tellRates,
-} from "./changing-tables.ts";
+} from "./capacity-updates.ts";
 import {
   type ControlEffects,
   type ControlRecord,
   type ControlSetup,
   type ControlState,
-  freshControl,
+  createControlState,
   hasFleet,
   type UpdatesState,
 } from "./control-state.ts";
 import { onHealthTimer, onNodeHealth } from "./health.ts";
-import { onNodeLoad, onReplicaMoved, seeMovesThrough } from "./moves.ts";
+import { onNodeLoad, onReplicaMoved, resendMoveOrders } from "./moves.ts";
 import { onAskReplica } from "./repairs.ts";
 import { onSplitTimer, onSplitWanted } from "./splits.ts";
 import type { TableChange } from "./table-changes.ts";
@@ -51,8 +51,8 @@ export const controlPlane: Role<
   start(self, setup, { records, restarted }, at, effects) {
     planDrains(setup, restarted, at, effects);
     if (setup.fleet === undefined) return { drains: setup.drains };
-    const state = freshControl(self, setup, at);
-    readTables(
+    const state = createControlState(self, setup, at);
+    restoreTableChanges(
       state,
       setup.fleet,
       records.filter((record) => "kind" in record),
@@ -85,7 +85,10 @@ function onMessage(
   effects: ControlEffects,
 ): void {
   const { fleet } = state.setup;
-  if (fleet === undefined) throw new RangeError(`no fleet to look after, but ${from} asks`);
+  if (fleet === undefined)
+    throw new RangeError(
+      `the control plane received a message from ${from}, but it manages no fleet`,
+    );
   switch (message.kind) {
     case "node-health":
       return onNodeHealth(state, from, at, effects);
@@ -102,11 +105,13 @@ function onMessage(
     case "set-table":
       return onSetTable(state, fleet, message, at, effects);
     case "ask-table-steps":
-      return onAskTableSteps(state, from, message, effects);
+      return onTableStepsRequest(state, from, message, effects);
     case "replica-moved":
       return onReplicaMoved(state, message.partition, effects);
     default:
-      throw new RangeError(`the control plane has no use for "${message.kind}" from ${from}`);
+      throw new RangeError(
+        `the control plane received an unexpected "${message.kind}" message from ${from}`,
+      );
   }
 }
 
@@ -116,9 +121,9 @@ function onTimer(state: ControlState, timer: string, at: LocalTime, effects: Con
   if (timer === "boosts") return onBoostsTimer(state, fleet, at, effects);
   if (timer === "health") {
     onHealthTimer(state, fleet, at, effects);
-    seeMovesThrough(state, at, effects);
-    tellRates(state, fleet, effects);
-    tellHowMany(state, fleet, effects);
+    resendMoveOrders(state, at, effects);
+    broadcastRates(state, fleet, effects);
+    announceTableStepCount(state, fleet, effects);
   } else if (
     !onSplitTimer(state, timer, fleet.config, at, effects) &&
     !onChangeTimer(state, fleet, timer, effects)

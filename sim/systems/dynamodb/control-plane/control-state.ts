@@ -1,22 +1,22 @@
-/** What the control plane knows: plain data. Storage nodes are the authority; this is soft state. */
+/** The control plane's state. It is soft state, because the storage nodes are authoritative. */
 
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { CapacityReport, TableRates } from "../admission/messages.ts";
 import type { Config } from "../config.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import type { TableRecord } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { DecidedTables } from "../table-life/decided-tables.ts";
 import type { TableSpec } from "../tables.ts";
-import type { MoveUnderWay } from "./move-under-way.ts";
+import type { PendingMove } from "./pending-move.ts";
 import type { TableChange } from "./table-changes.ts";
 
-/** Update of a storage machine: whoever is there is drained at this time. */
+/** A planned update of a storage machine, which is drained at the given time. */
 export interface DrainOrder {
-  /** A replica that is alone on its machine, or a storage node. */
+  /** A storage node, or a replica that is alone on its machine. */
   readonly replica: Address;
-  /** Counted from the start of the run. */
+  /** The time since the start of the run. */
   readonly at: Duration;
 }
 
@@ -25,39 +25,42 @@ export interface NodeSpec {
   readonly zone: string;
 }
 
-/** What it looks after. */
+/** The fleet that the control plane manages. */
 export interface FleetSetup {
   readonly config: Config;
   readonly nodes: readonly NodeSpec[];
-  /** Where everything is when the run begins, by partition: one map, shared with all nodes. */
+  /** The initial route of each partition. All nodes share this map. */
   readonly routes: ReadonlyMap<string, Route>;
   readonly tables: ReadonlyMap<string, TableSpec>;
-  /** Changes of tables' throughput. Absent: none. */
+  /** Planned changes to table throughput. Defaults to none. */
   readonly changes?: readonly TableChange[];
-  /** Servers of global admission control, to be told of them. Absent: none. */
+  /** The global admission control servers to notify of changes. Defaults to none. */
   readonly admission?: readonly Address[];
-  /** Auto scaling, to be told as well. Absent: no table has a policy. */
+  /** The auto scaling role, which is also notified. Omitted if no table has a policy. */
   readonly scaling?: Address;
-  /** Where tables may be created, changed and deleted: who has to know, beside storage nodes. */
+  /**
+   * The roles, other than storage nodes, to notify when tables are created, updated or deleted.
+   * Omitted if tables are fixed.
+   */
   readonly told?: readonly Address[];
 }
 
 export interface ControlSetup {
   readonly drains: readonly DrainOrder[];
-  /** Absent: it does nothing but updates. */
+  /** If omitted, the control plane only drains machines for updates. */
   readonly fleet?: FleetSetup;
 }
 
 /** A replica that is being built. */
 export interface Repair {
   readonly node: Address;
-  /** Whose place it takes. */
+  /** The replica that it replaces. */
   readonly inPlaceOf: Address;
-  /** When the group's leader asked for it last. */
+  /** The time of the group leader's latest request for it. */
   readonly asked: LocalTime;
 }
 
-/** All that a control plane without a fleet has to do. */
+/** The state of a control plane without a fleet. */
 export interface UpdatesState {
   readonly drains: readonly DrainOrder[];
 }
@@ -65,42 +68,46 @@ export interface UpdatesState {
 export interface ControlState extends UpdatesState {
   readonly self: Address;
   readonly setup: ControlSetup;
-  /** Storage nodes, by when they reported last. */
+  /** The time of each storage node's last health report. */
   readonly reports: Map<Address, LocalTime>;
-  /** Nodes found dead, which have not reported since. */
+  /** The nodes that were declared dead and have not reported since. */
   readonly dead: Set<Address>;
-  /** Replicas that are being built, by "log" or "storage" and partition. */
+  /** The replicas being built, keyed by kind ("log" or "storage") and partition. */
   readonly repairs: Map<string, Repair>;
-  /** Nodes that are being updated, and by when they are expected back. */
+  /** The nodes being updated, and the time by which each is expected back. */
   readonly updates: Map<Address, LocalTime>;
-  /** Splits that are worked on, by partition. */
+  /** The splits in progress, by partition. */
   readonly splits: Map<string, PendingSplit>;
-  /** Share of its capacity that each storage node uses, as it last said. */
+  /** The fraction of its capacity that each storage node last reported using. */
   readonly loads: Map<Address, number>;
-  /** Replicas that are moved to other nodes, by partition. */
-  readonly moves: Map<string, MoveUnderWay>;
+  /** The replica moves in progress, by partition. */
+  readonly moves: Map<string, PendingMove>;
   readonly capacity: CapacityState;
-  /** Absent: no table was created, changed or deleted. */
+  /** Undefined until a table is created, updated or deleted. */
   tables?: DecidedTables;
 }
 
-/** What tables may consume, where the control plane has a say in it. */
+/** The control plane's state for table capacity. */
 export interface CapacityState {
-  /** Of the tables whose throughput was changed since the run began. */
+  /** The latest capacity of each table that has been changed during the run. */
   readonly rates: Map<string, TableRates>;
-  /** Changes that were asked for while it ran, beside those of its setup. Absent: none was. */
+  /** The changes accepted during the run, in addition to those in the setup. */
   asked?: readonly TableChange[];
-  /** Under adaptive capacity: what storage nodes said last, and when. */
+  /** For adaptive capacity, each storage node's latest report and its arrival time. */
   readonly reports: Map<Address, { readonly report: CapacityReport; readonly at: LocalTime }>;
-  /** The first report of a round has come in. */
+  /** True from the first report of a round until allocations are computed. */
   deciding: boolean;
 }
 
-/** On its disk is what it has accepted and decided of tables. */
+/** The control plane persists accepted capacity changes and table definitions. */
 export type ControlRecord = TableChange | TableRecord;
 export type ControlEffects = Effects<DynamoMessage, ControlRecord>;
 
-export const freshControl = (self: Address, setup: ControlSetup, at: LocalTime): ControlState => ({
+export const createControlState = (
+  self: Address,
+  setup: ControlSetup,
+  at: LocalTime,
+): ControlState => ({
   self,
   drains: setup.drains,
   setup,
@@ -117,9 +124,9 @@ export const freshControl = (self: Address, setup: ControlSetup, at: LocalTime):
 export const hasFleet = (state: UpdatesState | ControlState): state is ControlState =>
   "reports" in state;
 
-/** A split that is being worked on. */
+/** A partition split that is in progress. */
 export interface PendingSplit {
-  /** As last asked for. */
+  /** The split key from the latest request. `wanted` is the time of that request. */
   at: string;
   leader: Address;
   wanted: LocalTime;

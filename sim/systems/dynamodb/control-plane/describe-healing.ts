@@ -1,15 +1,15 @@
-/** What is said to heal groups and to archive their logs, in words, for traces. */
+/** Formats replica repair and log archiving messages for traces. */
 
 import { counted } from "../../../parts/counted.ts";
 import type {
   ArchiveMessage,
-  CalledOff,
   HealingMessage,
   Join,
+  JoinCanceled,
   JoinPart,
   MoveReplica,
-  Removed,
-  Scrubbed,
+  RemovedFromGroup,
+  ScrubResult,
 } from "../messages/healing.ts";
 
 type Healing =
@@ -18,36 +18,38 @@ type Healing =
   | MoveReplica
   | Join
   | JoinPart
-  | CalledOff
-  | Removed
-  | Scrubbed;
+  | JoinCanceled
+  | RemovedFromGroup
+  | ScrubResult;
 
 export function describeHealing(item: Healing): string {
   switch (item.kind) {
     case "node-health":
-      return "I am well";
+      return "node is healthy";
     case "ask-replica":
-      return `${item.partition} lacks a ${item.wanted} replica in place of ${item.inPlaceOf}`;
+      return `${item.partition} needs a ${item.wanted} replica to replace ${item.inPlaceOf}`;
     case "host-replica":
       return `build a ${item.wanted} replica of ${item.partition}`;
     case "give-up":
-      return `${item.partition} is of no more use here`;
+      return `remove the unused replica of ${item.partition}`;
     case "move-replica":
-      return `let ${item.from} go to ${item.to}`;
+      return `move ${item.from} to ${item.to}`;
     case "replica-moved":
-      return `${item.partition} is where it should be`;
+      return `move of ${item.partition} is complete`;
     case "join":
-      return item.ready ? `take me in, I have ${item.have}` : `give me part ${item.part}`;
+      return item.ready
+        ? `ready to join, log up to ${item.have}`
+        : `request for snapshot part ${item.part}`;
     case "join-part":
       return `part ${item.part}, ${counted(item.items.length, "item")}, ${counted(item.records.length, "record")}, ${item.bytes} bytes`;
     case "called-off":
-      return "called off: no replica is lacking";
+      return "repair canceled: no replica is missing";
     case "removed":
-      return `you do not belong since ${item.lsn}: ${item.members.join(", ")}`;
+      return `removed from the group at ${item.lsn}, members: ${item.members.join(", ")}`;
     case "scrubbed":
       return `checksum ${item.sum} at ${item.lsn}`;
     case "ask-archived":
-      return `what is archived of ${item.partition} from ${item.from} on?`;
+      return `request for the archived segments of ${item.partition} from ${item.from}`;
     case "archived":
       return `${item.partition} is archived up to ${item.upTo}`;
     case "archive-segment":

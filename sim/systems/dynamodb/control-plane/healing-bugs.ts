@@ -1,31 +1,38 @@
-/** Deliberate mistakes of healing, archiving and scrubbing; part of the table in `../bugs.ts`. */
+/**
+ * Injected bugs in replica repair, archiving and scrubbing. They are part of the table in
+ * `../bugs.ts`.
+ */
 export const healingBugs = {
   "log-replica-counts-before-it-has-the-log": {
-    mistake: "A leader counts a log replica for a quorum as soon as it is sent what it lacks.",
+    mistake:
+      "A leader counts a log replica toward the quorum as soon as it has sent the missing records, before they are acknowledged.",
     caughtBy: "acknowledged-is-durable",
   },
   "removed-replica-still-counts": {
-    mistake: "A leader goes on counting the disk of a replica that its group has removed.",
+    mistake: "A leader still counts a removed replica toward the write quorum.",
     caughtBy: "acknowledged-is-durable",
   },
   "half-of-an-even-group-is-a-majority": {
-    mistake: "A leader takes two disks of four for a quorum, while its group has one member more.",
+    mistake:
+      "A leader treats two of four replicas as a quorum while its group temporarily has an extra member.",
     caughtBy: "acknowledged-is-durable",
   },
   "two-changes-at-once": {
-    mistake: "A leader changes its group's membership again before the last change is committed.",
+    mistake: "A leader starts another membership change before the previous one is committed.",
     caughtBy: "one-change-at-a-time",
   },
   "copy-without-the-tail": {
-    mistake: "A replica built from a copy goes without what was written while it was copied.",
+    mistake:
+      "A replica built from a snapshot misses the writes made while the snapshot was being transferred.",
     caughtBy: "replicas-converge",
   },
   "follower-applies-wrong-value": {
-    mistake: "A follower now and then applies a value that is not the record's.",
+    mistake: "A follower occasionally applies a value that differs from the log record.",
     caughtBy: "replicas-converge",
   },
   "archive-without-checking": {
-    mistake: "An archiving agent goes on where it was itself, whatever others have archived since.",
+    mistake:
+      "An archiving agent resumes from its own last position and ignores what other replicas have archived since.",
     caughtBy: "archive-is-whole",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

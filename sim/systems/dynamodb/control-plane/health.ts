@@ -1,7 +1,7 @@
 /**
- * Health of storage nodes: each reports at regular intervals, in a message whose size does not
- * depend on what it hosts; one that is silent for `nodeDead` is taken for lost. No paper gives the
- * figure; the groups themselves notice far sooner, and do not wait for it to restore their quorum.
+ * Storage node health. Each node reports periodically, in a message whose size is independent of
+ * what it hosts. A node that is silent for `nodeDead` is declared dead. The papers give no value.
+ * Replication groups detect failures much sooner and restore their quorum without waiting for this.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -32,8 +32,8 @@ export function onHealthTimer(
   effects.setTimer("health", config.healthReport, config.healthReport);
 }
 
-/** Whether it has reported lately: only such a node is given something to host. */
-export const isWell = (state: ControlState, node: Address, at: LocalTime): boolean => {
+/** Returns true if the node has reported recently. Only such nodes are given new replicas. */
+export const isNodeHealthy = (state: ControlState, node: Address, at: LocalTime): boolean => {
   const { fleet } = state.setup;
   const reported = state.reports.get(node);
   if (fleet === undefined || reported === undefined) return false;

@@ -11,13 +11,13 @@ const warningsOf = (capacity: Capacity, index?: Capacity): readonly string[] | u
   return fleet({ tables: [{ name: "orders", capacity, indexes }] }).warnings;
 };
 
-test("an index with its table's capacity mode is as DynamoDB has it", (t) => {
+test("a GSI with its table's capacity mode produces no warning", (t) => {
   t.is(warningsOf(onDemand), undefined);
   t.is(warningsOf(onDemand, onDemand), undefined);
   t.is(warningsOf(provisioned, provisioned), undefined);
 });
 
-test("one with another mode, or a provisioned table's without capacity, runs with a warning", (t) => {
+test("a GSI with a different mode, or without capacity on a provisioned table, runs with a warning", (t) => {
   const found = [
     [
       warningsOf(onDemand, provisioned),

@@ -1,21 +1,21 @@
 /**
- * A global index follows its table's capacity mode, or CreateTable refuses both (API reference,
- * GlobalSecondaryIndex). Here they run as they are written, with a warning.
+ * A GSI must have its table's capacity mode, or CreateTable fails (API reference,
+ * GlobalSecondaryIndex). The simulator runs such tables as specified and prints a warning.
  */
 
 import { isGlobal, type TableSpec } from "../tables.ts";
 
-/** Sentences for the person who runs it; none: DynamoDB would create these tables. */
-export const unlikeTheirTables = (tables: readonly TableSpec[]): readonly string[] =>
+/** Returns the warnings for the user. The list is empty if DynamoDB would accept these tables. */
+export const listIndexModeWarnings = (tables: readonly TableSpec[]): readonly string[] =>
   tables.flatMap(({ name: table, capacity: { mode }, indexes = [] }) =>
     indexes.filter(isGlobal).flatMap(({ name, capacity }) => {
       if ((capacity?.mode ?? "on-demand") === mode) return [];
-      const found =
+      const mismatch =
         mode === "on-demand"
-          ? "this one is provisioned, its table on demand"
-          : `its table is provisioned, this one ${capacity === undefined ? "has no capacity of its own, and so runs" : "is"} on demand`;
+          ? "this GSI is provisioned while its table is on-demand"
+          : `its table is provisioned while this GSI ${capacity === undefined ? "specifies no capacity and so runs" : "is"} on-demand`;
       return [
-        `DynamoDB would refuse to create index ${name} of ${table}: an index has its table's capacity mode, and ${found}.`,
+        `DynamoDB would reject index ${name} of table ${table}: a GSI must use its table's capacity mode, but ${mismatch}.`,
       ];
     }),
   );

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { IndexSpec } from "../tables.ts";
-import { beyondIndexQuotas } from "./index-quotas.ts";
+import { listIndexQuotaWarnings } from "./index-quotas.ts";
 
 const warnings = (kind: "global" | "local", count: number) => {
   const indexes = Array.from(
@@ -11,10 +11,10 @@ const warnings = (kind: "global" | "local", count: number) => {
       sort: "s",
     }),
   );
-  return beyondIndexQuotas([{ name: "t", capacity: { mode: "on-demand" }, indexes }]);
+  return listIndexQuotaWarnings([{ name: "t", capacity: { mode: "on-demand" }, indexes }]);
 };
 
-test("a table has at most 20 global and 5 local indexes", (t) => {
+test("a table can have at most 20 GSIs and 5 LSIs", (t) => {
   t.deepEqual(warnings("global", 20), []);
   t.deepEqual(warnings("local", 5), []);
   t.regex(warnings("global", 21)[0]!, /at most 20 global indexes, this one 21/);

@@ -1,20 +1,20 @@
 /**
- * How many indexes a table may have (developer guide, ServiceQuotas). CreateTable refuses more; here
- * they run all the same.
+ * The maximum number of indexes per table (developer guide, ServiceQuotas). CreateTable rejects
+ * more, but the simulator runs them with a warning.
  */
 
 import { isGlobal, type TableSpec } from "../tables.ts";
 
-const most = { global: 20, local: 5 } as const;
+const maxIndexes = { global: 20, local: 5 } as const;
 
-/** Sentences for the person who runs it; none: DynamoDB would create these tables. */
-export const beyondIndexQuotas = (tables: readonly TableSpec[]): readonly string[] =>
+/** Returns the warnings for the user. The list is empty if DynamoDB would accept these tables. */
+export const listIndexQuotaWarnings = (tables: readonly TableSpec[]): readonly string[] =>
   tables.flatMap(({ name, indexes = [] }) =>
     (["global", "local"] as const).flatMap((kind) => {
       const count = indexes.filter((index) => isGlobal(index) === (kind === "global")).length;
-      if (count <= most[kind]) return [];
+      if (count <= maxIndexes[kind]) return [];
       return [
-        `DynamoDB would refuse to create ${name}: a table has at most ${most[kind]} ${kind} indexes, this one ${count}.`,
+        `DynamoDB would reject table ${name}: a table can have at most ${maxIndexes[kind]} ${kind} secondary indexes, but this one has ${count}.`,
       ];
     }),
   );

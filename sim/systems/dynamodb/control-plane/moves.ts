@@ -1,23 +1,23 @@
 /**
- * A storage node that is too busy is relieved of a replica: `balancing.ts` says which goes where. The
- * group's leader carries it out as it heals: it has a storage replica built on the new node, takes
- * it in, and then lets the old one go (`replication-group/healing/moving.ts`).
+ * Moves replicas off overloaded storage nodes. `balancing.ts` chooses the replica and its
+ * destination. The group's leader performs the move like a repair: it has a storage replica built
+ * on the new node, adds it, and then removes the old one (see `replication-group/healing/`).
  *
- * Which moves are under way is in memory alone. After a crash busy nodes ask anew, and a group that
- * has one member too many lets the last to come go.
+ * Moves in progress are kept only in memory. After a crash, overloaded nodes request them again,
+ * and a group with an extra member removes the newest one.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { AskReplica } from "../messages/healing.ts";
-import type { NodeLoad, Offered } from "../messages/nodes.ts";
+import type { ReplicaRequest } from "../messages/healing.ts";
+import type { MoveCandidate, NodeLoad } from "../messages/nodes.ts";
 import { replicaOn } from "../tables.ts";
 import { chooseMove } from "./balancing.ts";
 import type { ControlEffects, ControlState, FleetSetup } from "./control-state.ts";
-import { isWell } from "./health.ts";
-import type { MoveUnderWay } from "./move-under-way.ts";
+import { isNodeHealthy } from "./health.ts";
+import type { PendingMove } from "./pending-move.ts";
 
-/** Notes how busy the node is, and begins the move that relieves it, if it asks for one. */
+/** Records the node's load and starts a move if the node offers replicas. */
 export function onNodeLoad(
   state: ControlState,
   from: Address,
@@ -27,34 +27,45 @@ export function onNodeLoad(
   effects: ControlEffects,
 ): void {
   state.loads.set(from, load.used);
-  relieve(state, from, load.offers, fleet, at, effects);
+  offloadNode(state, from, load.offers, fleet, at, effects);
 }
 
-/** Moves the busiest of the offered replicas that fits somewhere away from the node. */
-export function relieve(
+/** Moves the busiest offered replica that fits elsewhere off the node. */
+export function offloadNode(
   state: ControlState,
   from: Address,
-  offers: readonly Offered[],
+  offers: readonly MoveCandidate[],
   { config, nodes }: FleetSetup,
   at: LocalTime,
   effects: ControlEffects,
 ): void {
-  // One after the other: what the first one takes away is seen before the next is chosen.
+  // Allow one move per node at a time, so that its effect is measured before the next is chosen.
   for (const move of state.moves.values()) if (move.from === from || move.to === from) return;
-  const fleet = { nodes, loads: state.loads, isWell: (node: Address) => isWell(state, node, at) };
+  const fleet = {
+    nodes,
+    loads: state.loads,
+    isWell: (node: Address) => isNodeHealthy(state, node, at),
+  };
   const move = chooseMove(from, offers, fleet, config.balanceThreshold);
   const offer = offers.find(({ partition }) => partition === move?.partition);
   if (move === undefined || offer === undefined || state.moves.has(move.partition)) return;
   effects.mark("move-decided");
-  const begun = { ...move, nodes: offer.nodes };
-  state.moves.set(move.partition, begun);
-  tell(begun, effects);
+  const pendingMove = { ...move, nodes: offer.nodes };
+  state.moves.set(move.partition, pendingMove);
+  sendMoveOrder(pendingMove, effects);
 }
 
-/** Tells again who may have missed it, or leads by now; a node that fails gets nothing. */
-export function seeMovesThrough(state: ControlState, at: LocalTime, effects: ControlEffects): void {
+/**
+ * Resends each move order, in case it was lost or the leader changed. A move to an unhealthy node
+ * is canceled.
+ */
+export function resendMoveOrders(
+  state: ControlState,
+  at: LocalTime,
+  effects: ControlEffects,
+): void {
   for (const move of state.moves.values()) {
-    if (isWell(state, move.to, at)) tell(move, effects);
+    if (isNodeHealthy(state, move.to, at)) sendMoveOrder(move, effects);
     else {
       effects.mark("move-dropped");
       state.moves.delete(move.partition);
@@ -62,16 +73,16 @@ export function seeMovesThrough(state: ControlState, at: LocalTime, effects: Con
   }
 }
 
-function tell({ partition, from, to, nodes }: MoveUnderWay, effects: ControlEffects): void {
-  const gone = replicaOn(partition, from);
-  const newcomer = replicaOn(partition, to);
+function sendMoveOrder({ partition, from, to, nodes }: PendingMove, effects: ControlEffects): void {
+  const oldReplica = replicaOn(partition, from);
+  const newReplica = replicaOn(partition, to);
   for (const node of nodes) {
     const member = replicaOn(partition, node);
-    effects.send(member, { kind: "move-replica", from: gone, to: newcomer });
+    effects.send(member, { kind: "move-replica", from: oldReplica, to: newReplica });
   }
 }
 
-/** The group says that the old replica is not one of its own any more. */
+/** Completes a move when the group reports that it has removed the old replica. */
 export function onReplicaMoved(
   state: ControlState,
   partition: string,
@@ -80,10 +91,10 @@ export function onReplicaMoved(
   if (state.moves.delete(partition)) effects.mark("move-done");
 }
 
-/** Where the replica that a leader asks for is to be, if it asks because of a move. */
-export function movedTo(
+/** Returns the destination node if a leader's replica request is part of a move. */
+export function findMoveDestination(
   { moves }: ControlState,
-  { partition, wanted, inPlaceOf }: AskReplica,
+  { partition, wanted, inPlaceOf }: ReplicaRequest,
 ): Address | undefined {
   const move = moves.get(partition);
   if (move === undefined || wanted !== "storage") return undefined;

@@ -9,14 +9,14 @@ const table = (name: string, read: number, tenant?: string): TableSpec => ({
   ...(tenant === undefined ? {} : { tenant }),
 });
 
-test("a provisioned table has at most the quota of a table", (t) => {
+test("a provisioned table cannot exceed the table quota", (t) => {
   t.notThrows(() => checkQuotas([table("t", 40_000)], configure()));
   t.throws(() => checkQuotas([table("t", 40_001)], configure()), {
     message: "expected at most 40000 units a second of t, got 40001 reads and 10 writes for t",
   });
 });
 
-test("the provisioned tables of one account together have at most the account's", (t) => {
+test("the provisioned tables of an account together cannot exceed the account quota", (t) => {
   const two = [table("t", 40_000, "shop"), table("u", 40_000, "shop")];
   t.notThrows(() => checkQuotas(two, configure()));
   t.notThrows(() => checkQuotas([...two, table("v", 40_000, "bank")], configure()));
@@ -25,7 +25,7 @@ test("the provisioned tables of one account together have at most the account's"
   });
 });
 
-test("tables on demand count for nobody's account", (t) => {
+test("on-demand tables do not count toward the account quota", (t) => {
   const onDemand: TableSpec = {
     name: "d",
     tenant: "shop",

@@ -1,7 +1,7 @@
 /**
- * What one table, and all provisioned tables of one account together, may be bought at most
- * (developer guide, service quotas: LimitExceededException when a table is created or changed). Tables
- * on demand are held to the quota of a table when they are asked (`admission/on-demand-growth.ts`).
+ * The quotas on provisioned capacity per table and per account (developer guide, service quotas:
+ * LimitExceededException when a table is created or updated). For on-demand tables, the table quota
+ * is enforced at request time (`admission/on-demand-growth.ts`).
  */
 
 import type { Rates } from "../admission/demand.ts";
@@ -12,41 +12,47 @@ export type QuotaExceeded = "table-quota" | "account-quota";
 
 type Quotas = Pick<Config, "tableQuota" | "accountQuota">;
 
-/** Which quota is exceeded once this provisioned table has `rates`; `ratesOf` says it of the others. */
-export function quotaExceeded(
+/**
+ * Returns the quota that is exceeded if this provisioned table has `rates`. `getRates` returns the
+ * capacity of the other tables.
+ */
+export function findExceededQuota(
   table: TableSpec,
   rates: Rates,
   others: Iterable<TableSpec>,
-  ratesOf: (table: TableSpec) => Rates | undefined,
+  getRates: (table: TableSpec) => Rates | undefined,
   { tableQuota, accountQuota }: Quotas,
 ): QuotaExceeded | undefined {
   if (rates.read > tableQuota || rates.write > tableQuota) return "table-quota";
   let { read, write } = rates;
   for (const other of others) {
-    if (other.name === table.name || accountOf(other) !== accountOf(table)) continue;
-    const own = ratesOf(other);
-    read += own?.read ?? 0;
-    write += own?.write ?? 0;
+    if (other.name === table.name || getAccount(other) !== getAccount(table)) continue;
+    const otherRates = getRates(other);
+    read += otherRates?.read ?? 0;
+    write += otherRates?.write ?? 0;
   }
   return read > accountQuota || write > accountQuota ? "account-quota" : undefined;
 }
 
-/** Throws a RangeError for tables that nobody could have created. */
+/** Throws a RangeError if the tables exceed a quota and so could not have been created. */
 export function checkQuotas(tables: readonly TableSpec[], quotas: Quotas): void {
   for (const table of tables) {
     const rates = provisionedRates(table);
     if (rates === undefined) continue;
-    const exceeded = quotaExceeded(table, rates, tables, provisionedRates, quotas);
+    const exceeded = findExceededQuota(table, rates, tables, provisionedRates, quotas);
     if (exceeded === undefined) continue;
-    const most = exceeded === "table-quota" ? quotas.tableQuota : quotas.accountQuota;
-    const whose = exceeded === "table-quota" ? table.name : `all tables of ${accountOf(table)}`;
-    const got = `${rates.read} reads and ${rates.write} writes for ${table.name}`;
-    throw new RangeError(`expected at most ${most} units a second of ${whose}, got ${got}`);
+    const quota = exceeded === "table-quota" ? quotas.tableQuota : quotas.accountQuota;
+    const scope =
+      exceeded === "table-quota" ? table.name : `all tables of account ${getAccount(table)}`;
+    const requested = `${rates.read} RCU and ${rates.write} WCU for table ${table.name}`;
+    throw new RangeError(
+      `provisioned capacity exceeds the quota: expected at most ${quota} RCU and ${quota} WCU for ${scope}, got ${requested}`,
+    );
   }
 }
 
-/** What a table has been bought when the run begins; undefined: it is on demand. */
+/** Returns a table's initial provisioned capacity, or undefined if it is on-demand. */
 export const provisionedRates = ({ capacity }: TableSpec): Rates | undefined =>
   capacity.mode === "provisioned" ? { read: capacity.read, write: capacity.write } : undefined;
 
-const accountOf = ({ name, tenant = name }: TableSpec): string => tenant;
+const getAccount = ({ name, tenant = name }: TableSpec): string => tenant;

@@ -3,9 +3,9 @@ import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { wholeRange } from "../../../parts/key-range.ts";
 import { configure } from "../config.ts";
-import type { AskReplica } from "../messages/healing.ts";
+import type { ReplicaRequest } from "../messages/healing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { type ControlEffects, type FleetSetup, freshControl } from "./control-state.ts";
+import { type ControlEffects, createControlState, type FleetSetup } from "./control-state.ts";
 import { onHealthTimer, onNodeHealth } from "./health.ts";
 import { onAskReplica } from "./repairs.ts";
 import { drainAt } from "./updates.ts";
@@ -24,7 +24,11 @@ const fleet = (perZone: number): FleetSetup => ({
   tables: new Map(),
 });
 
-const ask = (wanted: "log" | "storage", zones: readonly string[], lost: string): AskReplica => ({
+const ask = (
+  wanted: "log" | "storage",
+  zones: readonly string[],
+  lost: string,
+): ReplicaRequest => ({
   kind: "ask-replica",
   partition: "p",
   table: "orders",
@@ -34,7 +38,7 @@ const ask = (wanted: "log" | "storage", zones: readonly string[], lost: string):
   members: zones.map((zone) => `p@storage-${zone}` as Address),
 });
 
-/** Takes down who is told to host, and which marks are left. */
+/** Records the host requests that are sent and the coverage marks that are reached. */
 function buffer() {
   const hosts: Address[] = [];
   const marks: string[] = [];
@@ -51,13 +55,13 @@ function buffer() {
 
 function controlOf(setup: FleetSetup, silent: readonly string[] = []) {
   const drains = [{ replica: "storage-a-1" as Address, at: seconds(1) }];
-  const state = freshControl("control-plane" as Address, { drains, fleet: setup }, now);
+  const state = createControlState("control-plane" as Address, { drains, fleet: setup }, now);
   const long = (now - seconds(11)) as LocalTime;
   for (const node of silent) state.reports.set(node as Address, long);
   return state;
 }
 
-test("a log replica is built in the zone of the lost one, if a node stays free there", (t) => {
+test("a log replica is built in the lost replica's zone if another node there stays free", (t) => {
   const { effects, hosts } = buffer();
   const state = controlOf(fleet(3), ["storage-a-1"]);
   const lost = ask("log", ["a-1", "b-1", "c-1"], "storage-a-1");
@@ -65,7 +69,7 @@ test("a log replica is built in the zone of the lost one, if a node stays free t
   t.deepEqual(hosts, ["storage-a-2"]);
 });
 
-test("the last free node of the zone is left to the storage replica", (t) => {
+test("the last free node in the zone is reserved for the storage replica", (t) => {
   const { effects, hosts } = buffer();
   const state = controlOf(fleet(2), ["storage-a-1"]);
   const lost = ask("log", ["a-1", "b-1", "c-1"], "storage-a-1");
@@ -75,7 +79,7 @@ test("the last free node of the zone is left to the storage replica", (t) => {
   t.deepEqual(hosts, ["storage-b-2", "storage-a-2"]);
 });
 
-test("asked again, the same node is told again", (t) => {
+test("a repeated request goes to the same node", (t) => {
   const { effects, hosts } = buffer();
   const state = controlOf(fleet(3), ["storage-a-1"]);
   const lost = ask("log", ["a-1", "b-1", "c-1"], "storage-a-1");
@@ -84,7 +88,7 @@ test("asked again, the same node is told again", (t) => {
   t.is(hosts[1], hosts[0]);
 });
 
-test("nothing is built in place of a replica whose node is being updated", (t) => {
+test("a replica is not replaced while its node is being updated", (t) => {
   const { effects, hosts, marks } = buffer();
   const state = controlOf(fleet(3), ["storage-a-1"]);
   drainAt(state, "drain-0", now, effects);

@@ -1,4 +1,7 @@
-/** Every knob of healing, archiving and scrubbing: meaning, unit, default, source. */
+/**
+ * The settings of replica repair, archiving and scrubbing, each with its description, unit, default
+ * and source.
+ */
 
 import { minutes, ms, seconds } from "../../../kernel/time.ts";
 import { count, duration, onOff } from "../../../parts/setting.ts";
@@ -12,24 +15,28 @@ export const healingSettings = {
   }),
   nodeDead: duration({
     default: seconds(10),
-    meaning: "Silence after which the control plane takes a storage node for lost.",
-    source: "assumption; ATC '22, §3 names the monitoring without a figure",
+    meaning:
+      "Time without a health report after which the control plane declares a storage node dead.",
+    source: "assumption; ATC '22, §3 mentions the monitoring but gives no value",
   }),
   healRetry: duration({
     default: ms(500),
-    meaning: "How often a leader whose group lacks a replica looks again, and asks for one.",
+    meaning: "How often a leader whose group is missing a replica requests a replacement.",
     source: "assumption",
   }),
   updateTime: duration({
     default: seconds(60),
-    meaning: "How long the replicas of a node that is updated are not replaced.",
-    source: "assumption: an update and a restart take less",
+    meaning:
+      "How long the control plane waits before it replaces the replicas of a node that is being updated.",
+    source: "assumption: an update and a restart take less time than this",
   }),
   logReplicas: onOff({
     default: true,
-    meaning: "Whether a group that lacks a member takes in a log replica before the full copy.",
-    source: "ATC '22, §5.1, §6.1; off is ablation",
-    caution: "Off leaves a group without slack for as long as the full copy takes.",
+    meaning:
+      "Whether a group that has lost a member adds a log replica while the full storage replica is being built.",
+    source: "ATC '22, §5.1, §6.1; off is only for experiments",
+    caution:
+      "When off, a group cannot tolerate another failure until the full replica has been built.",
   }),
   unarchivedLog: count({
     default: 300_000_000,
@@ -38,24 +45,25 @@ export const healingSettings = {
   }),
   logRepairRate: count({
     default: 125_000_000,
-    meaning: "Bytes a second at which a log replica is copied.",
+    meaning: "Bytes per second at which the log is copied to a new log replica.",
     source: "assumption: 1 Gbit/s, so that 300 MB take 2.4 s (§5.1: a few seconds)",
   }),
   repairRate: count({
     default: 25_000_000,
-    meaning: "Bytes a second at which a storage replica is copied, in the background.",
+    meaning: "Bytes per second at which data is copied to a new storage replica in the background.",
     source: "assumption: 200 Mbit/s, so that 10 GB take 400 s (§5.1: several minutes)",
   }),
   repairChunk: count({
     default: 8_000_000,
     meaning:
-      "Bytes of one part of a copy: what is written meanwhile waits behind one part at most.",
+      "Size in bytes of one chunk of a replica snapshot. Concurrent writes wait behind at most one chunk.",
     source: "assumption",
   }),
   joinPatience: duration({
     default: seconds(60),
-    meaning: "How long a replica that is being built goes on without a leader that answers.",
-    source: "assumption: far longer than any fail-over",
+    meaning:
+      "How long a replica that is being built waits for a response from a leader before it gives up.",
+    source: "assumption: far longer than any failover",
   }),
   archivePeriod: duration({
     default: seconds(60),
@@ -66,7 +74,8 @@ export const healingSettings = {
   }),
   archiveSize: count({
     default: 64_000_000,
-    meaning: "Bytes of log that are archived before the period is over; most of one segment.",
+    meaning:
+      "Bytes of unarchived log that trigger archiving before the period ends. This is also the maximum segment size.",
     source: "assumption",
   }),
   scrubPeriod: duration({

@@ -1,23 +1,27 @@
-/** Deliberate mistakes of splitting; part of the table in `../bugs.ts`. */
+/** Injected bugs in partition splitting. They are part of the table in `../bugs.ts`. */
 export const splitBugs = {
   "parent-serves-moved-keys": {
-    mistake: "After a split the parent goes on serving the keys that are the child's.",
+    mistake: "After a split, the parent partition keeps serving the keys that moved to the child.",
     caughtBy: "keys-have-one-owner",
   },
   "split-without-committing": {
-    mistake: "A leader cuts its B-tree when it logs the split, before what it logged is applied.",
+    mistake:
+      "A leader splits its B-tree when it logs the split, before the earlier log records are applied.",
     caughtBy: "linearizable",
   },
   "child-forgets-writes-during-split": {
-    mistake: "A leader goes on writing keys that are about to go, behind the split in the log.",
+    mistake:
+      "A leader keeps accepting writes to keys that are moving to the child after it has logged the split.",
     caughtBy: "linearizable",
   },
   "copy-goes-past-a-split": {
-    mistake: "A member that a full copy takes past a split does not host the child.",
+    mistake:
+      "A replica that skips a split by installing a snapshot does not host the child partition.",
     caughtBy: "groups-are-whole",
   },
   "split-in-the-middle-of-the-range": {
-    mistake: "A split for consumption cuts the range in the middle, not where the traffic is.",
+    mistake:
+      "A split for throughput divides the key range in the middle instead of according to the traffic.",
     caughtBy: "splits-help",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -1,4 +1,7 @@
-/** Every knob of splitting and balancing (ATC '22, §4.3, §4.4): meaning, unit, default, source. */
+/**
+ * The settings of splitting and balancing (ATC '22, §4.3, §4.4), each with its description, unit,
+ * default and source.
+ */
 
 import { minutes, ms, seconds } from "../../../kernel/time.ts";
 import { count, duration, onOff, share } from "../../../parts/setting.ts";
@@ -13,61 +16,66 @@ export const splitSettings = {
   splitPause: duration({
     default: ms(20),
     meaning:
-      "How long after a split the child's first leader stands, so that all members have cut.",
-    source: "assumption; ATC '22, §4.4 says that a split takes minutes and nothing of its pause",
+      "Delay after a split before the child partition's first leader starts its election, so that all replicas have applied the split.",
+    source:
+      "assumption; ATC '22, §4.4 says that a split takes minutes but does not mention a pause",
   }),
   splitSize: count({
     default: splitBytes,
-    meaning: "Bytes from which on a partition is split for its size.",
-    source: "assumption: below the 10 GB that a partition holds at most (developer guide, quotas)",
+    meaning: "Size in bytes at which a partition is split.",
+    source: "assumption: below the maximum partition size of 10 GB (developer guide, quotas)",
   }),
   splitAfter: duration({
     default: seconds(120),
-    meaning: "How long a partition consumes more than `splitThreshold` before it asks for a split.",
-    source: "assumption; ATC '22, §4.4 names a threshold without a figure",
+    meaning:
+      "How long a partition's consumed capacity must stay above `splitThreshold` before a split is requested.",
+    source: "assumption; ATC '22, §4.4 mentions a threshold but gives no value",
   }),
   splitAtLeast: duration({
     default: seconds(120),
-    meaning: "Shortest time that a split works in the background before the cut-over.",
-    source: "assumption; ATC '22, §4.4: in the order of minutes",
+    meaning: "Minimum time that a partition split runs in the background before the cutover.",
+    source: "assumption; ATC '22, §4.4: on the order of minutes",
   }),
   splitAtMost: duration({
     default: minutes(10),
-    meaning: "Longest time that a split works in the background before the cut-over.",
-    source: "assumption; ATC '22, §4.4: in the order of minutes",
+    meaning: "Maximum time that a partition split runs in the background before the cutover.",
+    source: "assumption; ATC '22, §4.4: on the order of minutes",
   }),
   splitWatch: duration({
     default: seconds(10),
     least: ms(1),
-    meaning: "How often a storage node looks for partitions to split, and for its own load.",
+    meaning: "How often a storage node checks its own load and looks for partitions to split.",
     source: "assumption: a twelfth of `splitAfter`",
   }),
   oneHotKey: share({
     default: 0.5,
-    meaning: "Share of a partition's traffic on one item above which halving it would not help.",
-    source: "assumption; ATC '22, §4.4 names the rule without a figure",
+    meaning:
+      "Fraction of a partition's traffic on a single item above which splitting the partition in half would not help.",
+    source: "assumption; ATC '22, §4.4 mentions the rule but gives no value",
   }),
   isolateHotItems: onOff({
     default: true,
-    meaning: "Whether an item with more than `oneHotKey` is given a partition of its own.",
+    meaning:
+      "Whether a hot item whose share of the traffic exceeds `oneHotKey` is isolated in its own partition.",
     source:
-      "developer guide, burst and adaptive capacity; off as in ATC '22, §4.4, where nothing is split " +
-      "for one item",
+      "developer guide, burst and adaptive capacity; off matches ATC '22, §4.4, where a partition is not split " +
+      "for a single item",
   }),
   movingFront: share({
     default: 0.8,
     meaning:
-      "Share of accesses that move through the keys in order above which no split would help.",
-    source: "assumption; ATC '22, §4.4 names the rule without a figure",
+      "Fraction of accesses that move sequentially through the keys above which a partition is not split, because a split would not help.",
+    source: "assumption; ATC '22, §4.4 mentions the rule but gives no value",
   }),
   balanceThreshold: share({
     default: 0.8,
-    meaning: "Share of its capacity above which a storage node offers replicas to others.",
-    source: "assumption; ATC '22, §4.3 names a threshold without a figure",
+    meaning: "Utilization above which a storage node offers to move replicas to other nodes.",
+    source: "assumption; ATC '22, §4.3 mentions a threshold but gives no value",
   }),
   balanceAfter: duration({
     default: seconds(60),
-    meaning: "How long a storage node is above `balanceThreshold` before it offers any.",
-    source: "assumption; ATC '22, §4.3 gives none",
+    meaning:
+      "How long a storage node must stay above `balanceThreshold` before it offers to move replicas.",
+    source: "assumption; ATC '22, §4.3 gives no value",
   }),
 } as const;

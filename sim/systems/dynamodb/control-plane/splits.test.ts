@@ -2,11 +2,11 @@ import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
-import type { SplitWanted } from "../messages/nodes.ts";
-import { alone, marks, sent } from "../request-path/alone.test-helper.ts";
+import type { SplitRequest } from "../messages/nodes.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
 import { controlPlane } from "./control-plane.ts";
 
-const wanted = (at: string, leader = "p1@storage-a"): SplitWanted => ({
+const wanted = (at: string, leader = "p1@storage-a"): SplitRequest => ({
   kind: "split-wanted",
   partition: "p1",
   leader: leader as Address,
@@ -17,12 +17,12 @@ const wanted = (at: string, leader = "p1@storage-a"): SplitWanted => ({
 const config = configure();
 
 const plane = () =>
-  alone(controlPlane, {
+  createRoleHarness(controlPlane, {
     drains: [],
     fleet: { config, nodes: [], routes: new Map(), tables: new Map() },
   });
 
-test("a split works in the background for minutes before the leader is told to cut over", (t) => {
+test("a split runs in the background for minutes before the leader is told to cut over", (t) => {
   const control = plane();
   const asked = control.tell("storage-a", wanted("5"), seconds(1));
   t.deepEqual(marks(asked), ["split-started"]);
@@ -33,7 +33,7 @@ test("a split works in the background for minutes before the leader is told to c
   ]);
 });
 
-test("a partition is split once at a time, where and by whom it was last asked for", (t) => {
+test("a partition has one split at a time, which uses the key and leader of the latest request", (t) => {
   const control = plane();
   control.tell("storage-a", wanted("5"), seconds(1));
   t.deepEqual(control.tell("storage-b", wanted("7", "p1@storage-b"), seconds(11)), []);
@@ -42,7 +42,7 @@ test("a partition is split once at a time, where and by whom it was last asked f
   ]);
 });
 
-test("a split that nobody asks for any more is dropped", (t) => {
+test("a split that is no longer requested is dropped", (t) => {
   const control = plane();
   control.tell("storage-a", wanted("5"), seconds(1));
   const asked = control.fire("split/p1", seconds(200));
@@ -50,7 +50,7 @@ test("a split that nobody asks for any more is dropped", (t) => {
   t.deepEqual(sent(asked, "split-at"), []);
 });
 
-test("after a split the partition may ask for another", (t) => {
+test("a partition can request another split after one completes", (t) => {
   const control = plane();
   control.tell("storage-a", wanted("5"), seconds(1));
   control.fire("split/p1", seconds(5));

@@ -1,21 +1,23 @@
 /**
- * The control plane sees splits through (ATC '22, §4.4). Storage nodes ask for them, again and again
- * while they see a reason to. A split works in the background for minutes; only then is the leader
- * told to cut over, where the node by then wants it. One at a time for a partition.
+ * The control plane's handling of splits (ATC '22, §4.4). A storage node repeats its split request
+ * for as long as the reason persists. A split runs in the background for minutes, and then the
+ * leader is told to cut over at the most recently requested key. A partition has at most one split
+ * in progress.
  *
- * What goes on is in memory alone: after a crash nodes ask anew, and the minutes begin again.
+ * Splits in progress are kept only in memory. After a crash, nodes request them again and the
+ * background time starts over.
  */
 
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
-import type { SplitWanted } from "../messages/nodes.ts";
+import type { SplitRequest } from "../messages/nodes.ts";
 import type { ControlEffects, ControlState } from "./control-state.ts";
 
-const timerOf = (partition: string): string => `split/${partition}`;
+const getTimerName = (partition: string): string => `split/${partition}`;
 
 export function onSplitWanted(
   state: ControlState,
-  { partition, leader, at: key }: SplitWanted,
+  { partition, leader, at: key }: SplitRequest,
   config: Config,
   at: LocalTime,
   effects: ControlEffects,
@@ -29,10 +31,13 @@ export function onSplitWanted(
   }
   effects.mark("split-started");
   state.splits.set(partition, { at: key, leader, wanted: at });
-  effects.setTimer(timerOf(partition), config.splitAtLeast, config.splitAtMost);
+  effects.setTimer(getTimerName(partition), config.splitAtLeast, config.splitAtMost);
 }
 
-/** Whether the timer is that of a split, which is then cut over, if it is still asked for. */
+/**
+ * Handles a split timer by ordering the cutover, if the split is still requested. Returns false for
+ * any other timer.
+ */
 export function onSplitTimer(
   state: ControlState,
   timer: string,
@@ -41,9 +46,10 @@ export function onSplitTimer(
   effects: ControlEffects,
 ): boolean {
   for (const [partition, { at: key, leader, wanted }] of state.splits) {
-    if (timerOf(partition) !== timer) continue;
+    if (getTimerName(partition) !== timer) continue;
     state.splits.delete(partition);
-    // A node looks every `splitWatch`: two looks in vain, and the reason is gone.
+    // A node repeats its request every `splitWatch`. After two missed requests, the split is no
+    // longer needed.
     if (at > after(after(wanted, config.splitWatch), config.splitWatch)) {
       effects.mark("split-dropped");
     } else effects.send(leader, { kind: "split-at", at: key });

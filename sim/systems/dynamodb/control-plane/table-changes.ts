@@ -1,98 +1,110 @@
 /**
- * Changes of tables' throughput and capacity mode (UpdateTable): which of them are accepted, and what the
- * tables then have. A pure function of what is asked for, and when: so a control plane that comes
- * back after a crash knows all that was in force.
+ * Evaluates changes to table throughput and capacity mode (UpdateTable): which are accepted, and
+ * the resulting capacity. The result is a pure function of the requests and their times, so a
+ * restarted control plane can reconstruct it.
  *
- * A table that is raised above what its partitions can serve has all of them split in two (ATC '22,
- * §4): 4 of 1,000 become 8 when 3,200 become 6,000. They never merge: below what it once had, it has
- * enough.
+ * When a table is raised above what its partitions can serve, all of them split in two (ATC '22,
+ * §4): 4 partitions of 1,000 become 8 when 3,200 is raised to 6,000. Partitions never merge, so a
+ * table has enough for any capacity that it had before.
  */
 
 import { type Duration, minutes } from "../../../kernel/time.ts";
-import { partitionsFor } from "../admission/adaptive-share.ts";
+import { countPartitionsNeeded } from "../admission/adaptive-share.ts";
 import { tableRate } from "../admission/allocation.ts";
 import type { Rates } from "../admission/demand.ts";
 import type { TableRates } from "../admission/messages.ts";
 import type { Config } from "../config.ts";
-import { firstPeaks, partitionsOf } from "../partitions.ts";
+import { countInitialPartitions, initialOnDemandPeaks } from "../partitions.ts";
 import type { TableSpec } from "../tables.ts";
-import { type Decreases, decreasedAgain, nextDecrease } from "./decreases.ts";
-import { provisionedRates, type QuotaExceeded, quotaExceeded } from "./quotas.ts";
+import { type Decreases, getNextDecreaseTime, recordDecrease } from "./decreases.ts";
+import { findExceededQuota, provisionedRates, type QuotaExceeded } from "./quotas.ts";
 
 export type TableChange = {
   readonly table: string;
-  /** When it is asked for, from the start of the run. */
+  /** The time of the request, since the start of the run. */
   readonly at: Duration;
-} & (Bought | Switched);
+} & (ProvisionedChange | OnDemandSwitch);
 
-/** From then on it is provisioned with these units a second, whatever it was. */
-type Bought = Rates & { readonly onDemand?: undefined };
+/** Sets this provisioned capacity, regardless of the previous mode. */
+type ProvisionedChange = Rates & { readonly onDemand?: undefined };
 
-interface Switched {
+interface OnDemandSwitch {
   readonly onDemand: true;
 }
 
-export type JudgedChange = TableChange &
-  ({ readonly rates: TableRates } | { readonly refused: Refusal });
+export type EvaluatedChange = TableChange &
+  ({ readonly rates: TableRates } | { readonly refused: RejectionReason });
 
-/** Why not (developer guide: ResourceInUseException; LimitExceededException). */
-type Refusal = "in-use" | "too-many-decreases" | "too-many-switches" | QuotaExceeded;
+/**
+ * The reason that a change is rejected (developer guide: ResourceInUseException,
+ * LimitExceededException).
+ */
+type RejectionReason = "in-use" | "too-many-decreases" | "too-many-switches" | QuotaExceeded;
 
-/** In the order of time. Throws a RangeError for a table that is not there. */
-export function judgeChanges(
+/** Evaluates the changes in time order. Throws a RangeError for an unknown table. */
+export function evaluateTableChanges(
   changes: readonly TableChange[],
   tables: ReadonlyMap<string, TableSpec>,
   config: Config,
-): readonly JudgedChange[] {
-  const books = new Map<string, TableBook>();
+): readonly EvaluatedChange[] {
+  const histories = new Map<string, TableHistory>();
   return [...changes]
     .sort((left, right) => left.at - right.at)
     .map((change) => {
       const spec = tables.get(change.table);
-      const book = bookOf(books, spec, change.table, config);
-      const refused = whyRefuse(change, book, books, tables, config);
-      return { ...change, ...(refused === undefined ? accept(change, book, config) : { refused }) };
+      const history = getHistory(histories, spec, change.table, config);
+      const refused = findRejectionReason(change, history, histories, tables, config);
+      return {
+        ...change,
+        ...(refused === undefined ? accept(change, history, config) : { refused }),
+      };
     });
 }
 
-/** What is known of one table as changes go by. */
-interface TableBook {
+/** One table's state while changes are evaluated. */
+interface TableHistory {
   readonly spec: TableSpec;
   rates: TableRates;
-  /** The most that it has had, of both: on demand it takes as much at once. */
+  /**
+   * The highest read and write capacity so far, which the table can serve immediately in on-demand
+   * mode.
+   */
   most: Rates;
-  /** When it was switched to on demand, the last times. */
+  /** The times of the most recent switches to on-demand mode. */
   switches: readonly Duration[];
-  /** Until when the last change is under way. */
+  /** The time at which the last change completes. */
   busyUntil: number;
-  /** Undefined: it has not been lowered yet. */
+  /** Undefined if the capacity has never been decreased. */
   decreases: Decreases | undefined;
 }
 
-/** Developer guide, switching capacity modes: to on demand, within 24 hours. */
-const mostSwitches = 4;
+/**
+ * The maximum number of switches to on-demand mode in 24 hours (developer guide, switching capacity
+ * modes).
+ */
+const maxSwitchesPerDay = 4;
 const day = minutes(24 * 60);
 
-function bookOf(
-  books: Map<string, TableBook>,
+function getHistory(
+  histories: Map<string, TableHistory>,
   spec: TableSpec | undefined,
   table: string,
   config: Config,
-): TableBook {
-  const known = books.get(table);
-  if (known !== undefined) return known;
+): TableHistory {
+  const existing = histories.get(table);
+  if (existing !== undefined) return existing;
   if (spec === undefined) {
-    throw new RangeError(`expected a table called ${table} to change, got none`);
+    throw new RangeError(`cannot change unknown table "${table}"`);
   }
-  const bought = provisionedRates(spec);
-  const had = bought ?? onDemandRates(spec, config);
-  const partitions = enough(had, partitionsOf(spec), config);
-  const mode = bought === undefined ? ({ onDemand: true } as const) : {};
-  const rates = { version: 0, ...had, ...mode, partitions };
-  const fresh = { busyUntil: Number.NEGATIVE_INFINITY, decreases: undefined };
-  const book = { spec, rates, most: had, switches: [], ...fresh };
-  books.set(table, book);
-  return book;
+  const provisioned = provisionedRates(spec);
+  const initialRates = provisioned ?? onDemandRates(spec, config);
+  const partitions = countRequiredPartitions(initialRates, countInitialPartitions(spec), config);
+  const mode = provisioned === undefined ? ({ onDemand: true } as const) : {};
+  const rates = { version: 0, ...initialRates, ...mode, partitions };
+  const initialFields = { busyUntil: Number.NEGATIVE_INFINITY, decreases: undefined };
+  const history = { spec, rates, most: initialRates, switches: [], ...initialFields };
+  histories.set(table, history);
+  return history;
 }
 
 const onDemandRates = (spec: TableSpec, { tableQuota }: Config): Rates => ({
@@ -100,62 +112,73 @@ const onDemandRates = (spec: TableSpec, { tableQuota }: Config): Rates => ({
   write: tableRate(spec, "write", tableQuota),
 });
 
-const enough = (
+const countRequiredPartitions = (
   { read, write }: Rates,
   present: number,
   { partitionReadLimit, partitionWriteLimit }: Config,
 ): number =>
   Math.max(
-    partitionsFor(read, partitionReadLimit, present),
-    partitionsFor(write, partitionWriteLimit, present),
+    countPartitionsNeeded(read, partitionReadLimit, present),
+    countPartitionsNeeded(write, partitionWriteLimit, present),
   );
 
-function whyRefuse(
+function findRejectionReason(
   change: TableChange,
-  book: TableBook,
-  books: ReadonlyMap<string, TableBook>,
+  history: TableHistory,
+  histories: ReadonlyMap<string, TableHistory>,
   tables: ReadonlyMap<string, TableSpec>,
   config: Config,
-): Refusal | undefined {
-  if (change.at < book.busyUntil) return "in-use";
+): RejectionReason | undefined {
+  if (change.at < history.busyUntil) return "in-use";
   if (change.onDemand) {
-    const lately = book.switches.filter((at) => change.at - at < day);
-    return lately.length < mostSwitches ? undefined : "too-many-switches";
+    const recentSwitches = history.switches.filter((at) => change.at - at < day);
+    return recentSwitches.length < maxSwitchesPerDay ? undefined : "too-many-switches";
   }
-  if (isDecrease(change, book) && change.at < nextDecrease(book.decreases, change.at)) {
+  if (
+    isDecrease(change, history) &&
+    change.at < getNextDecreaseTime(history.decreases, change.at)
+  ) {
     return "too-many-decreases";
   }
-  const ratesOf = (other: TableSpec): Rates | undefined =>
-    books.get(other.name)?.rates ?? provisionedRates(other);
-  return quotaExceeded(book.spec, change, tables.values(), ratesOf, config);
+  const getRates = (other: TableSpec): Rates | undefined =>
+    histories.get(other.name)?.rates ?? provisionedRates(other);
+  return findExceededQuota(history.spec, change, tables.values(), getRates, config);
 }
 
-const isDecrease = ({ read, write }: Rates, { rates }: TableBook): boolean =>
+const isDecrease = ({ read, write }: Rates, { rates }: TableHistory): boolean =>
   !rates.onDemand && (read < rates.read || write < rates.write);
 
 function accept(
   change: TableChange,
-  book: TableBook,
+  history: TableHistory,
   config: Config,
 ): { readonly rates: TableRates } {
   const { at } = change;
-  if (!change.onDemand && isDecrease(change, book)) {
-    book.decreases = decreasedAgain(book.decreases, at);
+  if (!change.onDemand && isDecrease(change, history)) {
+    history.decreases = recordDecrease(history.decreases, at);
   }
-  book.busyUntil = at + config.tableUpdate;
-  if (change.onDemand) book.switches = [...book.switches, at].slice(-mostSwitches);
-  const { read, write } = change.onDemand ? atLeast(book.most, config) : change;
-  book.most = { read: Math.max(book.most.read, read), write: Math.max(book.most.write, write) };
-  const partitions = enough({ read, write }, book.rates.partitions, config);
+  history.busyUntil = at + config.tableUpdate;
+  if (change.onDemand) history.switches = [...history.switches, at].slice(-maxSwitchesPerDay);
+  const { read, write } = change.onDemand
+    ? computeInitialOnDemandRates(history.most, config)
+    : change;
+  history.most = {
+    read: Math.max(history.most.read, read),
+    write: Math.max(history.most.write, write),
+  };
+  const partitions = countRequiredPartitions({ read, write }, history.rates.partitions, config);
   const mode = change.onDemand ? { onDemand: change.onDemand } : {};
-  book.rates = { version: book.rates.version + 1, read, write, ...mode, partitions };
-  return { rates: book.rates };
+  history.rates = { version: history.rates.version + 1, read, write, ...mode, partitions };
+  return { rates: history.rates };
 }
 
-/** What a table takes at once that has just been switched (developer guide, initial throughput). */
-function atLeast({ read, write }: Rates, { tableQuota }: Config): Rates {
+/**
+ * Returns the throughput of a table that has just switched to on-demand mode (developer guide,
+ * initial throughput).
+ */
+function computeInitialOnDemandRates({ read, write }: Rates, { tableQuota }: Config): Rates {
   return {
-    read: Math.min(tableQuota, Math.max(read, 2 * firstPeaks.read)),
-    write: Math.min(tableQuota, Math.max(write, 2 * firstPeaks.write)),
+    read: Math.min(tableQuota, Math.max(read, 2 * initialOnDemandPeaks.read)),
+    write: Math.min(tableQuota, Math.max(write, 2 * initialOnDemandPeaks.write)),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Updates of storage machines' software: before its turn comes, each is told to hand over what is
- * led from it, and not to lead again (ATC '22, §6.4). Its replicas are not replaced meanwhile.
+ * Software updates of storage machines (ATC '22, §6.4). Before its update, each machine is told to
+ * hand over its leaderships and not to lead again. Its replicas are not replaced in the meantime.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -12,7 +12,7 @@ import {
   type UpdatesState,
 } from "./control-state.ts";
 
-/** One that comes back after a crash does not drain a second time what it has drained before. */
+/** Schedules the drains. After a restart, drains whose time has passed are not repeated. */
 export function planDrains(
   { drains }: UpdatesState,
   restarted: boolean,
@@ -20,8 +20,8 @@ export function planDrains(
   effects: ControlEffects,
 ): void {
   for (const [index, { at }] of drains.entries()) {
-    const left = (restarted ? at - now : at) as Duration;
-    if (left >= 0) effects.setTimer(`drain-${index}`, left, left);
+    const remaining = (restarted ? at - now : at) as Duration;
+    if (remaining >= 0) effects.setTimer(`drain-${index}`, remaining, remaining);
   }
 }
 
@@ -39,6 +39,6 @@ export function drainAt(
   effects.send(order.replica, { kind: "drain" });
 }
 
-/** Whether this node is being updated, and expected back. */
-export const isUpdated = ({ updates }: ControlState, node: Address, at: LocalTime): boolean =>
+/** Returns true if this node is being updated and is expected to return. */
+export const isBeingUpdated = ({ updates }: ControlState, node: Address, at: LocalTime): boolean =>
   (updates.get(node) ?? Number.NEGATIVE_INFINITY) > at;

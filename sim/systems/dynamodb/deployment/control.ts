@@ -1,4 +1,4 @@
-/** The control plane, and the archive, which is a service of its own. */
+/** Deploys the control plane and the log archive, which is a separate service. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
@@ -8,52 +8,59 @@ import { autoScaling } from "../auto-scaling/auto-scaling.ts";
 import { controlPlane } from "../control-plane/control-plane.ts";
 import type { Layout } from "../layout.ts";
 import {
-  addressOf,
   archiveAddress,
   controlAddress,
-  ofRegion,
-  routersFrom,
-  type Size,
-  specsOf,
-} from "./size.ts";
+  type DeploymentOptions,
+  getRegionalAddress,
+  getZonalAddress,
+  indexTablesByName,
+  listRoutersByProximity,
+} from "./deployment-options.ts";
 import { allRouters } from "./transactions.ts";
 
-export function controlMachines(zones: readonly Zone[], { region }: Size): MachineSpec[] {
+export function controlMachines(
+  zones: readonly Zone[],
+  { region }: DeploymentOptions,
+): MachineSpec[] {
   const zone = zones[zones.length - 1]!.name;
   return [
-    { name: ofRegion("control", region), zone },
-    { name: ofRegion("archive", region), zone },
+    { name: getRegionalAddress("control", region), zone },
+    { name: getRegionalAddress("archive", region), zone },
   ];
 }
 
-export function controlPlacements(layout: Layout, zones: readonly Zone[], size: Size): Placement[] {
+export function controlPlacements(
+  layout: Layout,
+  zones: readonly Zone[],
+  size: DeploymentOptions,
+): Placement[] {
   const { config, tables, updates, changes, region } = size;
   const { nodes } = layout;
   const routes = new Map(layout.routes.map((route) => [route.id, route]));
   const drains = updates.map(({ node, at }) => ({ replica: node as Address, at }));
-  const admission = zones.map(({ name }) => addressOf("admission", name));
-  const known = { config, nodes, routes, tables: specsOf(tables) };
+  const admission = zones.map(({ name }) => getZonalAddress("admission", name));
+  const fleetFields = { config, nodes, routes, tables: indexTablesByName(tables) };
   const scaled = tables.filter(
     ({ capacity }) => capacity.mode === "provisioned" && capacity.scaling !== undefined,
   );
-  const scaling = ofRegion("auto-scaling", region);
+  const scaling = getRegionalAddress("auto-scaling", region);
   const told = [...admission, ...layout.metadata, ...allRouters(zones, size)];
-  const others = {
+  const optionalFields = {
     ...(scaled.length === 0 ? {} : { scaling }),
     ...(size.changingTables ? { told } : {}),
   };
-  const setup = { drains, fleet: { ...known, changes, admission, ...others } };
-  const { near, far } = routersFrom(zones[0]!.name, zones, size);
+  const setup = { drains, fleet: { ...fleetFields, changes, admission, ...optionalFields } };
+  const { near, far } = listRoutersByProximity(zones[0]!.name, zones, size);
   return [
     place({
       address: controlAddress(size),
-      machine: ofRegion("control", region),
+      machine: getRegionalAddress("control", region),
       role: controlPlane,
       setup,
     }),
     place({
       address: archiveAddress(size),
-      machine: ofRegion("archive", region),
+      machine: getRegionalAddress("archive", region),
       role: archive,
       setup: {},
     }),
@@ -62,11 +69,11 @@ export function controlPlacements(layout: Layout, zones: readonly Zone[], size: 
       : [
           place({
             address: scaling,
-            machine: ofRegion("control", region),
+            machine: getRegionalAddress("control", region),
             role: autoScaling,
             setup: {
               config,
-              tables: specsOf(scaled),
+              tables: indexTablesByName(scaled),
               routers: [...near, ...far],
               control: controlAddress(size),
             },

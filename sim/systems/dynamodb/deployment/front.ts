@@ -1,26 +1,32 @@
-/** What customers meet in a zone: load balancer, request routers, metadata and admission servers. */
+/**
+ * Deploys the front end of a zone: the load balancer, request routers, metadata server and
+ * admission server.
+ */
 
 import type { Zone } from "../../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
 import { globalAdmissionControl } from "../admission/global-admission-control.ts";
-import { regionOf } from "../global-tables/regions.ts";
+import { parseZoneRegion } from "../global-tables/regions.ts";
 import type { Layout } from "../layout.ts";
 import { loadBalancer } from "../request-path/load-balancer.ts";
 import { metadataServer } from "../request-path/metadata-service.ts";
 import { requestRouter } from "../request-path/request-router.ts";
-import { routerSetup } from "./router-setup.ts";
 import {
-  addressOf,
   controlAddress,
+  type DeploymentOptions,
+  getZonalAddress,
+  indexTablesByName,
+  listRoutersByProximity,
   routerName,
-  routersFrom,
-  type Size,
-  specsOf,
   upTo,
-} from "./size.ts";
-import { coordinatorsFrom } from "./transactions.ts";
+} from "./deployment-options.ts";
+import { routerSetup } from "./router-setup.ts";
+import { listCoordinators } from "./transactions.ts";
 
-export function frontMachines({ name }: Zone, { routersPerZone }: Size): MachineSpec[] {
+export function frontMachines(
+  { name }: Zone,
+  { routersPerZone }: DeploymentOptions,
+): MachineSpec[] {
   const zone = { zone: name };
   return [
     { name: `balancer-${name}`, ...zone, cores: 8 },
@@ -38,35 +44,38 @@ export function frontPlacements(
   { name }: Zone,
   zones: readonly Zone[],
   layout: Layout,
-  size: Size,
+  size: DeploymentOptions,
 ): Placement[] {
   const { config, tables } = size;
   const isStrong = tables.some(({ strong }) => strong !== undefined);
-  const region = isStrong ? { region: regionOf(name) } : {};
-  const known = { ...region, ...routerSetup(zones, layout, size) };
+  const region = isStrong ? { region: parseZoneRegion(name) } : {};
+  const routerConfig = { ...region, ...routerSetup(zones, layout, size) };
   const control = size.changingTables ? { control: controlAddress(size) } : {};
-  const { near, far } = routersFrom(name, zones, size);
-  const coordinators = coordinatorsFrom(name, zones, size);
-  const own = (kind: string) => ({ address: addressOf(kind, name), machine: `${kind}-${name}` });
-  const peers = layout.metadata.filter((server) => server !== addressOf("metadata", name));
+  const { near, far } = listRoutersByProximity(name, zones, size);
+  const coordinators = listCoordinators(name, zones, size);
+  const locate = (kind: string) => ({
+    address: getZonalAddress(kind, name),
+    machine: `${kind}-${name}`,
+  });
+  const peers = layout.metadata.filter((server) => server !== getZonalAddress("metadata", name));
   return [
-    place({ ...own("balancer"), role: loadBalancer, setup: { config, near, far } }),
+    place({ ...locate("balancer"), role: loadBalancer, setup: { config, near, far } }),
     place({
-      ...own("metadata"),
+      ...locate("metadata"),
       role: metadataServer,
-      setup: { config, routes: known.routes, peers, ...control },
+      setup: { config, routes: routerConfig.routes, peers, ...control },
     }),
     place({
-      ...own("admission"),
+      ...locate("admission"),
       role: globalAdmissionControl,
-      setup: { config, tables: specsOf(tables), ...control },
+      setup: { config, tables: indexTablesByName(tables), ...control },
     }),
     ...near.map((router) =>
       place({
         address: router,
         machine: router,
         role: requestRouter,
-        setup: coordinators.length === 0 ? known : { ...known, coordinators },
+        setup: coordinators.length === 0 ? routerConfig : { ...routerConfig, coordinators },
       }),
     ),
   ];

@@ -1,74 +1,84 @@
-/** One Region: all that DynamoDB has in its zones. Several do not know of one another. */
+/**
+ * Deploys all DynamoDB components in the zones of a Region. Regions are independent of each other.
+ */
 
 import type { Deployment, Zone } from "../../../kernel/system.ts";
-import { isIn, type RegionZones } from "../global-tables/regions.ts";
+import { isTableInRegion, type RegionZones } from "../global-tables/regions.ts";
 import { layOut } from "../layout.ts";
 import { replica } from "../replication-group/replica.ts";
 import { controlMachines, controlPlacements } from "./control.ts";
+import { type DeploymentOptions, getZonalAddress } from "./deployment-options.ts";
 import { frontMachines, frontPlacements } from "./front.ts";
 import { replicatorMachines, replicatorPlacements } from "./replicators.ts";
-import { addressOf, type Size } from "./size.ts";
 import { storageMachines, storagePlacements } from "./storage.ts";
 import { streamMachines, streamPlacements } from "./streams.ts";
 import { transactionMachines, transactionPlacements } from "./transactions.ts";
 
-/** All Regions side by side. */
-export function deployRegions(regions: readonly RegionZones[], size: Size): Deployment {
-  const made = regions.map(({ name, zones }, place) => {
-    const own = name === undefined ? size : { ...regionSize(name, zones, size), place };
-    const region = deployRegion(zones, own);
+/** Deploys every Region. */
+export function deployRegions(
+  regions: readonly RegionZones[],
+  options: DeploymentOptions,
+): Deployment {
+  const deployments = regions.map(({ name, zones }, place) => {
+    const regional =
+      name === undefined ? options : { ...selectRegionOptions(name, zones, options), place };
+    const region = deployRegion(zones, regional);
     return {
-      machines: [...region.machines, ...replicatorMachines(zones, own)],
-      placements: [...region.placements, ...replicatorPlacements(regions, zones, own)],
+      machines: [...region.machines, ...replicatorMachines(zones, regional)],
+      placements: [...region.placements, ...replicatorPlacements(regions, zones, regional)],
       entry: region.entry,
     };
   });
   return {
-    machines: made.flatMap(({ machines }) => machines),
-    placements: made.flatMap(({ placements }) => placements),
+    machines: deployments.flatMap(({ machines }) => machines),
+    placements: deployments.flatMap(({ placements }) => placements),
     hostable: [replica],
-    ...(size.stored.length === 0 ? {} : { stored: size.stored }),
-    entry: Object.assign({}, ...made.map(({ entry }) => entry)),
+    ...(options.stored.length === 0 ? {} : { stored: options.stored }),
+    entry: Object.assign({}, ...deployments.map(({ entry }) => entry)),
   };
 }
 
-/** What of everything is this Region's. */
-function regionSize(region: string, zones: readonly Zone[], size: Size): Size {
+/** Returns the part of the options that applies to this Region. */
+function selectRegionOptions(
+  region: string,
+  zones: readonly Zone[],
+  options: DeploymentOptions,
+): DeploymentOptions {
   const names = new Set(zones.map(({ name }) => name));
-  const tables = size.tables.filter(({ name }) => isIn(region, name));
-  const own = new Set(tables.map(({ name }) => name));
+  const tables = options.tables.filter(({ name }) => isTableInRegion(region, name));
+  const regional = new Set(tables.map(({ name }) => name));
   return {
-    ...size,
+    ...options,
     region,
     tables,
-    updates: size.updates.filter(({ node }) =>
+    updates: options.updates.filter(({ node }) =>
       zones.some(({ name }) => node.startsWith(`storage-${name}-`)),
     ),
-    changes: size.changes.filter(({ table }) => own.has(table)),
-    consumers: size.consumers.filter(({ zone }) => names.has(zone)),
+    changes: options.changes.filter(({ table }) => regional.has(table)),
+    consumers: options.consumers.filter(({ zone }) => names.has(zone)),
   };
 }
 
-function deployRegion(zones: readonly Zone[], size: Size): Deployment {
-  const layout = layOut(zones, size.tables);
+function deployRegion(zones: readonly Zone[], options: DeploymentOptions): Deployment {
+  const layout = layOut(zones, options.tables);
   const machines = zones.flatMap((zone) => [
-    ...frontMachines(zone, size),
+    ...frontMachines(zone, options),
     ...storageMachines(zone),
   ]);
   return {
     machines: [
       ...machines,
-      ...controlMachines(zones, size),
-      ...streamMachines(zones, size),
-      ...transactionMachines(zones, size),
+      ...controlMachines(zones, options),
+      ...streamMachines(zones, options),
+      ...transactionMachines(zones, options),
     ],
     placements: [
-      ...storagePlacements(layout, zones, size),
-      ...controlPlacements(layout, zones, size),
-      ...zones.flatMap((zone) => frontPlacements(zone, zones, layout, size)),
-      ...streamPlacements(zones, size),
-      ...transactionPlacements(layout, zones, size),
+      ...storagePlacements(layout, zones, options),
+      ...controlPlacements(layout, zones, options),
+      ...zones.flatMap((zone) => frontPlacements(zone, zones, layout, options)),
+      ...streamPlacements(zones, options),
+      ...transactionPlacements(layout, zones, options),
     ],
-    entry: Object.fromEntries(zones.map(({ name }) => [name, addressOf("balancer", name)])),
+    entry: Object.fromEntries(zones.map(({ name }) => [name, getZonalAddress("balancer", name)])),
   };
 }

@@ -1,26 +1,33 @@
-/** Replicators of global tables: one for each table and other Region, in the Region it reads. */
+/**
+ * Deploys the replicators of global tables: one per table and destination Region, located in the
+ * source Region.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
-import { type RegionZones, regionalTable } from "../global-tables/regions.ts";
+import { formatRegionalTableName, type RegionZones } from "../global-tables/regions.ts";
 import { storageDisk } from "../hardware.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";
-import { routersFrom, type Size, streamServers } from "./size.ts";
+import {
+  type DeploymentOptions,
+  listRoutersByProximity,
+  streamServers,
+} from "./deployment-options.ts";
 
-/** One table of this Region, as another one gets it. */
+/** The replication of one table from this Region to another. */
 interface RegionLink {
-  /** Of the replicator and its machine: "replicator-orders-us-eu". */
+  /** The name of the replicator and its machine, such as "replicator-orders-us-eu". */
   readonly name: Address;
   readonly zone: string;
   readonly table: string;
   readonly from: string;
   readonly to: string;
-  /** The table there. */
+  /** The table's name in the destination Region. */
   readonly target: string;
 }
 
-function regionLinksOf(zones: readonly Zone[], { tables }: Size): RegionLink[] {
+function listRegionLinks(zones: readonly Zone[], { tables }: DeploymentOptions): RegionLink[] {
   return tables
     .flatMap(({ name: table, replica }) =>
       (replica?.regions ?? [])
@@ -33,23 +40,26 @@ function regionLinksOf(zones: readonly Zone[], { tables }: Size): RegionLink[] {
       table,
       from,
       to,
-      target: regionalTable(to, of),
+      target: formatRegionalTableName(to, of),
     }));
 }
 
-export const replicatorMachines = (zones: readonly Zone[], size: Size): MachineSpec[] =>
-  regionLinksOf(zones, size).map(({ name, zone }) => ({ name, zone, ...storageDisk }));
+export const replicatorMachines = (
+  zones: readonly Zone[],
+  size: DeploymentOptions,
+): MachineSpec[] =>
+  listRegionLinks(zones, size).map(({ name, zone }) => ({ name, zone, ...storageDisk }));
 
 export function replicatorPlacements(
   regions: readonly RegionZones[],
   zones: readonly Zone[],
-  own: Size,
+  options: DeploymentOptions,
 ): Placement[] {
-  const { config } = own;
-  const servers = streamServers(zones, own);
-  return regionLinksOf(zones, own).map(({ name, zone, table, from, to, target }) => {
-    const there = regions.find((region) => region.name === to)?.zones ?? [];
-    const { near, far } = routersFrom(there[0]?.name ?? "", there, own);
+  const { config } = options;
+  const servers = streamServers(zones, options);
+  return listRegionLinks(zones, options).map(({ name, zone, table, from, to, target }) => {
+    const targetZones = regions.find((region) => region.name === to)?.zones ?? [];
+    const { near, far } = listRoutersByProximity(targetZones[0]?.name ?? "", targetZones, options);
     const spec = { name, table, zone, kind: "broadcast", batch: config.replicationBatch } as const;
     const replication = { from, to, table: target, routers: [...near, ...far] };
     const setup = { config, spec, servers, replication };

@@ -1,32 +1,37 @@
-/** What a request router knows when the run begins. */
+/** Returns the initial setup of a request router. */
 
 import type { Layout } from "../layout.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import { emptyPartitionMap, type PartitionMap, withTable } from "../request-path/partition-map.ts";
 import type { RouterSetup } from "../request-path/state.ts";
-import { addressOf, controlAddress, type Size, specsOf } from "./size.ts";
+import {
+  controlAddress,
+  type DeploymentOptions,
+  getZonalAddress,
+  indexTablesByName,
+} from "./deployment-options.ts";
 
 export const routerSetup = (
   zones: readonly { readonly name: string }[],
   { routes, metadata }: Layout,
-  size: Size,
+  options: DeploymentOptions,
 ): RouterSetup => ({
-  config: size.config,
-  routes: mapOf(routes),
+  config: options.config,
+  routes: buildPartitionMap(routes),
   metadata,
-  cold: size.coldRouters,
-  admission: zones.map(({ name }) => addressOf("admission", name)),
-  tables: specsOf(size.tables),
-  ...(size.changingTables ? { control: controlAddress(size) } : {}),
+  cold: options.coldRouters,
+  admission: zones.map(({ name }) => getZonalAddress("admission", name)),
+  tables: indexTablesByName(options.tables),
+  ...(options.changingTables ? { control: controlAddress(options) } : {}),
 });
 
-/** One map of all tables. */
-function mapOf(routes: readonly Route[]): PartitionMap {
+/** Builds one partition map for all tables. */
+function buildPartitionMap(routes: readonly Route[]): PartitionMap {
   const byTable = new Map<string, Route[]>();
   for (const route of routes) {
-    const known = byTable.get(route.table);
-    if (known === undefined) byTable.set(route.table, [route]);
-    else known.push(route);
+    const tableRoutes = byTable.get(route.table);
+    if (tableRoutes === undefined) byTable.set(route.table, [route]);
+    else tableRoutes.push(route);
   }
   let map = emptyPartitionMap;
   for (const [table, entries] of byTable) map = withTable(map, table, entries);

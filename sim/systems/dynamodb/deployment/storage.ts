@@ -1,26 +1,31 @@
-/** Storage nodes, and the replicas that they host from the beginning. */
+/** Deploys the storage nodes and their initial replicas. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
-import type { Derived } from "../derived.ts";
+import type { DerivedDataSetup } from "../derived.ts";
 import { storageDisk } from "../hardware.ts";
 import { type Layout, nodeName } from "../layout.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import { replica } from "../replication-group/replica.ts";
 import type { ReplicaSetup } from "../replication-group/setup.ts";
 import { storageNode } from "../storage-node/storage-node.ts";
 import { isLedger } from "../transactions/ledger.ts";
 import {
   archiveAddress,
+  buildDerivedDataSetups,
   controlAddress,
-  derivedIn,
-  helpersIn,
-  type Size,
-  specsOf,
-} from "./size.ts";
-import { checkpointOf, type StoredItems, storedAt, storedBy } from "./stored.ts";
-import { managersFrom } from "./transactions.ts";
+  type DeploymentOptions,
+  indexTablesByName,
+  listDerivedDataServers,
+} from "./deployment-options.ts";
+import {
+  createPreloadCheckpoint,
+  groupItemsByPartition,
+  preloadLsn,
+  type StoredItems,
+} from "./preloaded-items.ts";
+import { listRecoveryManagers } from "./transactions.ts";
 
 export const storageMachines = ({ name, machines }: Zone): MachineSpec[] =>
   Array.from({ length: machines }, (_, index) => ({
@@ -29,68 +34,82 @@ export const storageMachines = ({ name, machines }: Zone): MachineSpec[] =>
     ...storageDisk,
   }));
 
-/** Every storage node, and the replicas it hosts: they start when somebody asks them. */
-export function storagePlacements(layout: Layout, zones: readonly Zone[], size: Size): Placement[] {
-  const { config, tables } = size;
+/**
+ * Places every storage node and its replicas. A replica starts when it receives its first message.
+ */
+export function storagePlacements(
+  layout: Layout,
+  zones: readonly Zone[],
+  options: DeploymentOptions,
+): Placement[] {
+  const { config, tables } = options;
   const routes = new Map(layout.routes.map((route) => [route.id, route]));
-  const specs = specsOf(tables);
-  const derived = new Map(zones.map(({ name }) => [name, derivedIn(name, zones, size)]));
-  const zoneOf = new Map(layout.nodes.map(({ address, zone }) => [address, zone]));
+  const specs = indexTablesByName(tables);
+  const derived = new Map(
+    zones.map(({ name }) => [name, buildDerivedDataSetups(name, zones, options)]),
+  );
+  const zoneByNode = new Map(layout.nodes.map(({ address, zone }) => [address, zone]));
   const nodes = layout.nodes.map(({ address: node, zone }) => {
     const peers = layout.nodes.filter((other) => other.zone !== zone).map((other) => other.address);
     const { metadata } = layout;
-    const control = controlAddress(size);
-    const archive = archiveAddress(size);
-    const plain = { config, peers, metadata, control, archive, routes, tables: specs };
+    const control = controlAddress(options);
+    const archive = archiveAddress(options);
+    const baseSetup = { config, peers, metadata, control, archive, routes, tables: specs };
     const followed = derived.get(zone);
-    const transactions = managersFrom(zone, zones, size);
+    const transactions = listRecoveryManagers(zone, zones, options);
     const setup = {
-      ...plain,
+      ...baseSetup,
       ...(followed?.size ? { derived: followed } : {}),
       ...(transactions === undefined ? {} : { transactions }),
-      ...(size.changingTables ? { helpers: helpersIn(zone, zones, size) } : {}),
+      ...(options.changingTables ? { helpers: listDerivedDataServers(zone, zones, options) } : {}),
     };
     return place({ address: node, machine: node, role: storageNode, setup });
   });
-  const stored = storedBy(layout.routes, size.stored);
+  const stored = groupItemsByPartition(layout.routes, options.stored);
   const replicas = layout.routes.flatMap((route) =>
-    replicasOf(route, layout, size, stored.get(route.id), (node) => {
-      const zone = zoneOf.get(node) ?? "";
-      const transactions = isLedger(route.table) ? undefined : managersFrom(zone, zones, size);
-      const helpers = size.changingTables ? helpersIn(zone, zones, size) : undefined;
+    placeReplicas(route, layout, options, stored.get(route.id), (node) => {
+      const zone = zoneByNode.get(node) ?? "";
+      const transactions = isLedger(route.table)
+        ? undefined
+        : listRecoveryManagers(zone, zones, options);
+      const helpers = options.changingTables
+        ? listDerivedDataServers(zone, zones, options)
+        : undefined;
       return { derived: derived.get(zone)?.get(route.table), helpers, transactions };
     }),
   );
   return [...nodes, ...replicas];
 }
 
-/** What a replica is told of others, beside its group. */
-interface Helpers {
-  readonly derived: Derived | undefined;
-  /** Where tables may be changed. */
+/** The addresses outside its group that a replica needs. */
+interface ReplicaDependencies {
+  readonly derived: DerivedDataSetup | undefined;
+  /** Set only if tables can change during the run. */
   readonly helpers: ReplicaSetup["helpers"];
-  /** Recovery managers. */
+  /** The transaction recovery managers. */
   readonly transactions: readonly Address[] | undefined;
 }
 
-function replicasOf(
+function placeReplicas(
   route: Route,
   { ballast, disks, witnesses }: Layout,
-  size: Size,
+  options: DeploymentOptions,
   stored: StoredItems | undefined,
-  helpersOn: (node: Address) => Helpers,
+  getDependencies: (node: Address) => ReplicaDependencies,
 ): Placement[] {
   const { id: partition, table, range, members, leader } = route;
   const witness = witnesses.get(partition);
   const formatted = disks[members.indexOf(leader ?? members[0]!)] ?? [];
-  const hasStream = size.tables.some(({ name, stream }) => name === table && stream !== undefined);
+  const hasStream = options.tables.some(
+    ({ name, stream }) => name === table && stream !== undefined,
+  );
   const disk =
     stored === undefined
       ? formatted
-      : [...formatted, checkpointOf(route, ballast.get(table) ?? 0, stored, hasStream)];
+      : [...formatted, createPreloadCheckpoint(route, ballast.get(table) ?? 0, stored, hasStream)];
   return members.map((member) => {
     const node = member.slice(member.indexOf("@") + 1) as Address;
-    const { derived, helpers, transactions } = helpersOn(node);
+    const { derived, helpers, transactions } = getDependencies(node);
     return place({
       address: member,
       machine: node,
@@ -98,7 +117,7 @@ function replicasOf(
       lazy: true,
       setup: {
         members,
-        config: size.config,
+        config: options.config,
         firstLeader: leader,
         node,
         partition,
@@ -106,9 +125,9 @@ function replicasOf(
         range,
         ballast: ballast.get(table) ?? 0,
         established: true,
-        control: controlAddress(size),
-        archive: archiveAddress(size),
-        ...(stored === undefined ? {} : { born: storedAt }),
+        control: controlAddress(options),
+        archive: archiveAddress(options),
+        ...(stored === undefined ? {} : { born: preloadLsn }),
         ...(witness === undefined ? {} : { witness }),
         ...(witness === member ? { kind: "log" as const } : {}),
         ...(derived === undefined ? {} : { derived }),

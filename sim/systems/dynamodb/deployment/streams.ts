@@ -1,4 +1,4 @@
-/** Servers of streams, one in each zone, and the consumers that customers run. */
+/** Deploys the stream servers, one per zone, and the customers' stream consumers. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
@@ -6,19 +6,19 @@ import { type MachineSpec, type Placement, place } from "../../../kernel/topolog
 import { storageDisk } from "../hardware.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";
 import { streamServer } from "../streams/stream-server.ts";
-import { type Size, streamServers } from "./size.ts";
+import { type DeploymentOptions, streamServers } from "./deployment-options.ts";
 
-export function streamMachines(zones: readonly Zone[], size: Size): MachineSpec[] {
-  if (streamServers(zones, size).length === 0) return [];
+export function streamMachines(zones: readonly Zone[], options: DeploymentOptions): MachineSpec[] {
+  if (streamServers(zones, options).length === 0) return [];
   return [
     ...zones.map(({ name: zone }) => ({ name: `streams-${zone}`, zone, ...storageDisk })),
-    ...size.consumers.map(({ name, zone }) => ({ name, zone, ...storageDisk })),
+    ...options.consumers.map(({ name, zone }) => ({ name, zone, ...storageDisk })),
   ];
 }
 
-export function streamPlacements(zones: readonly Zone[], size: Size): Placement[] {
-  const { config, consumers, packing } = size;
-  const servers = streamServers(zones, size);
+export function streamPlacements(zones: readonly Zone[], options: DeploymentOptions): Placement[] {
+  const { config, consumers, packing } = options;
+  const servers = streamServers(zones, options);
   return [
     ...servers.map((address) =>
       place({

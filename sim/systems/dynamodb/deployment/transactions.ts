@@ -1,4 +1,4 @@
-/** What transactions need beside tables: coordinators and a recovery manager in every zone. */
+/** Deploys the transaction coordinators and one recovery manager in every zone. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
@@ -7,52 +7,65 @@ import type { Layout } from "../layout.ts";
 import { requestRouter } from "../request-path/request-router.ts";
 import { transactionCoordinator } from "../transactions/coordinator.ts";
 import { recoveryManager } from "../transactions/recovery-manager.ts";
+import { type DeploymentOptions, listRoutersByProximity, upTo } from "./deployment-options.ts";
 import { routerSetup } from "./router-setup.ts";
-import { routersFrom, type Size, upTo } from "./size.ts";
 
-type Named = readonly { readonly name: string }[];
+type NamedZones = readonly { readonly name: string }[];
 
 const coordinatorName = (zone: string, number: number): Address =>
   `coordinator-${zone}-${number}` as Address;
 
 const managerName = (zone: string): Address => `recovery-${zone}` as Address;
 
-/** Those of this zone first. */
-const zonesFrom = (zone: string, zones: Named): readonly string[] => [
+/** Returns the zone names, with this zone first. */
+const listZonesLocalFirst = (zone: string, zones: NamedZones): readonly string[] => [
   zone,
   ...zones.map(({ name }) => name).filter((name) => name !== zone),
 ];
 
-/** Those of this zone first; none: the fleet has no transactions. */
-export const coordinatorsFrom = (
+/**
+ * Returns the coordinators, with this zone's first. The list is empty if transactions are disabled.
+ */
+export const listCoordinators = (
   zone: string,
-  zones: Named,
-  { transactions }: Size,
+  zones: NamedZones,
+  { transactions }: DeploymentOptions,
 ): readonly Address[] =>
-  zonesFrom(zone, zones).flatMap((name) =>
+  listZonesLocalFirst(zone, zones).flatMap((name) =>
     upTo(transactions?.coordinatorsPerZone ?? 0).map((number) => coordinatorName(name, number)),
   );
 
-/** The same of recovery managers, one a zone; undefined: the fleet has no transactions. */
-export const managersFrom = (
+/**
+ * Returns the recovery managers, one per zone with this zone's first, or undefined if transactions
+ * are disabled.
+ */
+export const listRecoveryManagers = (
   zone: string,
-  zones: Named,
-  { transactions }: Size,
+  zones: NamedZones,
+  { transactions }: DeploymentOptions,
 ): readonly Address[] | undefined =>
-  transactions === undefined ? undefined : zonesFrom(zone, zones).map(managerName);
+  transactions === undefined ? undefined : listZonesLocalFirst(zone, zones).map(managerName);
 
-/** The customers', and those of coordinators. */
-export const allRouters = (zones: Named, size: Size): readonly Address[] => {
+/** Returns the routers for customers and those for coordinators. */
+export const allRouters = (zones: NamedZones, options: DeploymentOptions): readonly Address[] => {
   const [first] = zones;
   if (first === undefined) return [];
-  const { near, far } = routersFrom(first.name, zones, size);
-  return [...near, ...far, ...coordinatorsFrom(first.name, zones, size).map(routerBeside)];
+  const { near, far } = listRoutersByProximity(first.name, zones, options);
+  return [
+    ...near,
+    ...far,
+    ...listCoordinators(first.name, zones, options).map(getCoordinatorRouter),
+  ];
 };
 
-const routerBeside = (coordinator: Address): Address => `router-of-${coordinator}` as Address;
+const getCoordinatorRouter = (coordinator: Address): Address =>
+  `router-of-${coordinator}` as Address;
 
-export function transactionMachines(zones: readonly Zone[], size: Size): MachineSpec[] {
-  const { transactions } = size;
+export function transactionMachines(
+  zones: readonly Zone[],
+  options: DeploymentOptions,
+): MachineSpec[] {
+  const { transactions } = options;
   if (transactions === undefined) return [];
   return zones.flatMap(({ name: zone }) => [
     { name: managerName(zone), zone },
@@ -65,23 +78,23 @@ export function transactionMachines(zones: readonly Zone[], size: Size): Machine
 }
 
 /**
- * Coordinators reach the leaders of items themselves (ATC '23, §3.1): each has a router of its own on
- * its machine. The ledger is a table as any other, and they reach it as customers do.
+ * Coordinators contact item leaders directly (ATC '23, §3.1), so each has its own router on its
+ * machine. The ledger is an ordinary table, which they access through the customers' routers.
  */
 export function transactionPlacements(
   layout: Layout,
   zones: readonly Zone[],
-  size: Size,
+  options: DeploymentOptions,
 ): Placement[] {
-  const { transactions, config, place: before = 0 } = size;
+  const { transactions, config, place: regionIndex = 0 } = options;
   if (transactions === undefined) return [];
-  const region = size.region === undefined ? {} : { region: size.region };
-  const known = routerSetup(zones, layout, size);
+  const region = options.region === undefined ? {} : { region: options.region };
+  const routerConfig = routerSetup(zones, layout, options);
   const { coordinatorsPerZone } = transactions;
   return zones.flatMap(({ name: zone }, index) => {
-    const { near, far } = routersFrom(zone, zones, size);
+    const { near, far } = listRoutersByProximity(zone, zones, options);
     const manager = managerName(zone);
-    const coordinators = coordinatorsFrom(zone, zones, size);
+    const coordinators = listCoordinators(zone, zones, options);
     return [
       place({
         address: manager,
@@ -91,12 +104,12 @@ export function transactionPlacements(
       }),
       ...upTo(coordinatorsPerZone).flatMap((number) => {
         const machine = coordinatorName(zone, number);
-        const own = routerBeside(machine);
-        const count = (before * zones.length + index) * coordinatorsPerZone + number;
-        const setup = { config, number: count, own, near, far, ...region };
+        const ownRouter = getCoordinatorRouter(machine);
+        const count = (regionIndex * zones.length + index) * coordinatorsPerZone + number;
+        const setup = { config, number: count, own: ownRouter, near, far, ...region };
         return [
           place({ address: machine, machine, role: transactionCoordinator, setup }),
-          place({ address: own, machine, role: requestRouter, setup: known }),
+          place({ address: ownRouter, machine, role: requestRouter, setup: routerConfig }),
         ];
       }),
     ];

@@ -1,5 +1,5 @@
 import test from "ava";
-import { type Changed, changeDocument, type DocumentChange } from "./change.ts";
+import { changeDocument, type DocumentChange, type DocumentChangeResult } from "./change.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import type { Condition, NewValue, Path, UpdateAction } from "./expression.ts";
 import { documentSize } from "./item-size.ts";
@@ -14,7 +14,7 @@ const item: Document = {
   map: { M: { inner: { M: { deep: { S: "x" } } }, other: { BOOL: true } } },
 };
 
-const written = (left: Document | undefined): Changed => ({
+const written = (left: Document | undefined): DocumentChangeResult => ({
   kind: "written",
   item: left,
   bytes: left === undefined ? 0 : documentSize(left),
@@ -26,7 +26,7 @@ const update = (...actions: UpdateAction[]): DocumentChange => ({
   write: { kind: "update", key, actions },
 });
 
-test("an item is put, deleted and looked at", (t) => {
+test("put, delete and condition check return the resulting item", (t) => {
   t.deepEqual(changeDocument({ write: { kind: "put", item } }, undefined), written(item));
   t.deepEqual(changeDocument({ write: { kind: "delete" } }, item), written(undefined));
   t.deepEqual(changeDocument({ write: { kind: "check" } }, item), written(item));
@@ -34,13 +34,13 @@ test("an item is put, deleted and looked at", (t) => {
 
 const isNew: Condition = { kind: "attribute_not_exists", path: ["id"] };
 
-test("a condition sees the item that was found, or none", (t) => {
+test("a condition is evaluated against the existing item or its absence", (t) => {
   const change: DocumentChange = { condition: isNew, write: { kind: "put", item: key } };
   t.deepEqual(changeDocument(change, undefined), written(key));
   t.deepEqual(changeDocument(change, item), { kind: "condition-failed" });
 });
 
-test("an update makes an item that is not there, of its key", (t) => {
+test("an update creates a missing item from its key", (t) => {
   t.deepEqual(
     changeDocument(update(set(["n"], value({ N: "1" }))), undefined),
     written({ ...key, n: { N: "1" } }),
@@ -135,7 +135,7 @@ for (const [what, actions, left] of updates) {
   });
 }
 
-test("a set without elements is gone, and so is what REMOVE names", (t) => {
+test("an emptied set is removed, as is any attribute named in REMOVE", (t) => {
   const actions: UpdateAction[] = [
     { kind: "delete", path: ["tags"], value: { SS: ["red", "blue"] } },
     { kind: "remove", path: ["list"] },
@@ -178,14 +178,14 @@ const refused: readonly (readonly [message: RegExp, action: UpdateAction])[] = [
 ];
 
 for (const [message, action] of refused) {
-  test(`an update that does not fit: ${action.kind} ${action.path.join(".")}: ${message.source}`, (t) => {
+  test(`an invalid update is rejected: ${action.kind} ${action.path.join(".")}: ${message.source}`, (t) => {
     const changed = changeDocument(update(action), item);
     t.is(changed.kind, "invalid");
     if (changed.kind === "invalid") t.regex(changed.message, message);
   });
 }
 
-test("an item that is put into itself again and again grows no deeper than any may be", (t) => {
+test("repeatedly nesting an item in itself stops at the nesting limit", (t) => {
   const deeper = update(set(["map", "again"], { kind: "path", path: ["map"] }));
   let found: Document = { ...key, map: { M: { leaf: { S: "x" } } } };
   let depth = 1;

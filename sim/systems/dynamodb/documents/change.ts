@@ -1,6 +1,6 @@
 /**
- * A write of the API as the leader decides it: its condition and its update see the item as the log has
- * left it. All of it is plain data.
+ * An API write as plain data, for the leader to evaluate. Its condition and update see the item's
+ * latest state in the log.
  */
 
 import { itemSizeLimit } from "../../../parts/item-size.ts";
@@ -8,7 +8,7 @@ import { satisfies } from "./condition.ts";
 import type { Document } from "./document.ts";
 import type { Condition, UpdateAction } from "./expression.ts";
 import { documentSize } from "./item-size.ts";
-import { updated } from "./update.ts";
+import { applyUpdateActions } from "./update.ts";
 
 export interface DocumentChange {
   readonly condition?: Condition;
@@ -16,7 +16,7 @@ export interface DocumentChange {
     | { readonly kind: "put"; readonly item: Document }
     | {
         readonly kind: "update";
-        /** Key attributes: what there is of an item that the update makes. */
+        /** The key attributes, from which the update creates the item if it does not exist. */
         readonly key: Document;
         readonly actions: readonly UpdateAction[];
       }
@@ -24,45 +24,49 @@ export interface DocumentChange {
     | { readonly kind: "check" };
 }
 
-export type Changed =
-  /** The item as it is left, and its size; undefined, and 0: there is none. */
+export type DocumentChangeResult =
+  /** The resulting item and its size. They are undefined and 0 if no item remains. */
   | { readonly kind: "written"; readonly item: Document | undefined; readonly bytes: number }
   | { readonly kind: "condition-failed" }
-  /** A ValidationException, with its message. */
+  /** A ValidationException and its message. */
   | { readonly kind: "invalid"; readonly message: string };
 
-export function changeDocument(change: DocumentChange, found: Document | undefined): Changed {
+export function changeDocument(
+  change: DocumentChange,
+  existing: Document | undefined,
+): DocumentChangeResult {
   const { condition, write } = change;
-  if (condition !== undefined && !satisfies(found ?? {}, condition)) {
+  if (condition !== undefined && !satisfies(existing ?? {}, condition)) {
     return { kind: "condition-failed" };
   }
   switch (write.kind) {
     case "put":
-      return written(write.item);
+      return createWrittenResult(write.item);
     case "delete":
-      return written(undefined);
+      return createWrittenResult(undefined);
     case "check":
-      return written(found);
+      return createWrittenResult(existing);
     case "update": {
-      const item = updated(found ?? write.key, write.actions);
+      const item = applyUpdateActions(existing ?? write.key, write.actions);
       if (typeof item === "string") return { kind: "invalid", message: item };
-      const result = written(item);
-      if (sizeToUpdate(result.bytes, write.key, write.actions) <= itemSizeLimit) return result;
+      const result = createWrittenResult(item);
+      if (computeUpdateSize(result.bytes, write.key, write.actions) <= itemSizeLimit) return result;
       const message = "Item size to update has exceeded the maximum allowed size";
       return { kind: "invalid", message };
     }
   }
 }
 
-const written = (item: Document | undefined) =>
+const createWrittenResult = (item: Document | undefined) =>
   ({ kind: "written", item, bytes: item === undefined ? 0 : documentSize(item) }) as const;
 
 /**
- * What an update is held against the limit with: key attributes count for nothing, but each action for a
- * few bytes (as measured on the service by the emulator dynoxide, 2026-08).
+ * Returns the size that is compared with the item size limit for an update. Key attributes are
+ * excluded, but each action adds a few bytes (as measured on the service by the dynoxide emulator
+ * project, 2026-08).
  */
-function sizeToUpdate(bytes: number, key: Document, actions: readonly UpdateAction[]): number {
-  // Far from the limit nothing needs to be counted.
+function computeUpdateSize(bytes: number, key: Document, actions: readonly UpdateAction[]): number {
+  // Skip the calculation for items far below the limit.
   if (bytes < itemSizeLimit / 2) return bytes;
   const clearing = actions.filter(({ kind }) => kind === "remove" || kind === "delete").length;
   const writing = actions.length - clearing;

@@ -1,41 +1,53 @@
-/** Whether an item satisfies a condition or a filter. */
+/** Evaluates condition and filter expressions. */
 
-import { bytesOf } from "./binary.ts";
-import { areEqual, compareValues, elementsOf, typeOf } from "./comparing.ts";
+import { decodeBase64 } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import type { Comparator, Condition, Operand } from "./expression.ts";
 import { valueAt } from "./path.ts";
+import { areEqual, compareValues, getSetElements, getValueType } from "./value-comparison.ts";
 
-/** An item that does not exist satisfies what one without attributes would: pass `{}`. */
+/** Returns true if the item satisfies the condition. Pass `{}` for an item that does not exist. */
 export function satisfies(item: Document, condition: Condition): boolean {
   switch (condition.kind) {
     case "compare": {
       const { comparator, left, right } = condition;
-      return isSo(comparator, valueFor(item, left), valueFor(item, right));
+      return evaluateComparison(
+        comparator,
+        evaluateOperand(item, left),
+        evaluateOperand(item, right),
+      );
     }
     case "between": {
-      const value = valueFor(item, condition.operand);
+      const value = evaluateOperand(item, condition.operand);
       return (
-        isSo(">=", value, valueFor(item, condition.low)) &&
-        isSo("<=", value, valueFor(item, condition.high))
+        evaluateComparison(">=", value, evaluateOperand(item, condition.low)) &&
+        evaluateComparison("<=", value, evaluateOperand(item, condition.high))
       );
     }
     case "in": {
-      const value = valueFor(item, condition.operand);
-      return condition.among.some((other) => isSo("=", value, valueFor(item, other)));
+      const value = evaluateOperand(item, condition.operand);
+      return condition.among.some((other) =>
+        evaluateComparison("=", value, evaluateOperand(item, other)),
+      );
     }
     case "attribute_exists":
       return valueAt(item, condition.path) !== undefined;
     case "attribute_not_exists":
       return valueAt(item, condition.path) === undefined;
     case "attribute_type": {
-      const value = valueFor(item, condition.operand);
-      return value !== undefined && condition.type === typeOf(value);
+      const value = evaluateOperand(item, condition.operand);
+      return value !== undefined && condition.type === getValueType(value);
     }
     case "begins_with":
-      return begins(valueFor(item, condition.operand), valueFor(item, condition.part));
+      return beginsWith(
+        evaluateOperand(item, condition.operand),
+        evaluateOperand(item, condition.part),
+      );
     case "contains":
-      return contains(valueFor(item, condition.operand), valueFor(item, condition.part));
+      return contains(
+        evaluateOperand(item, condition.operand),
+        evaluateOperand(item, condition.part),
+      );
     case "and":
       return condition.conditions.every((one) => satisfies(item, one));
     case "or":
@@ -45,19 +57,19 @@ export function satisfies(item: Document, condition: Condition): boolean {
   }
 }
 
-function valueFor(item: Document, operand: Operand): AttributeValue | undefined {
+function evaluateOperand(item: Document, operand: Operand): AttributeValue | undefined {
   switch (operand.kind) {
     case "value":
       return operand.value;
     case "path":
       return valueAt(item, operand.path);
     case "size":
-      return sizeOf(valueFor(item, operand.of));
+      return evaluateSize(evaluateOperand(item, operand.of));
   }
 }
 
-/** What is not there differs from everything, and is neither less nor more. */
-function isSo(
+/** A missing value is unequal to everything, and neither less nor greater than anything. */
+function evaluateComparison(
   comparator: Comparator,
   left: AttributeValue | undefined,
   right: AttributeValue | undefined,
@@ -79,21 +91,24 @@ function isSo(
   }
 }
 
-/** Bytes, UTF-16 units, or elements; undefined: numbers, booleans and null have no size. */
-function sizeOf(value: AttributeValue | undefined): AttributeValue | undefined {
+/**
+ * Returns the number of bytes, UTF-16 code units or elements. Numbers, booleans and null have no
+ * size.
+ */
+function evaluateSize(value: AttributeValue | undefined): AttributeValue | undefined {
   if (value === undefined) return undefined;
   if ("S" in value) return { N: String(value.S.length) };
-  if ("B" in value) return { N: String(bytesOf(value.B).length) };
+  if ("B" in value) return { N: String(decodeBase64(value.B).length) };
   if ("L" in value) return { N: String(value.L.length) };
   if ("M" in value) return { N: String(Object.keys(value.M).length) };
-  const elements = elementsOf(value);
+  const elements = getSetElements(value);
   return elements === undefined ? undefined : { N: String(elements.length) };
 }
 
-function begins(value: AttributeValue | undefined, start: AttributeValue | undefined): boolean {
+function beginsWith(value: AttributeValue | undefined, start: AttributeValue | undefined): boolean {
   if (value === undefined || start === undefined) return false;
   if ("S" in value && "S" in start) return value.S.startsWith(start.S);
-  return "B" in value && "B" in start && bytesOf(value.B).startsWith(bytesOf(start.B));
+  return "B" in value && "B" in start && decodeBase64(value.B).startsWith(decodeBase64(start.B));
 }
 
 function contains(value: AttributeValue | undefined, part: AttributeValue | undefined): boolean {
@@ -104,6 +119,6 @@ function contains(value: AttributeValue | undefined, part: AttributeValue | unde
   if ("N" in part) return "NS" in value && value.NS.includes(part.N);
   if (!("B" in part)) return false;
   return "B" in value
-    ? bytesOf(value.B).includes(bytesOf(part.B))
+    ? decodeBase64(value.B).includes(decodeBase64(part.B))
     : "BS" in value && value.BS.includes(part.B);
 }

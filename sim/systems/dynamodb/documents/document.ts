@@ -1,9 +1,9 @@
 /**
- * Items as the API has them: named attributes, each with its type. A replica keeps an item as the text of this
- * JSON, so that logs, indexes, streams and judges treat it as they treat any other value.
+ * Items in the API's format: named, typed attributes. A replica stores an item as its JSON text, so
+ * logs, indexes, streams and checkers handle it like any other value.
  */
 
-/** As in the API's JSON: numbers are texts of up to 38 digits, binary values base64. */
+/** As in the API's JSON, numbers are strings of up to 38 digits and binary values are base64. */
 export type AttributeValue =
   | { readonly S: string }
   | { readonly N: string }

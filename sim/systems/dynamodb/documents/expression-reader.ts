@@ -1,24 +1,30 @@
 /**
- * What all expressions have in common: tokens, document paths, and the order in which the API tells of
- * problems. A wrong token, or parentheses too many, end the reading at once; everything else is told when
- * the whole text has been read, one problem in all.
+ * The parsing logic shared by all expressions: tokens, document paths, and the order in which the
+ * API reports errors. A syntax error or redundant parentheses stop parsing immediately. Other
+ * problems are collected, and one of them is reported after the whole text has been parsed.
  */
 
 import { utf8Length } from "../../../parts/utf8.ts";
 import type { AttributeValue } from "./document.ts";
 import type { Path } from "./expression.ts";
 import { isReserved } from "./reserved-words.ts";
-import { definedName, definedValue, type Substitutions } from "./substitutions.ts";
+import {
+  resolveNamePlaceholder,
+  resolveValuePlaceholder,
+  type Substitutions,
+} from "./substitutions.ts";
 import { type TokenKind, Tokens } from "./tokens.ts";
 import { ValidationError } from "./validation-error.ts";
 
-const longest = 4096;
-const mostSteps = 32;
-const mostOperators = 300;
-const greatestIndex = 2_147_483_647;
+const maxExpressionBytes = 4096;
+const maxPathDepth = 32;
+const maxOperators = 300;
+const maxListIndex = 2_147_483_647;
 
-/** Stands for a value that the request does not define: its problem has been noted. */
-const noValue: AttributeValue = { NULL: true };
+/**
+ * A placeholder for a value that the request does not define. The error has already been recorded.
+ */
+const placeholderValue: AttributeValue = { NULL: true };
 
 export interface Problem {
   readonly kind: "word" | "function" | "section" | "path" | "operand";
@@ -27,15 +33,15 @@ export interface Problem {
 }
 
 export class ExpressionReader {
-  /** As in the request: "FilterExpression". */
+  /** The request parameter's name, such as "FilterExpression". */
   readonly parameter: string;
   readonly given: Substitutions;
   readonly tokens: Tokens;
-  /** Whether what was read last stood in parentheses of its own. */
+  /** True if the last term parsed was enclosed in its own parentheses. */
   inParentheses = false;
-  /** In the order in which they were met. */
+  /** The deferred errors, in the order found. */
   readonly problems: Problem[] = [];
-  /** The action of an update that is being read. */
+  /** The number of the update action being parsed. */
   action = 0;
   private operators = 0;
   private depth = 0;
@@ -44,11 +50,11 @@ export class ExpressionReader {
     this.parameter = parameter;
     this.given = given;
     if (text === "") this.refuse("The expression can not be empty;");
-    const size = text.length * 3 > longest ? utf8Length(text) : text.length;
-    if (size > longest) {
-      // Only of conditions the API says how long they are.
-      const told = /Update|Projection/.test(parameter) ? "" : ` expression size: ${size}`;
-      this.refuse(`Expression size has exceeded the maximum allowed size;${told}`);
+    const size = text.length * 3 > maxExpressionBytes ? utf8Length(text) : text.length;
+    if (size > maxExpressionBytes) {
+      // The API includes the size in the message only for conditions.
+      const sizeSuffix = /Update|Projection/.test(parameter) ? "" : ` expression size: ${size}`;
+      this.refuse(`Expression size has exceeded the maximum allowed size;${sizeSuffix}`);
     }
     this.tokens = new Tokens(text);
   }
@@ -61,12 +67,12 @@ export class ExpressionReader {
     throw new ValidationError(`Invalid ${this.parameter}: ${message}`);
   }
 
-  /** To be told once all is read, if nothing that goes before it is found. */
+  /** Records an error to report after parsing, unless one with higher priority is found. */
   note(kind: Problem["kind"], message: string): void {
     this.problems.push({ kind, message, action: this.action });
   }
 
-  /** Refuses the first of these problems, if there is one. */
+  /** Throws the first recorded error of these kinds, if there is one. */
   refuseFirst(...kinds: readonly Problem["kind"][]): void {
     if (this.problems.length === 0) return;
     const problem = this.problems.find(({ kind }) => kinds.includes(kind));
@@ -82,7 +88,7 @@ export class ExpressionReader {
     return this.tokens.kind === kind;
   }
 
-  /** Whether the next token is of this kind; if so, it is taken. */
+  /** Consumes the next token if it is of this kind, and returns whether it did. */
   took(kind: TokenKind): boolean {
     if (!this.sees(kind)) return false;
     this.tokens.take();
@@ -93,14 +99,14 @@ export class ExpressionReader {
     if (!this.took(kind)) this.refuseToken();
   }
 
-  /** The word of a token of this kind. */
+  /** Consumes a token of this kind and returns its text. */
   expectWord(kind: TokenKind): string {
     const { word } = this.tokens;
     this.expect(kind);
     return word;
   }
 
-  /** What stands between parentheses, the first of which is next. */
+  /** Parses a parenthesized term. The next token must be the opening parenthesis. */
   group<Inside>(read: () => Inside): Inside {
     this.expect("(");
     this.goDeeper(1);
@@ -112,10 +118,10 @@ export class ExpressionReader {
     return inside;
   }
 
-  /** More levels than there may be operators hold nothing but parentheses. */
+  /** Tracks the nesting depth. A depth above the operator limit implies redundant parentheses. */
   goDeeper(levels: number): void {
     this.depth += levels;
-    if (this.depth > mostOperators + 1) this.refuseParentheses();
+    if (this.depth > maxOperators + 1) this.refuseParentheses();
   }
 
   private refuseParentheses(): never {
@@ -126,24 +132,24 @@ export class ExpressionReader {
     this.operators += 1;
   }
 
-  /** To be asked last. */
+  /** Throws if there are too many operators. Call it after all other checks. */
   refuseTooManyOperators(): void {
-    if (this.operators <= mostOperators) return;
-    this.refuse(`The expression contains too many operators; operator count: ${mostOperators + 1}`);
+    if (this.operators <= maxOperators) return;
+    this.refuse(`The expression contains too many operators; operator count: ${maxOperators + 1}`);
   }
 
   value(): AttributeValue {
     const word = this.expectWord(":value");
-    const value = definedValue(this.given, word);
+    const value = resolveValuePlaceholder(this.given, word);
     if (value !== undefined) return value;
     this.note(
       "operand",
       `An expression attribute value used in expression is not defined; attribute value: ${word}`,
     );
-    return noValue;
+    return placeholderValue;
   }
 
-  /** `first`: a name that was taken already. */
+  /** Parses a document path. `first` is its first name, if that has already been consumed. */
   documentPath(first?: string): Path {
     const path: (string | number)[] = [this.attribute(first)];
     for (;;) {
@@ -153,7 +159,7 @@ export class ExpressionReader {
         this.expect("]");
       } else break;
     }
-    if (path.length > mostSteps) {
+    if (path.length > maxPathDepth) {
       this.note(
         "path",
         `The document path has too many nesting levels; nesting levels: ${path.length}`,
@@ -162,10 +168,10 @@ export class ExpressionReader {
     return path;
   }
 
-  private attribute(taken?: string): string {
-    if (taken === undefined && this.sees("#name")) {
+  private attribute(consumedName?: string): string {
+    if (consumedName === undefined && this.sees("#name")) {
       const word = this.expectWord("#name");
-      const name = definedName(this.given, word);
+      const name = resolveNamePlaceholder(this.given, word);
       if (name === undefined) {
         this.note(
           "path",
@@ -174,7 +180,7 @@ export class ExpressionReader {
       }
       return name ?? word;
     }
-    const name = taken ?? this.expectWord("name");
+    const name = consumedName ?? this.expectWord("name");
     if (isReserved(name)) {
       this.note("word", `Attribute name is a reserved keyword; reserved keyword: ${name}`);
     }
@@ -183,13 +189,13 @@ export class ExpressionReader {
 
   private index(digits: string): number {
     const index = Number(digits);
-    if (index > greatestIndex) {
+    if (index > maxListIndex) {
       this.note("word", `List index is not within the allowable range; index: [${digits}]`);
     }
     return index;
   }
 }
 
-/** As the API's messages write it: [a, [1], b]. */
-export const pathText = (path: Path): string =>
+/** Formats a path as in the API's error messages: [a, [1], b]. */
+export const formatDocumentPath = (path: Path): string =>
   `[${path.map((step) => (typeof step === "number" ? `[${step}]` : step)).join(", ")}]`;

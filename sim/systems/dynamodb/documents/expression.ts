@@ -1,11 +1,14 @@
 /**
- * Expressions as plain data, names and values put in: what `ConditionExpression`, `UpdateExpression` and
- * their like say, and the older parameters too. They travel in messages and lie in logs.
+ * Parsed expressions as plain data, with names and values substituted. They represent
+ * `ConditionExpression`, `UpdateExpression` and the other expressions, as well as the legacy
+ * parameters. They are sent in messages and stored in logs.
  */
 
 import type { AttributeValue } from "./document.ts";
 
-/** Names of attributes and positions in lists, from the item inwards; the first is a name. */
+/**
+ * A document path: attribute names and list indexes, outermost first. The first element is a name.
+ */
 export type Path = readonly (string | number)[];
 
 export type Operand =
@@ -39,14 +42,14 @@ export type Condition =
   | { readonly kind: "and" | "or"; readonly conditions: readonly Condition[] }
   | { readonly kind: "not"; readonly condition: Condition };
 
-/** What `SET` may put behind its "=". */
+/** The right-hand side of a `SET` action. */
 export type NewValue =
   | { readonly kind: "path"; readonly path: Path }
   | { readonly kind: "value"; readonly value: AttributeValue }
   | { readonly kind: "if_not_exists"; readonly path: Path; readonly otherwise: NewValue }
   | { readonly kind: "list_append" | "+" | "-"; readonly left: NewValue; readonly right: NewValue };
 
-/** No two actions of an update have paths of which one begins with the other. */
+/** No action's path is a prefix of another's in the same update. */
 export type UpdateAction =
   | { readonly kind: "set"; readonly path: Path; readonly value: NewValue }
   | { readonly kind: "remove"; readonly path: Path }
@@ -54,6 +57,9 @@ export type UpdateAction =
       readonly kind: "add" | "delete";
       readonly path: Path;
       readonly value: AttributeValue;
-      /** By `AttributeUpdates`, which has its own words for a value of another type. */
+      /**
+       * Set if the action came from the legacy `AttributeUpdates`, which has its own error message
+       * for a type mismatch.
+       */
       readonly isOlder?: true;
     };

@@ -3,7 +3,7 @@ import test from "ava";
 import { numberSize } from "../../../parts/item-size.ts";
 import type { AttributeValue } from "./document.ts";
 import { documentSize, valueSize } from "./item-size.ts";
-import { spelledNumber } from "./number.ts";
+import { normalizeNumber } from "./number.ts";
 
 const values: readonly (readonly [value: AttributeValue, bytes: number])[] = [
   [{ S: "a\u00e9\u{1f308}" }, 7],
@@ -22,7 +22,7 @@ const values: readonly (readonly [value: AttributeValue, bytes: number])[] = [
 ];
 
 for (const [value, bytes] of values) {
-  test(`${JSON.stringify(value)} takes ${bytes} bytes, and its name as many as it has`, (t) => {
+  test(`${JSON.stringify(value)} takes ${bytes} bytes, plus the length of its name`, (t) => {
     t.is(valueSize(value), bytes);
     t.is(documentSize({ "\u00e9": value, k: { S: "" } }), bytes + 2 + 1);
   });
@@ -32,7 +32,7 @@ testProp(
   "numbers take what their digits do",
   [fc.bigInt(), fc.integer({ min: -9, max: 9 })],
   (t, digits, power) => {
-    const number = spelledNumber(`${digits % 10n ** 20n}e${power}`);
+    const number = normalizeNumber(`${digits % 10n ** 20n}e${power}`);
     if (number.kind === "number") t.is(valueSize({ N: number.text }), numberSize(number.text));
   },
 );

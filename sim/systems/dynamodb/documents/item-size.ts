@@ -1,6 +1,6 @@
 /**
- * What an item weighs in bytes (developer guide, CapacityUnitCalculations): its names and its values. Each
- * list and map takes 3, and one for each of its elements.
+ * Returns an item's size in bytes, including attribute names (developer guide,
+ * CapacityUnitCalculations). Each list or map adds 3 bytes, plus 1 per element.
  */
 
 import { utf8Length } from "../../../parts/utf8.ts";
@@ -13,7 +13,7 @@ export function documentSize(document: Document): number {
   return bytes;
 }
 
-/** Without its name. */
+/** Returns the size of a value, excluding its attribute name. */
 export function valueSize(value: AttributeValue): number {
   if ("S" in value) return utf8Length(value.S);
   if ("N" in value) return numberBytes(value.N);
@@ -27,8 +27,9 @@ export function valueSize(value: AttributeValue): number {
 }
 
 /**
- * As `numberSize`, of a text in its one spelling: a byte, one for a sign, and one for each two digits begun on
- * either side of the point, without the zeros at the ends.
+ * Like `numberSize`, but for a number in canonical form: one byte, plus one if it is negative, plus
+ * one per two digits, rounded up on each side of the decimal point. Leading and trailing zeros are
+ * excluded.
  */
 function numberBytes(text: string): number {
   const start = text.startsWith("-") ? 1 : 0;

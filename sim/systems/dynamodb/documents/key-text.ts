@@ -1,33 +1,40 @@
 /**
- * Key attributes as texts in the keys' order, so that storage sorts and compares texts alone. Strings stay
- * as they are; of other types no text is read back: the item has the value.
+ * Encodes key attributes as order-preserving strings, so that storage compares only strings. String
+ * keys are unchanged. Other types are never decoded, because the item holds the original value.
  */
 
 import { assertNever } from "../../../kernel/assert.ts";
-import { decimalOf } from "../../../parts/decimal.ts";
-import { orderedText } from "../../../parts/ordered-text.ts";
-import { hexOf } from "./binary.ts";
+import { parseDecimal } from "../../../parts/decimal.ts";
+import { encodeOrderedText } from "../../../parts/ordered-text.ts";
+import { base64ToHex } from "./binary.ts";
 import type { AttributeValue } from "./document.ts";
 
-/** Of a value of type S, N or B: no other can be a key. Prefixes of binary values are prefixes here. */
-export function keyText(value: AttributeValue): string {
+/** Encodes a key of type S, N or B. The encoding of binary values preserves prefixes. */
+export function encodeKeyAttribute(value: AttributeValue): string {
   if ("S" in value) return value.S;
-  if ("N" in value) return numberText(value.N);
-  if ("B" in value) return hexOf(value.B);
+  if ("N" in value) return encodeNumberKey(value.N);
+  if ("B" in value) return base64ToHex(value.B);
   return assertNever(value as never);
 }
 
-/** Of a key of several attributes, as those of global indexes may be, in the order of the first, then the second... */
-export const keyTexts = (values: readonly AttributeValue[]): string =>
+/**
+ * Encodes a multi-attribute GSI key so that it sorts by the first attribute, then the second, and
+ * so on.
+ */
+export const encodeKeyAttributes = (values: readonly AttributeValue[]): string =>
   values.length === 1
-    ? keyText(values[0]!)
-    : values.map((value) => orderedText(keyText(value))).join("\0");
+    ? encodeKeyAttribute(values[0]!)
+    : values.map((value) => encodeOrderedText(encodeKeyAttribute(value))).join("\0");
 
-/** Sign, exponent in three digits, digits; of a negative number each of them turned, and an end. */
-function numberText(text: string): string {
-  const { negative, digits, exponent } = decimalOf(text)!;
+/**
+ * Encodes the sign, a three-digit exponent and the digits. For a negative number, the exponent and
+ * digits are complemented and a terminator is added.
+ */
+function encodeNumberKey(text: string): string {
+  const { negative, digits, exponent } = parseDecimal(text)!;
   if (digits === "") return "1";
   if (!negative) return `2${exponent + 500}${digits}`;
-  // Of two that begin alike the longer is the lesser: ":" follows "9".
+  // Of two negative numbers with a common prefix, the longer is smaller, so the terminator ":"
+  // sorts after "9".
   return `0${499 - exponent}${digits.replace(/\d/g, (digit) => String(9 - Number(digit)))}:`;
 }

@@ -1,10 +1,10 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
 import type { AttributeValue } from "./document.ts";
-import { keyText, keyTexts } from "./key-text.ts";
-import { addNumbers, compareNumbers, negated, spelledNumber } from "./number.ts";
+import { encodeKeyAttribute, encodeKeyAttributes } from "./key-text.ts";
+import { addNumbers, compareNumbers, negateNumber, normalizeNumber } from "./number.ts";
 
-/** Any number that fits, with its value as a whole number of 1E-130. */
+/** Any valid number, with its value as an integer multiple of 1E-130. */
 const numbers = fc
   .tuple(
     fc.bigInt({ min: -(10n ** 38n) + 1n, max: 10n ** 38n - 1n }),
@@ -20,7 +20,7 @@ const numbers = fc
   });
 
 function spelled(text: string): string {
-  const number = spelledNumber(text);
+  const number = normalizeNumber(text);
   return number.kind === "number" ? number.text : number.message;
 }
 
@@ -30,7 +30,10 @@ const order = (left: string, right: string): number => (left < right ? -1 : left
 testProp("numbers, and keys made of them, sort by value", [numbers, numbers], (t, left, right) => {
   const expected = sign(left.value - right.value);
   t.is(compareNumbers(left.text, right.text), expected);
-  t.is(order(keyText({ N: left.text }), keyText({ N: right.text })), expected);
+  t.is(
+    order(encodeKeyAttribute({ N: left.text }), encodeKeyAttribute({ N: right.text })),
+    expected,
+  );
 });
 
 testProp("sums are exact, or refused", [numbers, numbers], (t, left, right) => {
@@ -43,7 +46,7 @@ testProp("sums are exact, or refused", [numbers, numbers], (t, left, right) => {
       message: "Attempting to store more than 38 significant digits in a Number",
     });
   } else t.deepEqual(sum, { kind: "number", text: spelled(`${value}e-130`) });
-  t.is(addNumbers(left.text, negated(left.text)).kind, "number");
+  t.is(addNumbers(left.text, negateNumber(left.text)).kind, "number");
 });
 
 testProp(
@@ -76,18 +79,18 @@ const refused: readonly (readonly [text: string, message: string])[] = [
 ];
 
 for (const [text, message] of refused) {
-  test(`"${text}" is refused: ${message}`, (t) => {
-    t.deepEqual(spelledNumber(text), { kind: "refused", message });
+  test(`"${text}" is rejected: ${message}`, (t) => {
+    t.deepEqual(normalizeNumber(text), { kind: "refused", message });
   });
 }
 
-test("a number of a million digits is refused in one pass, and one of a million zeros is none", (t) => {
+test("a number with a million digits is rejected in linear time, and a million zeros parse as 0", (t) => {
   const zeros = "0".repeat(1_000_000);
-  t.deepEqual(spelledNumber(`1${zeros}1`), {
+  t.deepEqual(normalizeNumber(`1${zeros}1`), {
     kind: "refused",
     message: "Attempting to store more than 38 significant digits in a Number",
   });
-  t.deepEqual(spelledNumber(`-${zeros}.${zeros}`), { kind: "number", text: "0" });
+  t.deepEqual(normalizeNumber(`-${zeros}.${zeros}`), { kind: "number", text: "0" });
 });
 
 const binary = fc.uint8Array({ maxLength: 6 }).map((bytes) => Buffer.from(bytes));
@@ -97,7 +100,7 @@ testProp(
   [binary, binary],
   (t, left, right) => {
     const text = (bytes: Buffer): string =>
-      keyText({ B: bytes.toString("base64") } as AttributeValue);
+      encodeKeyAttribute({ B: bytes.toString("base64") } as AttributeValue);
     t.is(order(text(left), text(right)), Buffer.compare(left, right));
     t.true(text(Buffer.concat([left, right])).startsWith(text(left)));
   },
@@ -112,7 +115,7 @@ testProp(
   [attributes, attributes],
   (t, left, right) => {
     const text = ([first, second]: typeof left): string =>
-      keyTexts([{ S: first }, { N: second.text }, { S: first }]);
+      encodeKeyAttributes([{ S: first }, { N: second.text }, { S: first }]);
     const expected = inBytes(left[0], right[0]) || sign(left[1].value - right[1].value);
     t.is(order(text(left), text(right)), expected);
   },

@@ -1,22 +1,24 @@
 /**
- * Numbers of 38 decimal digits as texts in their one spelling: plain decimals without zeros to trim, as the
- * API gives them back. Texts equal as numbers are equal as texts.
+ * Arithmetic on 38-digit decimal numbers. They are stored as strings in the canonical form that the
+ * API returns: plain decimals with no redundant zeros. Equal numbers therefore have equal strings.
  */
 
-import { canonicalNumber, decimalOf } from "../../../parts/decimal.ts";
+import { canonicalNumber, parseDecimal } from "../../../parts/decimal.ts";
 
-const plain = /^(?:0|-?[1-9]\d{0,37})$/;
-/** Exact as a number of JavaScript, and so is the sum of two. */
-const small = /^-?\d{1,15}$/;
+const canonicalInteger = /^(?:0|-?[1-9]\d{0,37})$/;
+/** Matches integers that a double represents exactly, as it does the sum of any two. */
+const smallInteger = /^-?\d{1,15}$/;
 
-export type Spelled =
+export type ParsedNumber =
   | { readonly kind: "number"; readonly text: string }
   | { readonly kind: "refused"; readonly message: string };
 
-/** The one spelling of the number that `text` spells, or the API's reason to refuse it. */
-export function spelledNumber(text: string): Spelled {
-  if (plain.test(text)) return { kind: "number", text };
-  const decimal = decimalOf(text);
+/**
+ * Returns the canonical form of the number in `text`, or the API's error message if it is invalid.
+ */
+export function normalizeNumber(text: string): ParsedNumber {
+  if (canonicalInteger.test(text)) return { kind: "number", text };
+  const decimal = parseDecimal(text);
   if (decimal === undefined) {
     const message =
       text === ""
@@ -24,14 +26,14 @@ export function spelledNumber(text: string): Spelled {
         : `The parameter cannot be converted to a numeric value: ${text}`;
     return { kind: "refused", message };
   }
-  const message = whyOutOfRange(decimal.digits.length, decimal.exponent);
+  const message = findRangeError(decimal.digits.length, decimal.exponent);
   return message === undefined
     ? { kind: "number", text: canonicalNumber(text) }
     : { kind: "refused", message };
 }
 
-/** Of 0.digits times ten to the `exponent`. */
-function whyOutOfRange(digits: number, exponent: number): string | undefined {
+/** Checks the range of 0.digits * 10^`exponent`, where `digits` is the digit count. */
+function findRangeError(digits: number, exponent: number): string | undefined {
   if (digits === 0) return undefined;
   if (digits > 38) return "Attempting to store more than 38 significant digits in a Number";
   if (exponent > 126) {
@@ -43,7 +45,7 @@ function whyOutOfRange(digits: number, exponent: number): string | undefined {
   return undefined;
 }
 
-/** Below 0, 0 or above 0, as `sort` wants it. */
+/** A comparator for `sort`: returns a negative number, 0 or a positive number. */
 export function compareNumbers(left: string, right: string): number {
   if (left === right) return 0;
   const negative = left.startsWith("-");
@@ -52,7 +54,10 @@ export function compareNumbers(left: string, right: string): number {
   return greater === negative ? -1 : 1;
 }
 
-/** Of two numbers with one sign, whose magnitude has more digits before the point; undefined: neither's. */
+/**
+ * For two numbers with the same sign, returns whether `left` has more digits before the decimal
+ * point, or undefined if they have equally many.
+ */
 function isLonger(left: string, right: string): boolean | undefined {
   const difference = wholeLength(left) - wholeLength(right);
   return difference === 0 ? undefined : difference > 0;
@@ -63,25 +68,25 @@ const wholeLength = (text: string): number => {
   return point === -1 ? text.length : point;
 };
 
-/** The sum, exact, or why it cannot be stored. */
-export function addNumbers(left: string, right: string): Spelled {
-  if (small.test(left) && small.test(right)) {
+/** Returns the exact sum, or the reason that it cannot be stored. */
+export function addNumbers(left: string, right: string): ParsedNumber {
+  if (smallInteger.test(left) && smallInteger.test(right)) {
     return { kind: "number", text: String(Number(left) + Number(right)) };
   }
-  const places = Math.max(placesOf(left), placesOf(right));
-  const sum = scaled(left, places) + scaled(right, places);
-  return spelledNumber(`${sum}e-${places}`);
+  const places = Math.max(countDecimalPlaces(left), countDecimalPlaces(right));
+  const sum = toScaledInteger(left, places) + toScaledInteger(right, places);
+  return normalizeNumber(`${sum}e-${places}`);
 }
 
-export const negated = (text: string): string =>
+export const negateNumber = (text: string): string =>
   text === "0" ? text : text.startsWith("-") ? text.slice(1) : `-${text}`;
 
-/** How many digits follow the point. */
-const placesOf = (text: string): number => {
+/** Returns the number of digits after the decimal point. */
+const countDecimalPlaces = (text: string): number => {
   const point = text.indexOf(".");
   return point === -1 ? 0 : text.length - point - 1;
 };
 
-/** The number times ten to the `places`, which are at least its own. */
-const scaled = (text: string, places: number): bigint =>
-  BigInt(text.replace(".", "") + "0".repeat(places - placesOf(text)));
+/** Returns the number times 10^`places`. `places` must be at least its number of decimal places. */
+const toScaledInteger = (text: string, places: number): bigint =>
+  BigInt(text.replace(".", "") + "0".repeat(places - countDecimalPlaces(text)));

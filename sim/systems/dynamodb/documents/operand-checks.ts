@@ -1,12 +1,12 @@
-/** What operators and functions of conditions want of their operands, as far as the text shows it. */
+/** Parse-time validation of the operands of condition operators and functions. */
 
-import { compareValues, typeOf, type ValueType } from "./comparing.ts";
 import type { AttributeValue } from "./document.ts";
 import type { Condition, Operand, Path } from "./expression.ts";
-import { type ExpressionReader, pathText } from "./expression-reader.ts";
+import { type ExpressionReader, formatDocumentPath } from "./expression-reader.ts";
+import { compareValues, getValueType, type ValueType } from "./value-comparison.ts";
 
-/** How many operands each takes. */
-const functions = {
+/** The number of operands of each function. */
+const functionArity = {
   attribute_exists: 1,
   attribute_not_exists: 1,
   attribute_type: 2,
@@ -14,25 +14,25 @@ const functions = {
   contains: 2,
 } as const;
 
-type FunctionName = keyof typeof functions;
+type FunctionName = keyof typeof functionArity;
 
 export const isConditionFunction = (name: string): name is FunctionName =>
-  Object.hasOwn(functions, name);
+  Object.hasOwn(functionArity, name);
 
-/** Functions that an update has, and a condition not. */
-const ofUpdates = ["if_not_exists", "list_append"];
+/** The functions that are allowed in updates but not in conditions. */
+const updateOnlyFunctions = ["if_not_exists", "list_append"];
 
-/** Stands for an operand whose problem has been noted. */
-export const noOperand: Operand = { kind: "value", value: { NULL: true } };
+/** A placeholder for an operand whose error has already been recorded. */
+export const placeholderOperand: Operand = { kind: "value", value: { NULL: true } };
 
 const types = ["B", "NULL", "SS", "BOOL", "L", "BS", "N", "NS", "S", "M"];
-const sizeless: readonly (ValueType | undefined)[] = ["N", "BOOL", "NULL"];
+const typesWithoutSize: readonly (ValueType | undefined)[] = ["N", "BOOL", "NULL"];
 
-export function sizeOperand(reader: ExpressionReader, given: readonly Operand[]): Operand {
-  const [of = noOperand] = given;
-  if (hasCount(reader, "size", given, 1)) {
-    const type = knownType(of);
-    if (sizeless.includes(type)) noteType(reader, "size", type!);
+export function sizeOperand(reader: ExpressionReader, operandList: readonly Operand[]): Operand {
+  const [of = placeholderOperand] = operandList;
+  if (checkOperandCount(reader, "size", operandList, 1)) {
+    const type = getStaticType(of);
+    if (typesWithoutSize.includes(type)) noteWrongType(reader, "size", type!);
   }
   return { kind: "size", of };
 }
@@ -40,23 +40,24 @@ export function sizeOperand(reader: ExpressionReader, given: readonly Operand[])
 export function functionCondition(
   reader: ExpressionReader,
   name: string,
-  given: readonly Operand[],
+  operandList: readonly Operand[],
 ): Condition {
   if (!isConditionFunction(name)) {
-    const message = ofUpdates.includes(name)
+    const message = updateOnlyFunctions.includes(name)
       ? "The function is not allowed in a condition expression"
       : "Invalid function name";
     reader.note("function", `${message}; function: ${name}`);
     return { kind: "attribute_exists", path: [] };
   }
-  const [first = noOperand, second = noOperand] = given;
-  if (hasCount(reader, name, given, functions[name])) checkFunction(reader, name, first, second);
+  const [first = placeholderOperand, second = placeholderOperand] = operandList;
+  if (checkOperandCount(reader, name, operandList, functionArity[name]))
+    checkFunction(reader, name, first, second);
   switch (name) {
     case "attribute_exists":
     case "attribute_not_exists":
       return { kind: name, path: first.kind === "path" ? first.path : [] };
     case "attribute_type":
-      return { kind: name, operand: first, type: textOf(second) ?? "" };
+      return { kind: name, operand: first, type: getStringLiteral(second) ?? "" };
     default:
       return { kind: name, operand: first, part: second };
   }
@@ -72,11 +73,12 @@ function checkFunction(
   switch (name) {
     case "attribute_exists":
     case "attribute_not_exists":
-      if (first.kind !== "path") notePathWanted(reader, name);
+      if (first.kind !== "path") notePathRequired(reader, name);
       return;
     case "attribute_type": {
-      const type = textOf(second);
-      if (type === undefined) noteType(reader, name, knownType(second) ?? `{${types.join(",")}}`);
+      const type = getStringLiteral(second);
+      if (type === undefined)
+        noteWrongType(reader, name, getStaticType(second) ?? `{${types.join(",")}}`);
       else if (!types.includes(type)) {
         reader.note(
           "operand",
@@ -87,54 +89,58 @@ function checkFunction(
     }
     case "begins_with":
       for (const operand of [first, second]) {
-        const type = knownType(operand) ?? "S";
-        if (type !== "S" && type !== "B") noteType(reader, name, type);
+        const type = getStaticType(operand) ?? "S";
+        if (type !== "S" && type !== "B") noteWrongType(reader, name, type);
       }
   }
 }
 
-const textOf = (operand: Operand): string | undefined =>
+const getStringLiteral = (operand: Operand): string | undefined =>
   operand.kind === "value" && "S" in operand.value ? operand.value.S : undefined;
 
-/** Undefined: only the item shows it. */
-const knownType = (operand: Operand): ValueType | undefined =>
-  operand.kind === "value" ? typeOf(operand.value) : operand.kind === "size" ? "N" : undefined;
+/** Returns the operand's type, or undefined if it depends on the item. */
+const getStaticType = (operand: Operand): ValueType | undefined =>
+  operand.kind === "value"
+    ? getValueType(operand.value)
+    : operand.kind === "size"
+      ? "N"
+      : undefined;
 
-export function hasCount(
+export function checkOperandCount(
   reader: ExpressionReader,
   name: string,
-  given: readonly unknown[],
-  wanted: number,
+  operandList: readonly unknown[],
+  expected: number,
 ): boolean {
-  if (given.length === wanted) return true;
+  if (operandList.length === expected) return true;
   reader.note(
     "operand",
-    `Incorrect number of operands for operator or function; operator or function: ${name}, number of operands: ${given.length}`,
+    `Incorrect number of operands for operator or function; operator or function: ${name}, number of operands: ${operandList.length}`,
   );
   return false;
 }
 
-export const noteType = (reader: ExpressionReader, name: string, type: string): void =>
+export const noteWrongType = (reader: ExpressionReader, name: string, type: string): void =>
   reader.note(
     "operand",
     `Incorrect operand type for operator or function; operator or function: ${name}, operand type: ${type}`,
   );
 
-export const notePathWanted = (reader: ExpressionReader, name: string): void =>
+export const notePathRequired = (reader: ExpressionReader, name: string): void =>
   reader.note(
     "operand",
     `Operator or function requires a document path; operator or function: ${name}`,
   );
 
-/** Of strings, numbers and binary values one is less than another. */
+/** Only strings, numbers and binary values are ordered. */
 export function checkOrdered(
   reader: ExpressionReader,
   operator: string,
   operands: readonly Operand[],
 ): void {
   for (const operand of operands) {
-    const type = knownType(operand) ?? "N";
-    if (type !== "S" && type !== "N" && type !== "B") noteType(reader, operator, type);
+    const type = getStaticType(operand) ?? "N";
+    if (type !== "S" && type !== "N" && type !== "B") noteWrongType(reader, operator, type);
   }
 }
 
@@ -147,29 +153,29 @@ export function checkDistinct(
   others: readonly MaybePath[],
 ): void {
   if (!("path" in first)) return;
-  if (!others.some((other) => "path" in other && areSame(other.path, first.path))) return;
+  if (!others.some((other) => "path" in other && areSamePaths(other.path, first.path))) return;
   reader.note(
     "operand",
-    `The first operand must be distinct from the remaining operands for this operator or function; operator: ${operator}, first operand: ${pathText(first.path)}`,
+    `The first operand must be distinct from the remaining operands for this operator or function; operator: ${operator}, first operand: ${formatDocumentPath(first.path)}`,
   );
 }
 
-const areSame = (left: Path, right: Path): boolean =>
+const areSamePaths = (left: Path, right: Path): boolean =>
   left.length === right.length && left.every((step, index) => step === right[index]);
 
 export function checkBounds(reader: ExpressionReader, low: Operand, high: Operand): void {
   if (low.kind !== "value" || high.kind !== "value") return;
   const order = compareValues(low.value, high.value);
   if (order !== undefined && order <= 0) return;
-  const wanted =
+  const expected =
     order === undefined
       ? "same data type for lower and upper bounds"
       : "upper bound to be greater than or equal to lower bound";
   reader.note(
     "operand",
-    `The BETWEEN operator requires ${wanted}; lower bound operand: ${valueText(low.value)}, upper bound operand: ${valueText(high.value)}`,
+    `The BETWEEN operator requires ${expected}; lower bound operand: ${formatValue(low.value)}, upper bound operand: ${formatValue(high.value)}`,
   );
 }
 
-const valueText = (value: AttributeValue): string =>
-  `AttributeValue: {${typeOf(value)}:${Object.values(value)[0]}}`;
+const formatValue = (value: AttributeValue): string =>
+  `AttributeValue: {${getValueType(value)}:${Object.values(value)[0]}}`;

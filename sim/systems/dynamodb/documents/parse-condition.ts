@@ -1,7 +1,7 @@
 /**
- * `ConditionExpression`, `FilterExpression` and `KeyConditionExpression`: one grammar, with OR, AND and NOT
- * from weak to strong. A parenthesis may hold an operand or a condition; which, shows at its end, so that no
- * text is read twice.
+ * Parses `ConditionExpression`, `FilterExpression` and `KeyConditionExpression`, which share one
+ * grammar. Precedence increases from OR to AND to NOT. Parentheses can hold an operand or a
+ * condition, and the parser decides which after reading them, so it never backtracks.
  */
 
 import type { Comparator, Condition, Operand } from "./expression.ts";
@@ -12,16 +12,16 @@ import {
   checkOrdered,
   functionCondition,
   isConditionFunction,
-  noOperand,
+  placeholderOperand,
   sizeOperand,
 } from "./operand-checks.ts";
 import type { Substitutions } from "./substitutions.ts";
 
-const mostInList = 100;
+const maxInOperands = 100;
 
 export function parseCondition(parameter: string, text: string, given: Substitutions): Condition {
   const reader = new ExpressionReader(parameter, text, given);
-  const condition = asCondition(reader, either(reader));
+  const condition = asCondition(reader, parseOr(reader));
   if (!reader.sees("end")) reader.refuseToken();
   reader.refuseFirst("function");
   reader.refuseFirst("word");
@@ -32,10 +32,10 @@ export function parseCondition(parameter: string, text: string, given: Substitut
 
 type Term = Operand | Condition;
 
-const either = (reader: ExpressionReader): Term => chain(reader, "OR", "or", both);
-const both = (reader: ExpressionReader): Term => chain(reader, "AND", "and", negation);
+const parseOr = (reader: ExpressionReader): Term => parseChain(reader, "OR", "or", parseAnd);
+const parseAnd = (reader: ExpressionReader): Term => parseChain(reader, "AND", "and", parseNot);
 
-function chain(
+function parseChain(
   reader: ExpressionReader,
   keyword: "OR" | "AND",
   kind: "or" | "and",
@@ -52,19 +52,19 @@ function chain(
   return { kind, conditions };
 }
 
-function negation(reader: ExpressionReader): Term {
-  if (!reader.took("NOT")) return comparison(reader);
+function parseNot(reader: ExpressionReader): Term {
+  if (!reader.took("NOT")) return parseComparison(reader);
   reader.countOperator();
-  const condition = asCondition(reader, negation(reader));
+  const condition = asCondition(reader, parseNot(reader));
   reader.inParentheses = false;
   return { kind: "not", condition };
 }
 
-/** A term stands where a condition must: an operand alone is none. */
+/** Requires a term to be a condition. An operand alone is an error. */
 function asCondition(reader: ExpressionReader, term: Term): Condition {
   switch (term.kind) {
     case "size":
-      misused(reader, "size");
+      noteMisusedFunction(reader, "size");
       return { kind: "and", conditions: [] };
     case "path":
     case "value":
@@ -74,14 +74,16 @@ function asCondition(reader: ExpressionReader, term: Term): Condition {
   }
 }
 
-const misused = (reader: ExpressionReader, name: string): void =>
+const noteMisusedFunction = (reader: ExpressionReader, name: string): void =>
   reader.note(
     "function",
     `The function is not allowed to be used this way in an expression; function: ${name}`,
   );
 
-function comparison(reader: ExpressionReader): Term {
-  const term = reader.sees("(") ? reader.group(() => either(reader)) : operandOrFunction(reader);
+function parseComparison(reader: ExpressionReader): Term {
+  const term = reader.sees("(")
+    ? reader.group(() => parseOr(reader))
+    : parseOperandOrFunction(reader);
   switch (reader.next) {
     case "=":
     case "<>":
@@ -89,17 +91,20 @@ function comparison(reader: ExpressionReader): Term {
     case "<=":
     case ">":
     case ">=":
-      return compare(reader, asOperand(reader, term), reader.next);
+      return parseComparator(reader, asOperand(reader, term), reader.next);
     case "BETWEEN":
-      return between(reader, asOperand(reader, term));
+      return parseBetween(reader, asOperand(reader, term));
     case "IN":
-      return within(reader, asOperand(reader, term));
+      return parseIn(reader, asOperand(reader, term));
     default:
       return term;
   }
 }
 
-/** Only `size` gives a value: the other functions are conditions. */
+/**
+ * Requires a term to be an operand. Only `size` returns a value; the other functions are
+ * conditions.
+ */
 function asOperand(reader: ExpressionReader, term: Term): Operand {
   switch (term.kind) {
     case "path":
@@ -108,27 +113,31 @@ function asOperand(reader: ExpressionReader, term: Term): Operand {
       return term;
     default:
       if (!isConditionFunction(term.kind)) return reader.refuseToken();
-      misused(reader, term.kind);
-      return noOperand;
+      noteMisusedFunction(reader, term.kind);
+      return placeholderOperand;
   }
 }
 
-function compare(reader: ExpressionReader, left: Operand, comparator: Comparator): Condition {
+function parseComparator(
+  reader: ExpressionReader,
+  left: Operand,
+  comparator: Comparator,
+): Condition {
   reader.tokens.take();
   reader.countOperator();
-  const right = operand(reader);
+  const right = parseOperand(reader);
   if (comparator !== "=" && comparator !== "<>") checkOrdered(reader, comparator, [left, right]);
   checkDistinct(reader, comparator, left, [right]);
   reader.inParentheses = false;
   return { kind: "compare", comparator, left, right };
 }
 
-function between(reader: ExpressionReader, subject: Operand): Condition {
+function parseBetween(reader: ExpressionReader, subject: Operand): Condition {
   reader.expect("BETWEEN");
   reader.countOperator();
-  const low = operand(reader);
+  const low = parseOperand(reader);
   reader.expect("AND");
-  const high = operand(reader);
+  const high = parseOperand(reader);
   checkOrdered(reader, "BETWEEN", [subject, low, high]);
   checkDistinct(reader, "BETWEEN", subject, [low, high]);
   checkBounds(reader, low, high);
@@ -136,11 +145,11 @@ function between(reader: ExpressionReader, subject: Operand): Condition {
   return { kind: "between", operand: subject, low, high };
 }
 
-function within(reader: ExpressionReader, subject: Operand): Condition {
+function parseIn(reader: ExpressionReader, subject: Operand): Condition {
   reader.expect("IN");
   reader.countOperator();
-  const among = operands(reader);
-  if (among.length > mostInList) {
+  const among = parseOperandList(reader);
+  if (among.length > maxInOperands) {
     reader.note(
       "operand",
       `The IN operator is provided with too many operands; number of operands: ${among.length}`,
@@ -151,21 +160,21 @@ function within(reader: ExpressionReader, subject: Operand): Condition {
   return { kind: "in", operand: subject, among };
 }
 
-/** In parentheses, with commas between them; at least one. */
-function operands(reader: ExpressionReader): Operand[] {
+/** Parses a parenthesized, comma-separated list of at least one operand. */
+function parseOperandList(reader: ExpressionReader): Operand[] {
   reader.expect("(");
-  const found = [operand(reader)];
-  while (reader.took(",")) found.push(operand(reader));
+  const found = [parseOperand(reader)];
+  while (reader.took(",")) found.push(parseOperand(reader));
   reader.expect(")");
   return found;
 }
 
-const operand = (reader: ExpressionReader): Operand =>
+const parseOperand = (reader: ExpressionReader): Operand =>
   reader.sees("(")
-    ? reader.group(() => operand(reader))
-    : asOperand(reader, operandOrFunction(reader));
+    ? reader.group(() => parseOperand(reader))
+    : asOperand(reader, parseOperandOrFunction(reader));
 
-function operandOrFunction(reader: ExpressionReader): Term {
+function parseOperandOrFunction(reader: ExpressionReader): Term {
   const term = read(reader);
   reader.inParentheses = false;
   return term;
@@ -177,6 +186,6 @@ function read(reader: ExpressionReader): Term {
   const name = reader.expectWord("name");
   if (!reader.sees("(")) return { kind: "path", path: reader.documentPath(name) };
   reader.countOperator();
-  const given = operands(reader);
+  const given = parseOperandList(reader);
   return name === "size" ? sizeOperand(reader, given) : functionCondition(reader, name, given);
 }

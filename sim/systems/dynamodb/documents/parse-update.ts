@@ -1,18 +1,21 @@
-/** `UpdateExpression`: the sections SET, REMOVE, ADD and DELETE, each once, in any order. */
+/**
+ * Parses an `UpdateExpression`. The SET, REMOVE, ADD and DELETE sections can each appear once, in
+ * any order.
+ */
 
-import { typeOf } from "./comparing.ts";
 import type { AttributeValue } from "./document.ts";
 import type { NewValue, UpdateAction } from "./expression.ts";
 import { ExpressionReader } from "./expression-reader.ts";
 import {
   checkDistinct,
-  hasCount,
+  checkOperandCount,
   isConditionFunction,
-  notePathWanted,
-  noteType,
+  notePathRequired,
+  noteWrongType,
 } from "./operand-checks.ts";
-import { clashOf } from "./paths-apart.ts";
+import { findPathConflict } from "./path-conflicts.ts";
 import type { Substitutions } from "./substitutions.ts";
+import { getValueType } from "./value-comparison.ts";
 
 export function parseUpdate(text: string, given: Substitutions): UpdateAction[] {
   const reader = new ExpressionReader("UpdateExpression", text, given);
@@ -34,7 +37,7 @@ export function parseUpdate(text: string, given: Substitutions): UpdateAction[] 
       actions.push(readAction(reader, section));
     } while (reader.took(","));
   } while (!reader.sees("end"));
-  refuseProblems(reader, actions);
+  throwFirstProblem(reader, actions);
   return actions;
 }
 
@@ -43,14 +46,14 @@ type Section = "SET" | "REMOVE" | "ADD" | "DELETE";
 const isSection = (kind: string): kind is Section =>
   kind === "SET" || kind === "REMOVE" || kind === "ADD" || kind === "DELETE";
 
-function refuseProblems(reader: ExpressionReader, actions: readonly UpdateAction[]): void {
+function throwFirstProblem(reader: ExpressionReader, actions: readonly UpdateAction[]): void {
   reader.refuseFirst("word");
   reader.refuseFirst("function");
   reader.refuseFirst("section");
   reader.refuseFirst("path");
-  const clash = clashOf(actions.map(({ path }) => path));
+  const clash = findPathConflict(actions.map(({ path }) => path));
   if (clash !== undefined) reader.refuse(clash);
-  // The API goes through all actions, and tells of the last that it could not take.
+  // The API checks all actions and reports the last invalid one.
   const last = reader.problems.at(-1)?.action;
   const problem = reader.problems.find(({ action }) => action === last);
   if (problem !== undefined) reader.refuse(problem.message);
@@ -62,18 +65,21 @@ function readAction(reader: ExpressionReader, section: Section): UpdateAction {
   switch (section) {
     case "SET":
       reader.expect("=");
-      return { kind: "set", path, value: newValue(reader) };
+      return { kind: "set", path, value: parseNewValue(reader) };
     case "REMOVE":
       return { kind: "remove", path };
     case "ADD":
-      return { kind: "add", path, value: taken(reader, section) };
+      return { kind: "add", path, value: parseAddOrDeleteValue(reader, section) };
     case "DELETE":
-      return { kind: "delete", path, value: taken(reader, section) };
+      return { kind: "delete", path, value: parseAddOrDeleteValue(reader, section) };
   }
 }
 
-/** As ADD and DELETE name them; they take sets, and ADD numbers. */
-const refusedTypes: Readonly<Record<string, string>> = {
+/**
+ * The type names used in the error messages of ADD and DELETE. Both accept sets, and ADD also
+ * accepts numbers.
+ */
+const rejectedTypeNames: Readonly<Record<string, string>> = {
   S: "STRING",
   N: "NUMBER",
   B: "BINARY",
@@ -83,30 +89,36 @@ const refusedTypes: Readonly<Record<string, string>> = {
   M: "MAP",
 };
 
-function taken(reader: ExpressionReader, operator: "ADD" | "DELETE"): AttributeValue {
+function parseAddOrDeleteValue(
+  reader: ExpressionReader,
+  operator: "ADD" | "DELETE",
+): AttributeValue {
   const value = reader.value();
-  const type = typeOf(value);
-  const refused = operator === "ADD" && type === "N" ? undefined : refusedTypes[type];
-  if (refused !== undefined) {
+  const type = getValueType(value);
+  const rejectedType = operator === "ADD" && type === "N" ? undefined : rejectedTypeNames[type];
+  if (rejectedType !== undefined) {
     reader.note(
       "operand",
-      `Incorrect operand type for operator or function; operator: ${operator}, operand type: ${refused}, typeSet: ALLOWED_FOR_${operator}_OPERAND`,
+      `Incorrect operand type for operator or function; operator: ${operator}, operand type: ${rejectedType}, typeSet: ALLOWED_FOR_${operator}_OPERAND`,
     );
   }
   return value;
 }
 
-/** One sum at most, which may stand in parentheses if it is the whole. */
-function newValue(reader: ExpressionReader): NewValue {
-  const left = reader.sees("(") ? reader.group(() => newValue(reader)) : operand(reader);
+/**
+ * Parses the value of a SET action. It can have at most one + or -, and the whole value can be in
+ * parentheses.
+ */
+function parseNewValue(reader: ExpressionReader): NewValue {
+  const left = reader.sees("(") ? reader.group(() => parseNewValue(reader)) : parseOperand(reader);
   if (isSum(left)) return left;
   const sign = reader.next;
   if (sign !== "+" && sign !== "-") return left;
   reader.tokens.take();
   reader.countOperator();
-  const right = operand(reader);
+  const right = parseOperand(reader);
   for (const side of [left, right]) {
-    checkWhole(reader, side);
+    rejectNestedListAppend(reader, side);
     checkType(reader, sign, side, "N");
   }
   reader.inParentheses = false;
@@ -115,28 +127,28 @@ function newValue(reader: ExpressionReader): NewValue {
 
 const isSum = ({ kind }: NewValue): boolean => kind === "+" || kind === "-";
 
-function operand(reader: ExpressionReader): NewValue {
-  if (reader.sees("(")) return reader.group(() => operand(reader));
-  const value = read(reader);
+function parseOperand(reader: ExpressionReader): NewValue {
+  if (reader.sees("(")) return reader.group(() => parseOperand(reader));
+  const value = parsePrimary(reader);
   reader.inParentheses = false;
   return value;
 }
 
-function read(reader: ExpressionReader): NewValue {
+function parsePrimary(reader: ExpressionReader): NewValue {
   if (reader.sees(":value")) return { kind: "value", value: reader.value() };
   if (!reader.sees("name")) return { kind: "path", path: reader.documentPath() };
   const name = reader.expectWord("name");
   if (!reader.sees("(")) return { kind: "path", path: reader.documentPath(name) };
   reader.countOperator();
   reader.tokens.take();
-  const given = [operand(reader)];
-  while (reader.took(",")) given.push(operand(reader));
+  const given = [parseOperand(reader)];
+  while (reader.took(",")) given.push(parseOperand(reader));
   reader.expect(")");
   return functionValue(reader, name, given);
 }
 
-/** Stands for a value whose problem has been noted. */
-const noValue: NewValue = { kind: "path", path: [] };
+/** A placeholder for a value whose error has already been recorded. */
+const placeholderValue: NewValue = { kind: "path", path: [] };
 
 function functionValue(
   reader: ExpressionReader,
@@ -149,22 +161,22 @@ function functionValue(
         ? "The function is not allowed in an update expression"
         : "Invalid function name";
     reader.note("function", `${message}; function: ${name}`);
-    return noValue;
+    return placeholderValue;
   }
-  for (const value of given) checkWhole(reader, value);
-  const [left = noValue, right = noValue] = given;
-  const counted = hasCount(reader, name, given, 2);
+  for (const value of given) rejectNestedListAppend(reader, value);
+  const [left = placeholderValue, right = placeholderValue] = given;
+  const hasValidCount = checkOperandCount(reader, name, given, 2);
   if (name === "list_append") {
-    if (counted) for (const side of given) checkType(reader, name, side, "L");
+    if (hasValidCount) for (const side of given) checkType(reader, name, side, "L");
     return { kind: name, left, right };
   }
-  if (counted && left.kind !== "path") notePathWanted(reader, name);
-  if (counted) checkDistinct(reader, name, left, [right]);
+  if (hasValidCount && left.kind !== "path") notePathRequired(reader, name);
+  if (hasValidCount) checkDistinct(reader, name, left, [right]);
   return { kind: name, path: left.kind === "path" ? left.path : [], otherwise: right };
 }
 
-/** A joined list is the whole new value, or part of none. */
-function checkWhole(reader: ExpressionReader, value: NewValue): void {
+/** `list_append` must be the entire new value and cannot be nested in another expression. */
+function rejectNestedListAppend(reader: ExpressionReader, value: NewValue): void {
   if (value.kind !== "list_append") return;
   reader.note(
     "function",
@@ -172,7 +184,7 @@ function checkWhole(reader: ExpressionReader, value: NewValue): void {
   );
 }
 
-/** What stands in the item shows its type later. */
+/** Checks the type of a literal value. The type of a path is checked when the update is applied. */
 function checkType(
   reader: ExpressionReader,
   name: string,
@@ -180,6 +192,6 @@ function checkType(
   wanted: "L" | "N",
 ): void {
   if (value.kind !== "value") return;
-  const type = typeOf(value.value);
-  if (type !== wanted) noteType(reader, name, type);
+  const type = getValueType(value.value);
+  if (type !== wanted) noteWrongType(reader, name, type);
 }

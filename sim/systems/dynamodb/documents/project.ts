@@ -1,41 +1,46 @@
-/** What a projection leaves of an item: of lists the elements asked for, in their order, without gaps. */
+/** Applies a projection to an item. Lists keep the selected elements in order, without gaps. */
 
 import type { AttributeValue, Document } from "./document.ts";
 import type { Path } from "./expression.ts";
-import { attributeOf, byStep, elementOf, setAttribute } from "./path.ts";
+import { getAttribute, getElement, groupByPathStep, setAttribute } from "./path.ts";
 
-/** Paths lead to different places. For `ReturnValues` of an update they are those of its actions. */
-export const projected = (item: Document, paths: readonly Path[]): Document =>
-  partOfMap(item, paths, 0);
+/**
+ * The paths must not overlap. For the `ReturnValues` of an update, they are the paths of its
+ * actions.
+ */
+export const projectDocument = (item: Document, paths: readonly Path[]): Document =>
+  projectMap(item, paths, 0);
 
-const itself = (path: Path): Path => path;
+const identity = (path: Path): Path => path;
 
-function partOfMap(map: Document, paths: readonly Path[], depth: number): Document {
+function projectMap(map: Document, paths: readonly Path[], depth: number): Document {
   const part: Record<string, AttributeValue> = {};
-  for (const [step, under] of byStep(paths, depth, itself)) {
-    const value = typeof step === "string" ? attributeOf(map, step) : undefined;
-    const kept = value && partOf(value, under, depth + 1);
+  for (const [step, subpaths] of groupByPathStep(paths, depth, identity)) {
+    const value = typeof step === "string" ? getAttribute(map, step) : undefined;
+    const kept = value && projectValue(value, subpaths, depth + 1);
     if (kept !== undefined) setAttribute(part, step as string, kept);
   }
   return part;
 }
 
-function partOf(
+function projectValue(
   value: AttributeValue,
   paths: readonly Path[],
   depth: number,
 ): AttributeValue | undefined {
   if (paths[0]!.length === depth) return value;
   if ("M" in value) {
-    const map = partOfMap(value.M, paths, depth);
+    const map = projectMap(value.M, paths, depth);
     return Object.keys(map).length === 0 ? undefined : { M: map };
   }
   if (!("L" in value)) return undefined;
-  const steps = [...byStep(paths, depth, itself)].filter(([step]) => typeof step === "number");
+  const steps = [...groupByPathStep(paths, depth, identity)].filter(
+    ([step]) => typeof step === "number",
+  );
   steps.sort(([one], [other]) => (one as number) - (other as number));
-  const list = steps.flatMap(([step, under]) => {
-    const element = elementOf(value, step);
-    return (element && partOf(element, under, depth + 1)) ?? [];
+  const list = steps.flatMap(([step, subpaths]) => {
+    const element = getElement(value, step);
+    return (element && projectValue(element, subpaths, depth + 1)) ?? [];
   });
   return list.length === 0 ? undefined : { L: list };
 }

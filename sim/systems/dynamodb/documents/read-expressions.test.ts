@@ -1,7 +1,7 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
 import type { Document } from "./document.ts";
-import { projected } from "./project.ts";
+import { projectDocument } from "./project.ts";
 import { type ExpressionParameters, readExpressions } from "./read-expressions.ts";
 import { ValidationError } from "./validation-error.ts";
 
@@ -17,7 +17,7 @@ const values = {
 };
 const names = { "#a": "a", "#b": "b" };
 
-/** With the names and values that the texts use, of those above. */
+/** Builds a request that defines only the names and values above that its expressions use. */
 function request(expressions: ExpressionParameters): ExpressionParameters {
   const text = Object.values(expressions).join(" ");
   const used = (given: object) => {
@@ -142,7 +142,7 @@ const refusedConditions: readonly (readonly [text: string, message: string])[] =
 ];
 
 for (const [text, message] of refusedConditions) {
-  test(`a condition is refused: ${text.slice(0, 60)}: ${message.slice(0, 90)}`, (t) => {
+  test(`a condition is rejected: ${text.slice(0, 60)}: ${message.slice(0, 90)}`, (t) => {
     for (const parameter of ["ConditionExpression", "FilterExpression"] as const) {
       t.is(messageOf(request({ [parameter]: text })), `Invalid ${parameter}: ${message}`);
     }
@@ -166,12 +166,12 @@ const readConditions = [
 ];
 
 for (const text of readConditions) {
-  test(`a condition is read: ${text.slice(0, 80)}`, (t) => {
+  test(`a condition is parsed: ${text.slice(0, 80)}`, (t) => {
     t.is(messageOf(request({ ConditionExpression: text })), "read");
   });
 }
 
-test("OR is weaker than AND, AND than NOT", (t) => {
+test("NOT binds tighter than AND, and AND tighter than OR", (t) => {
   const { filter } = readExpressions(
     request({ FilterExpression: "not a = :n and b = :n or c = :n or d = :n" }),
   );
@@ -252,12 +252,12 @@ const refusedUpdates: readonly (readonly [text: string, message: string])[] = [
 ];
 
 for (const [text, message] of refusedUpdates) {
-  test(`an update is refused: ${text}: ${message.slice(0, 90)}`, (t) => {
+  test(`an update is rejected: ${text}: ${message.slice(0, 90)}`, (t) => {
     t.is(messageOf(request({ UpdateExpression: text })), `Invalid UpdateExpression: ${message}`);
   });
 }
 
-test("an update is read with all its sections", (t) => {
+test("an update with all four sections is parsed", (t) => {
   const { update } = readExpressions(
     request({
       UpdateExpression:
@@ -306,13 +306,13 @@ const refusedProjections: readonly (readonly [text: string, message: string])[] 
 ];
 
 for (const [text, message] of refusedProjections) {
-  test(`a projection is refused: ${text}: ${message.slice(0, 90)}`, (t) => {
+  test(`a projection is rejected: ${text}: ${message.slice(0, 90)}`, (t) => {
     const asked = request({ ProjectionExpression: text });
     t.is(messageOf(asked), `Invalid ProjectionExpression: ${message}`);
   });
 }
 
-test("a projection keeps what its paths lead to, lists without gaps", (t) => {
+test("a projection keeps the values at its paths and compacts lists", (t) => {
   const item: Document = {
     a: { S: "x" },
     l: { L: [{ N: "0" }, { M: { b: { N: "1" }, c: { N: "2" } } }, { N: "3" }] },
@@ -320,7 +320,7 @@ test("a projection keeps what its paths lead to, lists without gaps", (t) => {
   };
   const keeps = (text: string, kept: Document) => {
     const { projection } = readExpressions({ ProjectionExpression: text });
-    t.deepEqual(projected(item, projection!), kept);
+    t.deepEqual(projectDocument(item, projection!), kept);
   };
   keeps("l[2], l[1].c, l[9]", { l: { L: [{ M: { c: { N: "2" } } }, { N: "3" }] } });
   keeps("m.b, a, never", { m: { M: { b: { S: "y" } } }, a: { S: "x" } });
@@ -363,7 +363,7 @@ const refusedDefinitions: readonly (readonly [ExpressionParameters, string])[] =
 ];
 
 for (const [asked, message] of refusedDefinitions) {
-  test(`a request is refused: ${message}`, (t) => t.is(messageOf(asked), message));
+  test(`a request is rejected: ${message}`, (t) => t.is(messageOf(asked), message));
 }
 
 const words = fc.constantFrom(

@@ -1,16 +1,16 @@
-/** The expressions of one request, with what it defines for them. */
+/** Parses all expressions of one request, using its expression attribute names and values. */
 
 import type { AttributeValue, Document } from "./document.ts";
 import type { Condition, Path, UpdateAction } from "./expression.ts";
 import { ExpressionReader } from "./expression-reader.ts";
 import { parseCondition } from "./parse-condition.ts";
 import { parseUpdate } from "./parse-update.ts";
-import { clashOf } from "./paths-apart.ts";
-import { mapOf, readValue, textOf } from "./read-value.ts";
+import { findPathConflict } from "./path-conflicts.ts";
+import { readValue, requireJsonMap, requireJsonString } from "./read-value.ts";
 import { type Substitutions, substitutions } from "./substitutions.ts";
 import { BareValidationError, ValidationError } from "./validation-error.ts";
 
-/** As the request's JSON has them; absent and null are alike. */
+/** The parameters as they appear in the request's JSON. Null is treated as absent. */
 export interface ExpressionParameters {
   readonly UpdateExpression?: string | null | undefined;
   readonly ConditionExpression?: string | null | undefined;
@@ -29,28 +29,31 @@ export interface Expressions {
   readonly projection: readonly Path[] | undefined;
 }
 
-/** Throws what the API says of the first problem: names and values first, then each expression in turn. */
+/**
+ * Throws the API's error for the first problem. Names and values are checked first, then each
+ * expression in turn.
+ */
 export function readExpressions(request: ExpressionParameters): Expressions {
-  const given = substitutions(
+  const definitions = substitutions(
     readNames(request.ExpressionAttributeNames),
     readValues(request.ExpressionAttributeValues),
   );
   const read = <Parsed>(
     parameter: ExpressionParameter,
-    parse: (parameter: ExpressionParameter, text: string, given: Substitutions) => Parsed,
+    parse: (parameter: ExpressionParameter, text: string, definitions: Substitutions) => Parsed,
   ): Parsed | undefined => {
     const text = request[parameter];
-    return typeof text === "string" ? parse(parameter, text, given) : undefined;
+    return typeof text === "string" ? parse(parameter, text, definitions) : undefined;
   };
   const expressions = {
-    update: read("UpdateExpression", (_, text) => parseUpdate(text, given)),
+    update: read("UpdateExpression", (_, text) => parseUpdate(text, definitions)),
     condition: read("ConditionExpression", parseCondition),
     keyCondition: read("KeyConditionExpression", parseCondition),
     filter: read("FilterExpression", parseCondition),
-    projection: read("ProjectionExpression", (_, text) => parseProjection(text, given)),
+    projection: read("ProjectionExpression", (_, text) => parseProjection(text, definitions)),
   };
-  refuseUnused("ExpressionAttributeNames", given.names, given.usedNames);
-  refuseUnused("ExpressionAttributeValues", given.values, given.usedValues);
+  rejectUnused("ExpressionAttributeNames", definitions.names, definitions.usedNames);
+  rejectUnused("ExpressionAttributeValues", definitions.values, definitions.usedValues);
   return expressions;
 }
 
@@ -61,13 +64,13 @@ export type ExpressionParameter =
   | "FilterExpression"
   | "ProjectionExpression";
 
-type Defined = "ExpressionAttributeNames" | "ExpressionAttributeValues";
+type DefinitionParameter = "ExpressionAttributeNames" | "ExpressionAttributeValues";
 
 function readNames(json: unknown): Readonly<Record<string, string>> | undefined {
   if (json === undefined || json === null) return undefined;
   const names: Record<string, string> = {};
-  for (const [key, name] of definitions("ExpressionAttributeNames", json, /^#[0-9a-zA-Z_]+$/)) {
-    names[key] = textOf(name);
+  for (const [key, name] of readDefinitions("ExpressionAttributeNames", json, /^#[0-9a-zA-Z_]+$/)) {
+    names[key] = requireJsonString(name);
     if (name !== "") continue;
     throw new ValidationError(
       `ExpressionAttributeNames contains invalid value: Empty attribute name for key ${key}`,
@@ -79,7 +82,11 @@ function readNames(json: unknown): Readonly<Record<string, string>> | undefined 
 function readValues(json: unknown): Document | undefined {
   if (json === undefined || json === null) return undefined;
   const values: Record<string, AttributeValue> = {};
-  for (const [key, value] of definitions("ExpressionAttributeValues", json, /^:[0-9a-zA-Z_]+$/)) {
+  for (const [key, value] of readDefinitions(
+    "ExpressionAttributeValues",
+    json,
+    /^:[0-9a-zA-Z_]+$/,
+  )) {
     values[key] = readValueFor(key, value);
   }
   return values;
@@ -96,15 +103,25 @@ function readValueFor(key: string, json: unknown): AttributeValue {
   }
 }
 
-function definitions(parameter: Defined, json: unknown, key: RegExp): [string, unknown][] {
-  const entries = Object.entries(mapOf(json));
+function readDefinitions(
+  parameter: DefinitionParameter,
+  json: unknown,
+  key: RegExp,
+): [string, unknown][] {
+  const entries = Object.entries(requireJsonMap(json));
   if (entries.length === 0) throw new ValidationError(`${parameter} must not be empty`);
-  const wrong = entries.find(([name]) => !key.test(name));
-  if (wrong === undefined) return entries;
-  throw new ValidationError(`${parameter} contains invalid key: Syntax error; key: "${wrong[0]}"`);
+  const invalidEntry = entries.find(([name]) => !key.test(name));
+  if (invalidEntry === undefined) return entries;
+  throw new ValidationError(
+    `${parameter} contains invalid key: Syntax error; key: "${invalidEntry[0]}"`,
+  );
 }
 
-function refuseUnused(parameter: Defined, defined: object, used: ReadonlySet<string>): void {
+function rejectUnused(
+  parameter: DefinitionParameter,
+  defined: object,
+  used: ReadonlySet<string>,
+): void {
   const unused = Object.keys(defined).filter((key) => !used.has(key));
   if (unused.length === 0) return;
   throw new ValidationError(
@@ -112,16 +129,16 @@ function refuseUnused(parameter: Defined, defined: object, used: ReadonlySet<str
   );
 }
 
-/** `ProjectionExpression`: document paths with commas between them. */
+/** Parses a `ProjectionExpression`: a comma-separated list of document paths. */
 
-export function parseProjection(text: string, given: Substitutions): Path[] {
-  const reader = new ExpressionReader("ProjectionExpression", text, given);
+export function parseProjection(text: string, definitions: Substitutions): Path[] {
+  const reader = new ExpressionReader("ProjectionExpression", text, definitions);
   const paths = [reader.documentPath()];
   while (reader.took(",")) paths.push(reader.documentPath());
   if (!reader.sees("end")) reader.refuseToken();
   reader.refuseFirst("word");
   reader.refuseFirst("path");
-  const clash = clashOf(paths);
+  const clash = findPathConflict(paths);
   if (clash !== undefined) reader.refuse(clash);
   return paths;
 }

@@ -4,7 +4,7 @@ import type { AttributeValue } from "./document.ts";
 import { readDocument, readValue } from "./read-value.ts";
 import { SerializationError, ValidationError } from "./validation-error.ts";
 
-test("an item is copied, with its numbers in one spelling", (t) => {
+test("an item is copied with its numbers in canonical form", (t) => {
   const given = JSON.parse(`{
     "__proto__": { "S": "own" },
     "n": { "N": "+01.50e1" },
@@ -62,16 +62,16 @@ const refused: readonly (readonly [value: unknown, message: string])[] = [
 ];
 
 for (const [value, message] of refused) {
-  test(`a value is refused: ${message} (${typeof value === "object" && Object.keys(value!)})`, (t) => {
+  test(`a value is rejected: ${message} (${typeof value === "object" && Object.keys(value!)})`, (t) => {
     t.throws(() => readValue(value), { instanceOf: ValidationError, message });
   });
 }
 
-test("however deep a value is, it is refused by a sentence", (t) => {
+test("an extremely deep value is rejected with an error message", (t) => {
   t.throws(() => readValue(nested(100_000)), { instanceOf: ValidationError, message: /^Nesting/ });
 });
 
-test("31 lists and maps around a value are no more than there may be", (t) => {
+test("a value nested in 31 lists and maps is accepted", (t) => {
   t.deepEqual(readValue(nested(31)), nested(31) as AttributeValue);
 });
 
@@ -90,7 +90,7 @@ const misshapen: readonly (readonly [value: unknown, message: string])[] = [
 ];
 
 for (const [value, message] of misshapen) {
-  test(`a value of another shape is refused: ${JSON.stringify(value)}: ${message}`, (t) => {
+  test(`a malformed value is rejected: ${JSON.stringify(value)}: ${message}`, (t) => {
     t.throws(() => readValue(value), { instanceOf: SerializationError, message });
   });
 }

@@ -1,32 +1,32 @@
 /**
- * Values as a request has them: checked, copied, and brought to one spelling. JSON of another shape than the
- * API's is refused as it is there, at whatever depth.
+ * Validates, copies and normalizes the attribute values of a request. Malformed JSON at any depth
+ * is rejected with the same error as in the API.
  */
 
 import { nestingLimit } from "../../../parts/item-size.ts";
 import { isBase64 } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
-import { spelledNumber } from "./number.ts";
+import { normalizeNumber } from "./number.ts";
 import { setAttribute } from "./path.ts";
 import { BareValidationError, SerializationError, ValidationError } from "./validation-error.ts";
 
-const invalid = "One or more parameter values were invalid: ";
+const invalidPrefix = "One or more parameter values were invalid: ";
 
-export const readValue = (json: unknown): AttributeValue => valueIn(json, 1);
+export const readValue = (json: unknown): AttributeValue => readNestedValue(json, 1);
 
-/** An item, a key, or values for expressions. */
-export const readDocument = (json: unknown): Document => documentIn(json, 1);
+/** Reads an item, a key or a map of expression attribute values. */
+export const readDocument = (json: unknown): Document => readNestedDocument(json, 1);
 
-function documentIn(json: unknown, level: number): Document {
+function readNestedDocument(json: unknown, level: number): Document {
   const document: Record<string, AttributeValue> = {};
-  for (const [name, value] of Object.entries(mapOf(json))) {
-    // As if it had not been given.
-    if (value !== null) setAttribute(document, name, valueIn(value, level));
+  for (const [name, value] of Object.entries(requireJsonMap(json))) {
+    // A null attribute is treated as absent.
+    if (value !== null) setAttribute(document, name, readNestedValue(value, level));
   }
   return document;
 }
 
-export function mapOf(json: unknown): object {
+export function requireJsonMap(json: unknown): object {
   if (typeof json !== "object" || json === null) {
     throw new SerializationError("Unexpected field type");
   }
@@ -36,7 +36,7 @@ export function mapOf(json: unknown): object {
   );
 }
 
-function valueIn(json: unknown, level: number): AttributeValue {
+function readNestedValue(json: unknown, level: number): AttributeValue {
   if (typeof json !== "object" || json === null) {
     throw new SerializationError("Unexpected value type in payload");
   }
@@ -48,10 +48,10 @@ function valueIn(json: unknown, level: number): AttributeValue {
   let found: AttributeValue | undefined;
   let count = 0;
   for (const type of Object.keys(json)) {
-    const given = (json as Readonly<Record<string, unknown>>)[type];
+    const raw = (json as Readonly<Record<string, unknown>>)[type];
     const read = Object.hasOwn(readers, type) ? readers[type as Type] : undefined;
-    if (read === undefined || given === null || given === undefined) continue;
-    found = read(given, level);
+    if (read === undefined || raw === null || raw === undefined) continue;
+    found = read(raw, level);
     count += 1;
   }
   if (found === undefined) {
@@ -67,121 +67,124 @@ function valueIn(json: unknown, level: number): AttributeValue {
 
 type Type = "S" | "N" | "B" | "BOOL" | "NULL" | "SS" | "NS" | "BS" | "L" | "M";
 
-const readers: Readonly<Record<Type, (given: unknown, level: number) => AttributeValue>> = {
-  S: (given) => ({ S: textOf(given) }),
-  N: (given) => ({ N: numberOf(given) }),
-  B: (given) => ({ B: binaryOf(given) }),
-  BOOL: (given) => ({ BOOL: truthOf(given) }),
-  NULL: (given) => {
-    if (truthOf(given)) return { NULL: true };
+const readers: Readonly<Record<Type, (raw: unknown, level: number) => AttributeValue>> = {
+  S: (raw) => ({ S: requireJsonString(raw) }),
+  N: (raw) => ({ N: readNumber(raw) }),
+  B: (raw) => ({ B: readBinary(raw) }),
+  BOOL: (raw) => ({ BOOL: readBoolean(raw) }),
+  NULL: (raw) => {
+    if (readBoolean(raw)) return { NULL: true };
     throw new BareValidationError(
-      `${invalid}Null attribute value types must have the value of true`,
+      `${invalidPrefix}Null attribute value types must have the value of true`,
     );
   },
-  SS: (given) => {
-    const elements = listOf(given).map(textOf);
-    if (elements.length === 0) refuse("An string set  may not be empty");
-    if (hasTwins(elements)) {
-      refuse(`Input collection [${elements.join(", ")}] contains duplicates.`);
+  SS: (raw) => {
+    const elements = requireJsonList(raw).map(requireJsonString);
+    if (elements.length === 0) rejectInvalid("An string set  may not be empty");
+    if (hasDuplicates(elements)) {
+      rejectInvalid(`Input collection [${elements.join(", ")}] contains duplicates.`);
     }
     return { SS: elements };
   },
-  NS: (given) => {
-    const elements = listOf(given).map(numberOf);
-    if (elements.length === 0) refuse("An number set  may not be empty");
-    if (hasTwins(elements)) throw new ValidationError("Input collection contains duplicates");
+  NS: (raw) => {
+    const elements = requireJsonList(raw).map(readNumber);
+    if (elements.length === 0) rejectInvalid("An number set  may not be empty");
+    if (hasDuplicates(elements)) throw new ValidationError("Input collection contains duplicates");
     return { NS: elements };
   },
-  BS: (given) => {
-    const elements = listOf(given).map(binaryOf);
-    if (elements.length === 0) refuse("Binary sets should not be empty");
-    if (hasTwins(elements)) {
-      refuse(`Input collection [${elements.join(", ")}]of type BS contains duplicates.`);
+  BS: (raw) => {
+    const elements = requireJsonList(raw).map(readBinary);
+    if (elements.length === 0) rejectInvalid("Binary sets should not be empty");
+    if (hasDuplicates(elements)) {
+      rejectInvalid(`Input collection [${elements.join(", ")}]of type BS contains duplicates.`);
     }
     return { BS: elements };
   },
-  L: (given, level) => {
-    refuseTooDeep(level);
-    return { L: listOf(given).map((element) => valueIn(element, level + 1)) };
+  L: (raw, level) => {
+    checkNestingDepth(level);
+    return { L: requireJsonList(raw).map((element) => readNestedValue(element, level + 1)) };
   },
-  M: (given, level) => {
-    refuseTooDeep(level);
-    return { M: documentIn(given, level + 1) };
+  M: (raw, level) => {
+    checkNestingDepth(level);
+    return { M: readNestedDocument(raw, level + 1) };
   },
 };
 
-function refuse(message: string): never {
-  throw new ValidationError(invalid + message);
+function rejectInvalid(message: string): never {
+  throw new ValidationError(invalidPrefix + message);
 }
 
-/** Whatever a list or map holds is one level below it. */
-function refuseTooDeep(level: number): void {
+/** The contents of a list or map are one level deeper than the container. */
+function checkNestingDepth(level: number): void {
   if (level < nestingLimit) return;
   throw new BareValidationError(
     "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels beyond supported limit",
   );
 }
 
-const hasTwins = (elements: readonly string[]): boolean =>
+const hasDuplicates = (elements: readonly string[]): boolean =>
   new Set(elements).size !== elements.length;
 
-function listOf(given: unknown): readonly unknown[] {
-  if (Array.isArray(given)) return given;
+function requireJsonList(raw: unknown): readonly unknown[] {
+  if (Array.isArray(raw)) return raw;
   throw new SerializationError(
-    typeof given === "object"
+    typeof raw === "object"
       ? "Start of structure or map found where not expected"
       : "Unexpected field type",
   );
 }
 
-export function textOf(given: unknown): string {
-  if (typeof given === "string") return given;
-  throw new SerializationError(whyNoScalar(given, "String"));
+export function requireJsonString(raw: unknown): string {
+  if (typeof raw === "string") return raw;
+  throw new SerializationError(describeScalarMismatch(raw, "String"));
 }
 
-function whyNoScalar(given: unknown, wanted: string): string {
-  if (typeof given === "boolean") {
-    return `${given ? "TRUE_VALUE" : "FALSE_VALUE"} cannot be converted to ${wanted}`;
+function describeScalarMismatch(raw: unknown, wanted: string): string {
+  if (typeof raw === "boolean") {
+    return `${raw ? "TRUE_VALUE" : "FALSE_VALUE"} cannot be converted to ${wanted}`;
   }
-  if (typeof given === "number") {
-    const kind = Number.isInteger(given) ? "NUMBER_VALUE" : "DECIMAL_VALUE";
+  if (typeof raw === "number") {
+    const kind = Number.isInteger(raw) ? "NUMBER_VALUE" : "DECIMAL_VALUE";
     return `${kind} cannot be converted to ${wanted}`;
   }
-  return Array.isArray(given)
+  return Array.isArray(raw)
     ? `Unrecognized collection type class java.lang.${wanted}`
     : "Start of structure or map found where not expected";
 }
 
-function numberOf(given: unknown): string {
-  const number = spelledNumber(textOf(given));
+function readNumber(raw: unknown): string {
+  const number = normalizeNumber(requireJsonString(raw));
   if (number.kind === "number") return number.text;
   throw new ValidationError(number.message);
 }
 
-function binaryOf(given: unknown): string {
-  if (typeof given !== "string") {
+function readBinary(raw: unknown): string {
+  if (typeof raw !== "string") {
     throw new SerializationError(
-      typeof given === "object"
-        ? whyNoScalar(given, "String").replace("java.lang.String", "java.nio.ByteBuffer")
+      typeof raw === "object"
+        ? describeScalarMismatch(raw, "String").replace("java.lang.String", "java.nio.ByteBuffer")
         : "only base-64-encoded strings are convertible to bytes",
     );
   }
-  if (given.length % 4 !== 0) {
+  if (raw.length % 4 !== 0) {
     throw new SerializationError(
-      `Base64 encoded length is expected a multiple of 4 bytes but found: ${given.length}`,
+      `Base64 encoded length is expected a multiple of 4 bytes but found: ${raw.length}`,
     );
   }
-  if (isBase64(given) && !hasLooseBits(given)) return given;
+  if (isBase64(raw) && !hasNonzeroPaddingBits(raw)) return raw;
   throw new SerializationError("Invalid last non-pad Base64 character dectected");
 }
 
-/** Whether the last character says more than its bytes hold: two texts would be one value. */
-const hasLooseBits = (base64: string): boolean =>
+/**
+ * Returns true if the last character has nonzero padding bits, which would give one value two
+ * encodings.
+ */
+const hasNonzeroPaddingBits = (base64: string): boolean =>
   base64.endsWith("==")
     ? !/[AQgw]==$/.test(base64)
     : base64.endsWith("=") && !/[AEIMQUYcgkosw048]=$/.test(base64);
 
-const truths: Readonly<Record<string, boolean>> = {
+const booleanWords: Readonly<Record<string, boolean>> = {
   TRUE: true,
   YES: true,
   "1": true,
@@ -190,11 +193,11 @@ const truths: Readonly<Record<string, boolean>> = {
   "0": false,
 };
 
-/** Some texts pass for booleans. */
-function truthOf(given: unknown): boolean {
-  if (typeof given === "boolean") return given;
-  if (typeof given !== "string") throw new SerializationError(whyNoScalar(given, "Boolean"));
-  const word = given.toUpperCase();
-  if (Object.hasOwn(truths, word)) return truths[word]!;
+/** The API accepts some strings as booleans. */
+function readBoolean(raw: unknown): boolean {
+  if (typeof raw === "boolean") return raw;
+  if (typeof raw !== "string") throw new SerializationError(describeScalarMismatch(raw, "Boolean"));
+  const word = raw.toUpperCase();
+  if (Object.hasOwn(booleanWords, word)) return booleanWords[word]!;
   throw new SerializationError("Unexpected token received from parser");
 }

@@ -1,4 +1,7 @@
-/** Words that no expression may have as the name of an attribute (developer guide, ReservedWords). */
+/**
+ * The reserved words, which cannot be used as attribute names in an expression (developer guide,
+ * ReservedWords).
+ */
 
 const words = `
 ABORT ABSOLUTE ACTION ADD AFTER AGENT AGGREGATE ALL ALLOCATE ALTER ANALYZE AND ANY ARCHIVE

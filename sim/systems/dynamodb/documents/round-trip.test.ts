@@ -2,12 +2,12 @@ import { fc, testProp } from "@fast-check/ava";
 import { satisfies } from "./condition.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import type { Condition, NewValue, Operand, Path, UpdateAction } from "./expression.ts";
-import { pathsInCondition, pathsInUpdate } from "./paths-in.ts";
-import { projected } from "./project.ts";
+import { listConditionPaths, listUpdatePaths } from "./expression-paths.ts";
+import { projectDocument } from "./project.ts";
 import { readExpressions } from "./read-expressions.ts";
 import { readDocument } from "./read-value.ts";
 
-/** Names that are nobody's keyword, and some that only a "#name" can stand for. */
+/** Names that are not keywords, and some that require a "#name" placeholder. */
 const names = fc.constantFrom("alpha", "beta", "gamma", "__proto__", "status", "a.b", "[3]", "");
 const attribute = names.filter((name) => name !== "");
 const steps = fc.array(fc.oneof(attribute, fc.nat(9)), { maxLength: 4 });
@@ -66,7 +66,7 @@ const { condition: conditions } = fc.letrec<{ condition: Condition }>((tie) => (
   ),
 }));
 
-/** Writes expressions, and keeps what they need to be defined. */
+/** Formats expressions and collects the names and values that they need. */
 class Writer {
   readonly names: Record<string, string> = {};
   readonly values: Record<string, AttributeValue> = {};
@@ -198,7 +198,7 @@ testProp("an update that is written is read as it was", [actions], (t, written) 
   const { update } = readExpressions({ UpdateExpression, ...writer.definitions });
   t.deepEqual(update, [...sets, ...removes]);
   t.true(
-    sets.every(({ path }) => pathsInUpdate(update!).some((one) => one.join() === path.join())),
+    sets.every(({ path }) => listUpdatePaths(update!).some((one) => one.join() === path.join())),
   );
 });
 
@@ -216,8 +216,8 @@ testProp(
   "a condition sees only what its paths lead to",
   [items, conditions],
   (t, item, condition) => {
-    const named = new Set(pathsInCondition(condition).map(([name]) => name!));
-    const rest = projected(
+    const named = new Set(listConditionPaths(condition).map(([name]) => name!));
+    const rest = projectDocument(
       item,
       [...named].map((name) => [name]),
     );

@@ -1,4 +1,7 @@
-/** What a request defines for its expressions: names under "#name", values under ":value". */
+/**
+ * A request's expression attribute names ("#name") and values (":value"), and which of them have
+ * been used.
+ */
 
 import type { AttributeValue, Document } from "./document.ts";
 
@@ -14,14 +17,20 @@ export const substitutions = (
   values: Document = {},
 ): Substitutions => ({ names, values, usedNames: new Set(), usedValues: new Set() });
 
-// Nothing that JavaScript gives to every object begins with "#" or ":".
+// Plain property access is safe, because no inherited property starts with "#" or ":".
 
-export function definedName(given: Substitutions, word: string): string | undefined {
-  given.usedNames.add(word);
-  return given.names[word];
+export function resolveNamePlaceholder(
+  definitions: Substitutions,
+  placeholder: string,
+): string | undefined {
+  definitions.usedNames.add(placeholder);
+  return definitions.names[placeholder];
 }
 
-export function definedValue(given: Substitutions, word: string): AttributeValue | undefined {
-  given.usedValues.add(word);
-  return given.values[word];
+export function resolveValuePlaceholder(
+  definitions: Substitutions,
+  placeholder: string,
+): AttributeValue | undefined {
+  definitions.usedValues.add(placeholder);
+  return definitions.values[placeholder];
 }

@@ -1,9 +1,9 @@
 /**
- * The words and signs of an expression, one after another. Whatever no rule knows is a token of one sign:
- * it is refused where it stands, as all that is out of place.
+ * Tokenizer for DynamoDB expressions. An unrecognized character becomes a one-character `unknown`
+ * token, which the parser rejects like any other unexpected token.
  */
 
-/** Keywords and signs are their own kind, keywords in capitals. */
+/** Each keyword (in uppercase) and each punctuation symbol is its own kind. */
 export type TokenKind =
   | "name"
   | "#name"
@@ -19,14 +19,14 @@ type Keyword = (typeof keywords)[number];
 const keywords = ["IN", "BETWEEN", "NOT", "AND", "OR", "SET", "ADD", "DELETE", "REMOVE"] as const;
 const signs = ["=", "<>", "<", "<=", ">", ">=", "+", "-", "(", ")", "[", "]", ".", ","] as const;
 
-const keywordOf: ReadonlyMap<string, Keyword> = new Map(keywords.map((word) => [word, word]));
-const signOf: ReadonlyMap<string, TokenKind> = new Map(signs.map((sign) => [sign, sign]));
+const keywordsByText: ReadonlyMap<string, Keyword> = new Map(keywords.map((word) => [word, word]));
+const signsByText: ReadonlyMap<string, TokenKind> = new Map(signs.map((sign) => [sign, sign]));
 
-/** Bits of a character's class, by its code; others have none. */
+/** Bit flags for character classes, indexed by character code. Other characters have no flags. */
 const letter = 1;
 const digit = 2;
 const space = 4;
-/** May stand inside a name. */
+/** The character is allowed inside a name. */
 const inName = 8;
 
 const classes = new Uint8Array(128);
@@ -40,11 +40,11 @@ classify(" \t\r\n", space);
 
 export class Tokens {
   readonly text: string;
-  /** The token that is next. */
+  /** The kind of the next token. */
   kind: TokenKind = "end";
   start = 0;
   end = 0;
-  /** Where the token before it begins; 0: there is none. */
+  /** Start offset of the previous token, or 0 if there is none. */
   private previous = 0;
 
   constructor(text: string) {
@@ -52,7 +52,7 @@ export class Tokens {
     this.scan();
   }
 
-  /** As it is written. */
+  /** The source text of the next token. */
   get word(): string {
     return this.kind === "end" ? "<EOF>" : this.text.slice(this.start, this.end);
   }
@@ -62,7 +62,10 @@ export class Tokens {
     this.scan();
   }
 
-  /** The tokens around the next one, with what is between them. */
+  /**
+   * Returns the source text from the previous token through the token after the next one, for error
+   * messages. Advances by one token.
+   */
   near(): string {
     const from = this.previous;
     this.take();
@@ -91,11 +94,11 @@ export class Tokens {
     const { text, start, end } = this;
     // Keywords have two to seven letters.
     const keyword =
-      end - start < 8 ? keywordOf.get(text.slice(start, end).toUpperCase()) : undefined;
+      end - start < 8 ? keywordsByText.get(text.slice(start, end).toUpperCase()) : undefined;
     this.kind = keyword ?? "name";
   }
 
-  /** Zeros do not lead: "01" is two of them. */
+  /** Leading zeros are not allowed, so "01" is two tokens. */
   private scanIndex(): void {
     if (this.text[this.start] !== "0") this.skip(digit);
     this.kind = "index";
@@ -109,10 +112,11 @@ export class Tokens {
       this.kind = sign === "#" ? "#name" : ":value";
       return;
     }
-    const two = sign === "<" || sign === ">" ? signOf.get(sign + text[start + 1]) : undefined;
-    if (two !== undefined) this.end += 1;
-    this.kind = two ?? signOf.get(sign) ?? "unknown";
-    // Both halves of a pair are one character.
+    const twoCharKind =
+      sign === "<" || sign === ">" ? signsByText.get(sign + text[start + 1]) : undefined;
+    if (twoCharKind !== undefined) this.end += 1;
+    this.kind = twoCharKind ?? signsByText.get(sign) ?? "unknown";
+    // A surrogate pair counts as one character.
     if (this.kind === "unknown" && text.codePointAt(start)! > 0xffff) this.end += 1;
   }
 

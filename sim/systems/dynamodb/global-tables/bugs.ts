@@ -1,34 +1,39 @@
-/** Deliberate mistakes of global tables, all off by default. */
+/** Injectable bugs for global tables. All are off by default. */
 
 export const globalTableBugs = {
   "last-arrival-wins": {
-    mistake: "A Region takes every replicated write that comes, also one older than its own.",
+    mistake:
+      "A Region applies every replicated write, even one that is older than its own version of the item.",
     caughtBy: "regions-converge",
   },
   "deleted-item-forgets-its-stamp": {
-    mistake: "A deleted item does not say when it was deleted, so that older writes bring it back.",
+    mistake:
+      "A deleted item does not keep its deletion timestamp, so an older write can bring it back.",
     caughtBy: "regions-converge",
   },
   "stamp-by-the-clock-alone": {
-    mistake: "A write is stamped by its leader's clock, also if what it writes over is later.",
+    mistake:
+      "A write takes its timestamp from the leader's clock, even if the item it overwrites has a later timestamp.",
     caughtBy: "regions-converge",
   },
   "stamped-without-a-change": {
     mistake:
-      "A write that changes nothing, and so is not replicated, stamps its item all the same.",
+      "A write that changes nothing, and therefore is not replicated, still updates the item's timestamp.",
     caughtBy: "regions-converge",
   },
   "replication-noted-when-sent": {
-    mistake: "A replicator notes a batch as done when it is sent, not when it is answered.",
+    mistake:
+      "A replicator checkpoints a batch when it sends the batch, instead of when the batch is acknowledged.",
     caughtBy: "regions-converge",
   },
   "strong-read-of-one-log": {
-    mistake: "A replica answers its Region's strong reads from its own log, without asking others.",
+    mistake:
+      "A replica serves strongly consistent reads in its Region from its own log, without contacting other replicas.",
     caughtBy: "linearizable",
   },
   "read-ahead-of-the-old-lease": {
     mistake:
-      "A replica shows what a new leader has committed while the old one's lease still runs.",
+      "A replica returns writes committed by a new leader while the old leader's lease is still valid.",
     caughtBy: "linearizable",
   },
 } as const;

@@ -1,18 +1,21 @@
 /**
- * Two Regions write one item of a strongly consistent table at once: the later one is refused, and may
- * try again (developer guide, global tables: ReplicatedWriteConflictException). Which of two that meet
- * is refused is not published; here it is the one that reaches the leader while the other is on its
- * way to the disks.
+ * Write conflicts in a global table with multi-Region strong consistency. If two Regions write the
+ * same item concurrently, one write is rejected and can be retried (developer guide, global tables:
+ * ReplicatedWriteConflictException). AWS does not document which one. This model rejects the write
+ * that reaches the leader while the other is still uncommitted.
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import type { AnyRequest } from "../messages/own.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { isSingleWrite } from "../replication-group/outcome.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
 
-/** Whether it is refused; it has been told so then. */
-export function meetsAnotherRegion(
+/**
+ * Rejects the write if another Region has an uncommitted write to the same item. Returns true if it
+ * sent a rejection.
+ */
+export function rejectIfRegionConflict(
   state: ReplicaState,
   from: Address,
   request: AnyRequest,
@@ -29,15 +32,17 @@ export function meetsAnotherRegion(
   return true;
 }
 
-/** Items whose origins are kept: those that are not on their way any more go when there are more. */
-const most = 1_000;
+/**
+ * Once `origins` holds this many items, entries for items with no uncommitted write are removed.
+ */
+const maxTrackedOrigins = 1_000;
 
-/** As leader: where the write that is on its way comes from. */
-export function noteOrigin(state: ReplicaState, request: AnyRequest, region: string): void {
+/** Leader only: records the Region that an uncommitted write came from. */
+export function recordWriteOrigin(state: ReplicaState, request: AnyRequest, region: string): void {
   if (!isSingleWrite(request) || !state.tentative?.has(request.key)) return;
   state.origins ??= new Map();
   const { origins, tentative } = state;
-  if (origins.size >= most) {
+  if (origins.size >= maxTrackedOrigins) {
     for (const key of [...origins.keys()]) if (!tentative?.has(key)) origins.delete(key);
   }
   origins.set(request.key, region);

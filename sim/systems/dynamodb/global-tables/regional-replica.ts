@@ -1,8 +1,8 @@
-/** Where a table of this deployment is one of several that replicate one another. */
+/** Identifies a table as one Region's replica of a global table. */
 export interface RegionalReplica {
   readonly region: string;
   /** The global table's name. */
   readonly of: string;
-  /** All of its Regions, this one among them. */
+  /** All Regions of the global table, including this one. */
   readonly regions: readonly string[];
 }

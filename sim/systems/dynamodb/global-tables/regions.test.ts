@@ -1,7 +1,7 @@
 import test from "ava";
 import { fleet } from "../fleet.ts";
 import type { TableSpec } from "../tables.ts";
-import { regionsOf, withReplicas } from "./regions.ts";
+import { expandGlobalTables, groupZonesByRegion } from "./regions.ts";
 
 const orders: TableSpec = {
   name: "orders",
@@ -13,8 +13,8 @@ const orders: TableSpec = {
 const zones = (...names: readonly string[]) => names.map((name) => ({ name, machines: 1 }));
 const two = zones("us-a", "us-b", "us-c", "eu-a", "eu-b", "eu-c");
 
-test("a global table is a table in each of its Regions", (t) => {
-  const tables = withReplicas([orders]);
+test("a global table expands to one table per Region", (t) => {
+  const tables = expandGlobalTables([orders]);
   t.deepEqual(
     tables.map(({ name }) => name),
     ["us:orders", "eu:orders"],
@@ -22,8 +22,8 @@ test("a global table is a table in each of its Regions", (t) => {
   t.deepEqual(tables[1]?.replica, { region: "eu", of: "orders", regions: ["us", "eu"] });
 });
 
-test("zones belong to the Region that their names begin with", (t) => {
-  const found = regionsOf(two, withReplicas([orders]));
+test("a zone belongs to the Region in its name prefix", (t) => {
+  const found = groupZonesByRegion(two, expandGlobalTables([orders]));
   t.deepEqual(
     found.map(({ name, zones: own }) => [name, own.map((zone) => zone.name)]),
     [
@@ -33,29 +33,29 @@ test("zones belong to the Region that their names begin with", (t) => {
   );
 });
 
-test("without global tables all zones are one deployment, whatever they are called", (t) => {
-  t.deepEqual(regionsOf(two, []), [{ name: undefined, zones: two }]);
+test("without global tables, all zones form one deployment regardless of their names", (t) => {
+  t.deepEqual(groupZonesByRegion(two, []), [{ name: undefined, zones: two }]);
 });
 
-test("a global table needs a stream with images, and two Regions, each once", (t) => {
+test("a global table requires a stream with images and at least two distinct Regions", (t) => {
   const { stream: _, ...bare } = orders;
-  t.throws(() => withReplicas([bare]), {
+  t.throws(() => expandGlobalTables([bare]), {
     message:
       "expected a stream of new and old images for orders, which is replicated by it, got none",
   });
-  t.throws(() => withReplicas([{ ...orders, regions: ["us", "us"] }]), {
+  t.throws(() => expandGlobalTables([{ ...orders, regions: ["us", "us"] }]), {
     message: "expected two Regions or more for orders, each once, got us, us",
   });
 });
 
-test("beside global tables there are no others", (t) => {
+test("global tables cannot be mixed with single-Region tables", (t) => {
   const other: TableSpec = { name: "books", capacity: { mode: "on-demand" } };
-  t.throws(() => withReplicas([orders, other]), {
+  t.throws(() => expandGlobalTables([orders, other]), {
     message: "expected Regions for table books, as others have them, got none",
   });
 });
 
-test("a Region that the plan has no zones in, and a zone without a Region, are named", (t) => {
+test("errors name a Region that has no zones and a zone that has no Region", (t) => {
   const system = fleet({ tables: [{ ...orders, regions: ["us", "ap"] }] });
   t.throws(() => system.deploy({ zones: two, clients: 1 }), {
     message: 'expected Regions of the plan, which has us, eu, got "ap"',
@@ -65,7 +65,7 @@ test("a Region that the plan has no zones in, and a zone without a Region, are n
   });
 });
 
-test("each Region has a control plane, an archive and a replicator to each other one", (t) => {
+test("each Region has a control plane, an archive and one replicator per other Region", (t) => {
   const { machines, entry } = fleet({ tables: [orders] }).deploy({ zones: two, clients: 1 });
   const names = new Set(machines.map(({ name }) => name));
   for (const name of ["control-us", "archive-eu", "replicator-orders-us-eu", "storage-eu-c-1"]) {

@@ -1,88 +1,101 @@
 /**
- * Regions of a plan, and the tables in them. A zone called "us-a" is one of the Region "us". A table
- * of several Regions is a table in each of them, by a name of its own: "us:orders".
+ * Maps a plan's zones and tables to Regions. A zone named "us-a" belongs to Region "us". A global
+ * table becomes one replica table per Region, with a prefixed name such as "us:orders".
  */
 
 import type { Zone } from "../../../kernel/system.ts";
 import type { TableSpec } from "../tables.ts";
 
-/** Zones that make one deployment; without a name, they are not one Region among several. */
+/** The zones of one deployment. `name` is undefined if the plan has no global tables. */
 export interface RegionZones {
   readonly name: string | undefined;
   readonly zones: readonly Zone[];
 }
 
-export const regionalTable = (region: string, table: string): string => `${region}:${table}`;
-
-/** The global table that a Region's is one of; any other table itself. */
-export const globalTable = (table: string): string => table.slice(table.indexOf(":") + 1);
-
-/** Tables of indexes among them. */
-export const isIn = (region: string, table: string): boolean => table.startsWith(`${region}:`);
+export const formatRegionalTableName = (region: string, table: string): string =>
+  `${region}:${table}`;
 
 /**
- * Tables of several Regions, each as one in every Region. Throws a RangeError for those that could
- * not be replicated.
+ * Returns the name of the global table that a replica table belongs to. Other table names are
+ * returned unchanged.
  */
-export function withReplicas(tables: readonly TableSpec[]): readonly TableSpec[] {
-  const several = tables.filter(({ regions }) => regions !== undefined);
-  if (several.length === 0) return tables;
-  const alone = tables.find(({ regions }) => regions === undefined);
-  if (alone !== undefined) {
-    throw new RangeError(`expected Regions for table ${alone.name}, as others have them, got none`);
+export const parseGlobalTableName = (table: string): string => table.slice(table.indexOf(":") + 1);
+
+/** True if the table, which may be an index table, is in the Region. */
+export const isTableInRegion = (region: string, table: string): boolean =>
+  table.startsWith(`${region}:`);
+
+/**
+ * Expands each global table into one replica table per Region. Throws a RangeError if a table
+ * cannot be replicated.
+ */
+export function expandGlobalTables(tables: readonly TableSpec[]): readonly TableSpec[] {
+  const replicated = tables.filter(({ regions }) => regions !== undefined);
+  if (replicated.length === 0) return tables;
+  const unreplicated = tables.find(({ regions }) => regions === undefined);
+  if (unreplicated !== undefined) {
+    throw new RangeError(
+      `table ${unreplicated.name} lists no Regions: if one table is a global table, every table must list its Regions`,
+    );
   }
-  return tables.flatMap((table) => replicasOf(table, table.regions ?? []));
+  return tables.flatMap((table) => createReplicaTables(table, table.regions ?? []));
 }
 
-function replicasOf(table: TableSpec, regions: readonly string[]): TableSpec[] {
+function createReplicaTables(table: TableSpec, regions: readonly string[]): TableSpec[] {
   const { name, tenant = name, stream } = table;
   if (regions.length < 2 || new Set(regions).size < regions.length) {
     throw new RangeError(
-      `expected two Regions or more for ${name}, each once, got ${regions.join(", ") || "none"}`,
+      `global table ${name}: expected at least two Regions with no duplicates, got ${regions.join(", ") || "none"}`,
     );
   }
   if (stream?.view !== "new-and-old-images") {
     throw new RangeError(
-      `expected a stream of new and old images for ${name}, which is replicated by it, got ${stream?.view ?? "none"}`,
+      `global table ${name}: replication requires a stream with new and old images, got ${stream?.view ?? "none"}`,
     );
   }
   return regions.map((region) => ({
     ...table,
-    name: regionalTable(region, name),
-    tenant: regionalTable(region, tenant),
+    name: formatRegionalTableName(region, name),
+    tenant: formatRegionalTableName(region, tenant),
     replica: { region, of: name, regions },
   }));
 }
 
-/** In how many Regions beside its own a table's writes are charged: a witness is free. */
-export function otherRegionsOf({ replica, strong }: TableSpec): number {
+/**
+ * Returns the number of other Regions in which a write to the table is billed. A witness Region is
+ * free.
+ */
+export function countOtherBilledRegions({ replica, strong }: TableSpec): number {
   if (strong !== undefined) return strong.witness === undefined ? 2 : 1;
   return replica === undefined ? 0 : replica.regions.length - 1;
 }
 
-/** Throws a RangeError for a zone without a Region, and for Regions that have no zones. */
-export function regionsOf(
+/**
+ * Groups zones by Region. Throws a RangeError if a zone name has no Region prefix or a table's
+ * Region has no zones.
+ */
+export function groupZonesByRegion(
   zones: readonly Zone[],
   tables: readonly TableSpec[],
 ): readonly RegionZones[] {
-  const wanted = new Set(tables.flatMap(({ replica }) => replica?.regions ?? []));
-  if (wanted.size === 0) return [{ name: undefined, zones }];
-  const found = new Map<string, Zone[]>();
+  const requiredRegions = new Set(tables.flatMap(({ replica }) => replica?.regions ?? []));
+  if (requiredRegions.size === 0) return [{ name: undefined, zones }];
+  const zonesByRegion = new Map<string, Zone[]>();
   for (const zone of zones) {
-    const region = regionOf(zone.name);
-    found.set(region, [...(found.get(region) ?? []), zone]);
+    const region = parseZoneRegion(zone.name);
+    zonesByRegion.set(region, [...(zonesByRegion.get(region) ?? []), zone]);
   }
-  for (const region of wanted) {
-    if (found.has(region)) continue;
-    const known = [...found.keys()].join(", ");
-    throw new RangeError(`expected Regions of the plan, which has ${known}, got "${region}"`);
+  for (const region of requiredRegions) {
+    if (zonesByRegion.has(region)) continue;
+    const known = [...zonesByRegion.keys()].join(", ");
+    throw new RangeError(`unknown Region "${region}": the plan only has zones in ${known}`);
   }
-  return [...found].map(([name, own]) => ({ name, zones: own }));
+  return [...zonesByRegion].map(([name, regionZones]) => ({ name, zones: regionZones }));
 }
 
-/** The Region that a zone's name begins with. */
-export function regionOf(zone: string): string {
+/** Returns the Region prefix of a zone name. */
+export function parseZoneRegion(zone: string): string {
   const end = zone.indexOf("-");
   if (end > 0) return zone.slice(0, end);
-  throw new RangeError(`expected zones called "<Region>-<zone>", got "${zone}"`);
+  throw new RangeError(`invalid zone name "${zone}": expected "<Region>-<zone>"`);
 }

@@ -1,4 +1,4 @@
-/** Every knob of the replication between Regions: meaning, unit, default, source. */
+/** Settings for cross-Region replication, each with its meaning, unit, default and source. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
 import { count, duration } from "../../../parts/setting.ts";
@@ -7,33 +7,36 @@ export const globalTableSettings = {
   replicationBatch: count({
     default: 1_000,
     meaning:
-      "Most records of a shard that a replicator takes at a time; of several of one item it " +
-      "passes on the last.",
-    source: "assumption; the developer guide says that changes in a short time may be merged",
+      "Maximum number of records that a replicator reads from a shard in one batch. If several change the same item, it " +
+      "replicates only the last.",
+    source: "assumption; the developer guide says that changes in quick succession may be merged",
   }),
   replicationPatience: duration({
     default: ms(1_500),
     least: ms(100),
-    meaning: "How long a replicator waits for another Region's router before it asks the next one.",
-    source: "assumption: above `routerGivesUp` and the longest round trip between Regions",
+    meaning:
+      "How long a replicator waits for a router in another Region before it tries the next router.",
+    source: "assumption: longer than `routerGivesUp` and the longest round trip between Regions",
   }),
   replicationRetry: duration({
     default: ms(100),
     meaning:
-      "How long a replicator waits at most after the first refusal of a record; doubled each time.",
+      "Maximum backoff after a replicated write is first rejected. It doubles with each retry.",
     source: "assumption",
   }),
   tombstoneLife: duration({
     default: seconds(90_000),
     meaning:
-      "How long a Region remembers of a deleted item when it was deleted; older writes of other " +
-      "Regions are not taken where there is no item.",
-    source: "assumption: an hour more than a stream keeps what a replicator may still have to send",
-    caution: "Shorter than a Region may be cut off, its writes of that time are missing elsewhere.",
+      "How long a Region keeps the tombstone of a deleted item. A replicated write older than this " +
+      "is dropped if the item does not exist.",
+    source:
+      "assumption: one hour longer than a stream retains the records that a replicator may still have to send",
+    caution:
+      "If a Region is isolated for longer than this, its writes from that period can be missing in other Regions.",
   }),
   replicationRetryMost: duration({
     default: seconds(5),
-    meaning: "The longest such wait.",
+    meaning: "Upper limit of the backoff between retries of a rejected replicated write.",
     source: "assumption",
   }),
 } as const;

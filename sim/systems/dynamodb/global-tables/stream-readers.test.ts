@@ -14,7 +14,7 @@ const warnings = (about: Partial<TableSpec>, table: string, readers: readonly st
     consumers: readers.map((name) => ({ name, table, zone: "us-a", kind: "aggregate" })),
   }).warnings;
 
-test("a global table's stream has one reader, or a warning; any other has two", (t) => {
+test("a second stream reader causes a warning on a global table but not on other tables", (t) => {
   const regions = ["us", "eu"];
   t.is(warnings({ regions }, "us:orders", ["totals"]), undefined);
   t.deepEqual(warnings({ regions }, "us:orders", ["totals", "feed"]), [

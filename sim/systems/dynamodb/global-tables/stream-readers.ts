@@ -1,13 +1,13 @@
 /**
- * A global table's stream is read by its replication, too, so that the developer guide (ServiceQuotas)
- * recommends one reader beside it. More are served, and so they are here.
+ * Replication also reads a global table's stream, so the developer guide (ServiceQuotas) recommends
+ * at most one other reader. DynamoDB still serves additional readers, and so does the simulator.
  */
 
 import type { ConsumerSpec } from "../streams/consumer/spec.ts";
 import type { TableSpec } from "../tables.ts";
 
-/** Sentences for the person who runs it; none: no global table has several readers. */
-export const besideReplication = (
+/** Returns a warning for each global table whose stream has more than one reader. */
+export const listStreamReaderWarnings = (
   tables: readonly TableSpec[],
   consumers: readonly ConsumerSpec[],
 ): readonly string[] =>
@@ -15,6 +15,6 @@ export const besideReplication = (
     const readers = consumers.filter(({ table }) => table === name).map((reader) => reader.name);
     if (replica === undefined || readers.length < 2) return [];
     return [
-      `DynamoDB may throttle ${readers.join(", ")}: AWS recommends one reader of a global table's stream, ${name} has ${readers.length}.`,
+      `DynamoDB may throttle ${readers.join(", ")}: AWS recommends at most one reader for a global table's stream, but ${name} has ${readers.length}.`,
     ];
   });

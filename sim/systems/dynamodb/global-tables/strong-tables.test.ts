@@ -9,13 +9,13 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { zoneOutage } from "../../../faults/zone-outage.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { overRegions } from "../hardware.ts";
+import { createMultiRegionTopology } from "../hardware.ts";
 import { layOut } from "../layout.ts";
-import { doorOf, type TableSpec } from "../tables.ts";
-import { patientOverRegions } from "./strong-tables.ts";
+import { getHostAddress, type TableSpec } from "../tables.ts";
+import { crossRegionTimeouts } from "./strong-tables.ts";
 
 const regions = { us: ["us-a"], eu: ["eu-a"], ap: ["ap-a"] };
-const { zones } = overRegions(regions);
+const { zones } = createMultiRegionTopology(regions);
 
 const orders: TableSpec = {
   name: "orders",
@@ -23,21 +23,21 @@ const orders: TableSpec = {
   strong: { witness: "ap" },
 };
 
-test("each partition has a member in each Region, and never leads from that of the witness", (t) => {
+test("each partition has a member in every Region, and its leader is never in the witness Region", (t) => {
   const many = ["us-a", "us-b", "eu-a", "eu-b", "ap-a", "ap-b"].map((name) => ({
     name,
     machines: 2,
   }));
   const { routes, witnesses } = layOut(many, [{ ...orders, partitions: 12 }]);
   for (const { id, members, leader = "" } of routes) {
-    const there = members.map((member) => doorOf(member).split("-")[1]);
+    const there = members.map((member) => getHostAddress(member).split("-")[1]);
     t.deepEqual(there.toSorted(), ["ap", "eu", "us"]);
-    t.true(doorOf(witnesses.get(id) ?? "").startsWith("storage-ap-"));
-    t.false(doorOf(leader).startsWith("storage-ap-"));
+    t.true(getHostAddress(witnesses.get(id) ?? "").startsWith("storage-ap-"));
+    t.false(getHostAddress(leader).startsWith("storage-ap-"));
   }
 });
 
-test("what such a table cannot have is refused in words", (t) => {
+test("unsupported features are rejected with an explanatory error", (t) => {
   t.throws(() => fleet({ tables: [{ ...orders, expiry: { attribute: "until" } }] }), {
     message: "expected orders, which is strong over Regions, without a time to live",
   });
@@ -57,7 +57,7 @@ test("what such a table cannot have is refused in words", (t) => {
   });
 });
 
-test("of two Regions that write an item at once one is refused, and a lost Region loses nothing", (t) => {
+test("one of two concurrent writes from different Regions is rejected, and a Region outage loses no data", (t) => {
   const tenants = ["us-a", "eu-a"].map((zone) => ({
     name: zone,
     workload: openLoop({
@@ -74,7 +74,7 @@ test("of two Regions that write an item at once one is refused, and a lost Regio
       question: "Is a table over three Regions with a witness as good as one of one Region?",
       source: "developer guide, global tables",
       claims: [],
-      topology: overRegions(regions),
+      topology: createMultiRegionTopology(regions),
       client: { timeout: seconds(3) },
       tenants,
       faults: [zoneOutage({ zone: "us-a", from: seconds(3), until: seconds(8) })],
@@ -83,7 +83,7 @@ test("of two Regions that write an item at once one is refused, and a lost Regio
       seeds: { first: 1, count: 1 },
       cases: [
         {
-          system: fleet({ tables: [orders], ...patientOverRegions }),
+          system: fleet({ tables: [orders], ...crossRegionTimeouts }),
           expect: [
             holds(linearizable),
             holds(acknowledgedWritesSurvive),

@@ -1,17 +1,17 @@
 /**
- * Tables that are strongly consistent over three Regions (developer guide, global tables): the members
- * of each group are in three Regions. In that of the witness it is a log replica: it keeps what is
- * written and counts for the quorum, and neither leads nor answers anybody.
+ * Global tables with multi-Region strong consistency (developer guide, global tables). Each
+ * replication group has members in three Regions. The member in a witness Region is a log replica:
+ * it stores writes and counts toward the quorum, but never becomes the leader or serves requests.
  */
 
 import type { Zone } from "../../../kernel/system.ts";
 import { ms } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
 import type { TableSpec } from "../tables.ts";
-import { regionOf } from "./regions.ts";
+import { parseZoneRegion } from "./regions.ts";
 
-/** What waits for an answer must wait for longer than the longest round trip between Regions. */
-export const patientOverRegions: Partial<Config> = {
+/** Timeouts that are longer than the longest round trip between Regions. */
+export const crossRegionTimeouts: Partial<Config> = {
   resend: ms(300),
   askTimeout: ms(400),
   electionTimeout: ms(600),
@@ -21,39 +21,54 @@ export const patientOverRegions: Partial<Config> = {
   lookUpHedge: ms(250),
 };
 
-/** They take exactly so many (developer guide). */
-const wanted = 3;
+/** Multi-Region strong consistency requires exactly three Regions (developer guide). */
+const requiredRegionCount = 3;
 
-/** Throws a RangeError for what such a table cannot have (developer guide, global tables). */
-export function refuseUnlikely(tables: readonly TableSpec[], hasTransactions: boolean): void {
+/**
+ * Throws a RangeError if a table combines multi-Region strong consistency with a feature that it
+ * does not support (developer guide, global tables).
+ */
+export function validateStrongGlobalTables(
+  tables: readonly TableSpec[],
+  hasTransactions: boolean,
+): void {
   for (const { name, strong, regions, expiry, indexes = [] } of tables) {
     if (strong === undefined) continue;
-    const isLocal = indexes.some(({ kind }) => kind === "local");
-    const unlikely =
-      (regions !== undefined && "Regions that replicate it") ||
-      (expiry !== undefined && "a time to live") ||
-      (isLocal && "a local index") ||
+    const hasLsi = indexes.some(({ kind }) => kind === "local");
+    const unsupported =
+      (regions !== undefined && "asynchronous replica Regions") ||
+      (expiry !== undefined && "TTL") ||
+      (hasLsi && "LSIs") ||
       (hasTransactions && "transactions");
-    if (unlikely === false) continue;
-    throw new RangeError(`expected ${name}, which is strong over Regions, without ${unlikely}`);
+    if (unsupported === false) continue;
+    throw new RangeError(
+      `table ${name}: multi-Region strong consistency does not support ${unsupported}`,
+    );
   }
 }
 
 /**
- * Zones in such an order that any three in a row are in three Regions. Throws a RangeError unless
- * there are three, with equally many zones.
+ * Orders zones so that any three consecutive zones are in different Regions. Throws a RangeError
+ * unless there are three Regions with the same number of zones.
  */
-export function byTurns(zones: readonly Zone[]): readonly Zone[] {
+export function interleaveZonesByRegion(zones: readonly Zone[]): readonly Zone[] {
   const byRegion = new Map<string, Zone[]>();
   for (const zone of zones) {
-    const region = regionOf(zone.name);
+    const region = parseZoneRegion(zone.name);
     byRegion.set(region, [...(byRegion.get(region) ?? []), zone]);
   }
   const regions = [...byRegion.values()];
   const [first = []] = regions;
-  if (regions.length !== wanted || regions.some(({ length }) => length !== first.length)) {
-    const found = [...byRegion].map(([region, { length }]) => `${length} in ${region}`).join(", ");
-    throw new RangeError(`expected zones of three Regions, equally many in each, got ${found}`);
+  if (
+    regions.length !== requiredRegionCount ||
+    regions.some(({ length }) => length !== first.length)
+  ) {
+    const zoneCounts = [...byRegion]
+      .map(([region, { length }]) => `${length} in ${region}`)
+      .join(", ");
+    throw new RangeError(
+      `multi-Region strong consistency requires three Regions with the same number of zones in each, got ${zoneCounts}`,
+    );
   }
-  return first.flatMap((_, place) => regions.map((region) => region[place]!));
+  return first.flatMap((_, index) => regions.map((region) => region[index]!));
 }

@@ -2,8 +2,8 @@ import test from "ava";
 import type { RequestId } from "../../../client/operation.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { lookUp } from "../../../parts/ordered-map.ts";
-import type { Replicate } from "../messages/own.ts";
-import { leading } from "../replication-group/leading.test-helper.ts";
+import type { Replicate } from "../messages/internal-requests.ts";
+import { createLeaderHarness } from "../replication-group/leader-harness.ts";
 import type { TableSpec } from "../tables.ts";
 
 const life = seconds(10);
@@ -14,10 +14,10 @@ const orders: TableSpec = {
   replica: { region: "us", of: "orders", regions },
 };
 
-/** A Region's partition of a global table, which remembers deletes for ten seconds. */
-function region() {
+/** Creates one Region's partition of a global table that keeps tombstones for ten seconds. */
+function createRegionPartition() {
   const derived = { table: orders, followers: [], routers: [], streams: [] };
-  return leading({ tombstoneLife: life }, { derived, table: "us:orders" });
+  return createLeaderHarness({ tombstoneLife: life }, { derived, table: "us:orders" });
 }
 
 const replicate = (value: number | undefined, stamp: number): Replicate => ({
@@ -33,8 +33,8 @@ const replicate = (value: number | undefined, stamp: number): Replicate => ({
 
 const second = 1_000_000;
 
-test("a deleted item is remembered for its time, and then forgotten by the log", (t) => {
-  const group = region();
+test("a tombstone is kept for its lifetime and then purged through the log", (t) => {
+  const group = createRegionPartition();
   group.answer(replicate(1, second), second);
   group.answer(replicate(undefined, 2 * second), 2 * second);
   group.fire("purge", 11 * second);
@@ -46,8 +46,8 @@ test("a deleted item is remembered for its time, and then forgotten by the log",
   t.is(group.state.purging?.gone, 0);
 });
 
-test("an older write that comes later still does not bring it back", (t) => {
-  const group = region();
+test("an older write that arrives after the purge does not bring the item back", (t) => {
+  const group = createRegionPartition();
   group.answer(replicate(undefined, 2 * second), 2 * second);
   group.fire("purge", 11 * second);
   group.fire("purge", 13 * second);
@@ -57,8 +57,8 @@ test("an older write that comes later still does not bring it back", (t) => {
   t.like(group.answer(replicate(3, 13 * second), 14 * second), { kind: "done", value: 3 });
 });
 
-test("an item that is there takes a newer write, however old that is", (t) => {
-  const group = region();
+test("an existing item accepts a newer write regardless of the write's age", (t) => {
+  const group = createRegionPartition();
   group.answer(replicate(1, second), second);
   t.like(group.answer(replicate(2, 2 * second), 60 * second), { kind: "done", value: 2 });
 });

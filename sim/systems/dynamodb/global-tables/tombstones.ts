@@ -1,33 +1,43 @@
 /**
- * Deleted items of a global table. Each keeps its version, so that an older write that another Region
- * sends later does not bring it back; but not for ever. A replicator reads a stream, and a stream has
- * nothing that is older than a day. So what is deleted is remembered for longer than that, and a write
- * older still, of an item that nobody remembers, is not taken any more, however it got here.
+ * Tombstones of a global table. A deleted item keeps its version for a limited time, so that an
+ * older write arriving later from another Region cannot bring it back. Replicators read from a
+ * stream, which retains records for one day, so tombstones are kept longer than that. A replicated
+ * write older than the tombstone lifetime is dropped if the item has neither a value nor a
+ * tombstone.
  *
- * Public sources say nothing of either. Forgetting goes through the log (`index-propagation/purging.ts`).
+ * Public sources describe neither rule. Tombstones are purged through the log
+ * (`index-propagation/tombstone-purge.ts`).
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Replicate } from "../messages/own.ts";
-import type { Found } from "../replication-group/outcome.ts";
+import type { Replicate } from "../messages/internal-requests.ts";
+import type { CurrentItem } from "../replication-group/outcome.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
 
-export const isOfRegions = ({ setup }: Pick<ReplicaState, "setup">): boolean =>
+export const isGlobalTableReplica = ({ setup }: Pick<ReplicaState, "setup">): boolean =>
   setup.derived?.table.replica !== undefined;
 
-/** Nothing of a table can be old enough before that. */
-export const mayForget = (state: Pick<ReplicaState, "setup">, at: LocalTime): boolean =>
-  isOfRegions(state) && at >= state.setup.config.tombstoneLife;
+/** True once the run has lasted long enough for a tombstone to have expired. */
+export const mayHaveExpiredTombstones = (
+  state: Pick<ReplicaState, "setup">,
+  at: LocalTime,
+): boolean => isGlobalTableReplica(state) && at >= state.setup.config.tombstoneLife;
 
-/** What was deleted before this instant is forgotten. The next leader's clock may be behind. */
-export const forgottenBefore = ({ setup }: ReplicaState, at: LocalTime): number =>
+/**
+ * Returns the time before which tombstones can be purged. It allows for the next leader's clock
+ * being behind.
+ */
+export const computeTombstoneCutoff = ({ setup }: ReplicaState, at: LocalTime): number =>
   at - setup.config.tombstoneLife - setup.config.clockBound;
 
-/** Whether a write is so old that the item may have been deleted since, and nobody would know. */
-export const comesTooLate = (
+/**
+ * True if a write is so old that the item could have been deleted, and its tombstone purged, since
+ * the write was made.
+ */
+export const isOlderThanTombstones = (
   { setup }: ReplicaState,
   { version }: Replicate,
-  { value, extras }: Found,
+  { value, extras }: CurrentItem,
   at: LocalTime,
 ): boolean =>
   value === undefined &&

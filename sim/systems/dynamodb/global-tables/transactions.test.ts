@@ -1,4 +1,7 @@
-/** Transactions are one Region's; others see their writes one by one (developer guide, global tables). */
+/**
+ * Transactions are atomic only in their own Region. Other Regions receive their writes one at a
+ * time (developer guide, global tables).
+ */
 
 import test from "ava";
 import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
@@ -11,7 +14,7 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import type { Mix } from "../../../client/workload/mix.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { overRegions } from "../hardware.ts";
+import { createMultiRegionTopology } from "../hardware.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] };
 
@@ -33,7 +36,7 @@ function run(us: Partial<Mix>, eu: Partial<Mix>, keys: number, seed = 1) {
     scenario({
       ...{ name: "trial", question: "What do other Regions see?", source: "developer guide" },
       claims: [],
-      topology: overRegions(regions),
+      topology: createMultiRegionTopology(regions),
       tenants: [customers("us", us, keys), customers("eu", eu, keys)],
       faults: [],
       duration: seconds(4),
@@ -61,7 +64,7 @@ function run(us: Partial<Mix>, eu: Partial<Mix>, keys: number, seed = 1) {
   return { broken: broken.map(({ name, reason }) => `${name}: ${reason}`), operations };
 }
 
-test("two Regions with transactions on the same items come to hold the same ones [long]", (t) => {
+test("two Regions that run transactions on the same items converge [long]", (t) => {
   const mix = { transactWrite: 0.5, put: 0.2, delete: 0.2, transactGet: 0.1 };
   for (const seed of [1, 2]) {
     const { broken, operations } = run(mix, mix, 10, seed);
@@ -73,7 +76,7 @@ test("two Regions with transactions on the same items come to hold the same ones
   }
 });
 
-test("the Region of a transaction sees all of it at once, another one may see a part", (t) => {
+test("a transaction is atomic in its own Region, but another Region may see part of it", (t) => {
   const reads = { transactGet: 1 };
   const both = { transactWrite: 0.5, transactGet: 0.5 };
   const { broken, operations } = run(both, reads, 2);

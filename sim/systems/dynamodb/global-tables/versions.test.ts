@@ -4,7 +4,7 @@ import { isNewer, nextVersion } from "./versions.ts";
 
 const now = (time: number) => time as LocalTime;
 
-test("the later stamp is newer, and of equal ones that of the Region whose name comes last", (t) => {
+test("the later timestamp is newer, and ties go to the Region whose name sorts last", (t) => {
   t.true(isNewer({ stamp: 8, region: "eu" }, { stamp: 7, region: "us" }));
   t.false(isNewer({ stamp: 7, region: "us" }, { stamp: 8, region: "eu" }));
   t.true(isNewer({ stamp: 7, region: "us" }, { stamp: 7, region: "eu" }));
@@ -15,11 +15,11 @@ test("no version is newer than itself", (t) => {
   t.false(isNewer({ stamp: 7, region: "us" }, { stamp: 7, region: "us" }));
 });
 
-test("a write is stamped by the clock", (t) => {
+test("a write takes its timestamp from the clock", (t) => {
   t.deepEqual(nextVersion("us", now(50), undefined), { stamp: 50, region: "us" });
   t.deepEqual(nextVersion("us", now(50), { stamp: 9, region: "eu" }), { stamp: 50, region: "us" });
 });
 
-test("a write over a later one, by another clock, is later still", (t) => {
+test("a write that overwrites a timestamp from a faster clock gets an even later one", (t) => {
   t.deepEqual(nextVersion("us", now(50), { stamp: 70, region: "eu" }), { stamp: 71, region: "us" });
 });

@@ -1,15 +1,21 @@
 /**
- * Versions of items of a global table: which of two writes is the later one, wherever it was made
- * (AWS Prescriptive Guidance, DynamoDB global tables: a private timestamp of the last write). Every
- * Region keeps the later one, so that all come to hold the same.
+ * Item versions in a global table determine which of two writes is later, in whichever Region they
+ * were made (AWS Prescriptive Guidance, DynamoDB global tables: a private timestamp of the last
+ * write). Every Region keeps the later write, so all Regions converge.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
 
 export interface Version {
-  /** By the clock of the leader that took the write; later than that of what it wrote over. */
+  /**
+   * Timestamp from the clock of the leader that accepted the write. It is always later than the
+   * overwritten version's.
+   */
   readonly stamp: number;
-  /** Where it was made: decides between equal timestamps. Public sources do not say what does. */
+  /**
+   * The Region of the write, which breaks ties between equal timestamps. Public sources do not say
+   * how DynamoDB breaks ties.
+   */
   readonly region: string;
 }
 
@@ -17,11 +23,11 @@ export const isNewer = (version: Version, other: Version): boolean =>
   version.stamp > other.stamp || (version.stamp === other.stamp && version.region > other.region);
 
 /**
- * The version of a write made here and now. Clocks of different machines disagree: it is later than
- * what it writes over all the same, or the other Regions would keep that.
+ * Returns the version for a local write. Despite clock skew, it must be later than the version it
+ * overwrites, or the other Regions would keep the old one.
  */
 export const nextVersion = (
   region: string,
   now: LocalTime,
-  found: Version | undefined,
-): Version => ({ stamp: Math.max(now, (found?.stamp ?? 0) + 1), region });
+  current: Version | undefined,
+): Version => ({ stamp: Math.max(now, (current?.stamp ?? 0) + 1), region });

@@ -1,7 +1,7 @@
 /**
- * A queue between table and index that is full: the partition refuses writes until it has room again,
- * whether or not they are about the index (developer guide, GSI throttling; AWS hands-on lab on GSI
- * back pressure). The error names the index.
+ * GSI back pressure. While the queue from a partition to a GSI is full, the partition throttles all
+ * writes, whether or not they affect that index (developer guide, GSI throttling; AWS hands-on lab
+ * on GSI back pressure). The error names the index.
  */
 
 import type { Throttle } from "../../../client/operation.ts";
@@ -12,27 +12,34 @@ import { buggy, type ReplicaState } from "../replication-group/state.ts";
 import type { IndexSpec } from "../tables.ts";
 import type { IndexQueue } from "./index-queues.ts";
 
-/** Undefined: there is room in all queues, or nobody asks. */
-export function fullIndex(state: ReplicaState): Throttle | undefined {
+/**
+ * Returns the throttling reason if a GSI queue is full. Returns undefined if no queue is full or
+ * back pressure is off.
+ */
+export function findIndexBackPressure(state: ReplicaState): Throttle | undefined {
   const { propagating, setup } = state;
   if (propagating === undefined || !setup.config.indexBackPressure) return undefined;
   if (buggy(state, "index-queue-not-counted")) return undefined;
   for (const feed of propagating.feeds) {
-    if (feed.backlog >= mostWaiting(setup.config, feed.index)) return refusedFor(feed);
+    if (feed.backlog >= computeIndexQueueLimit(setup.config, feed.index))
+      return getThrottleReason(feed);
   }
   return undefined;
 }
 
-/** Entries that the queue of one partition to the index holds. */
-export function mostWaiting(config: Config, { name, capacity }: IndexSpec): number {
+/** Returns the maximum number of entries in one partition's queue to the index. */
+export function computeIndexQueueLimit(config: Config, { name, capacity }: IndexSpec): number {
   const spec = { name, capacity: capacity ?? ({ mode: "on-demand" } as const) };
   const rate = tableRate(spec, "write", config.tableQuota);
   return Math.max(config.indexBacklogLeast, (rate * config.indexBacklogTime) / 1_000_000);
 }
 
-/** What refused the index's own writes, or its rate where nothing did: it is behind all the same. */
-function refusedFor({ throttle: found, index, name }: IndexQueue): Throttle {
-  if (found !== undefined) return found;
+/**
+ * Returns the reason the index's own writes were throttled. If the index is lagging without having
+ * been throttled, reports its throughput limit.
+ */
+function getThrottleReason({ throttle: lastThrottle, index, name }: IndexQueue): Throttle {
+  if (lastThrottle !== undefined) return lastThrottle;
   const { capacity } = index;
   const where = { direction: "write", resource: name } as const;
   if (capacity?.mode === "provisioned") {

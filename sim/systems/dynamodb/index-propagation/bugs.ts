@@ -1,45 +1,47 @@
-/** Deliberate mistakes of secondary indexes, all off by default. */
+/** Injectable bugs for secondary indexes. All are off by default. */
 
 export const indexBugs = {
   "removed-entry-comes-back": {
-    mistake: "An index takes every change that comes, also one older than what it shows.",
+    mistake:
+      "An index applies every change it receives, even one that is older than its current entry.",
     caughtBy: "indexes-converge",
   },
   "old-entry-stays": {
-    mistake: "When an item's index key changes, its entry under the old key is not removed.",
+    mistake: "When an item's index key changes, the entry under the old key is not removed.",
     caughtBy: "indexes-converge",
   },
   "index-shows-uncommitted": {
-    mistake: "The leader sends what it has logged to indexes before it is committed.",
+    mistake: "The leader sends logged writes to indexes before they are committed.",
     caughtBy: "index-shows-what-was-written",
   },
   "index-followed-when-sent": {
-    mistake: "The log counts as followed when a change is sent, not when the index has answered.",
+    mistake:
+      "A change is marked as propagated when it is sent, instead of when the index acknowledges it.",
     caughtBy: "indexes-converge",
   },
   "index-followed-from-the-end": {
-    mistake: "A new leader passes on what comes from now on, not what its predecessor had not.",
+    mistake:
+      "A new leader propagates only new writes and skips those that the previous leader had not yet propagated.",
     caughtBy: "indexes-converge",
   },
   "index-queue-not-counted": {
-    mistake: "Writes are taken however long the queue to an index has become.",
+    mistake: "Writes are accepted no matter how long the queue to a GSI grows.",
     caughtBy: "index-backlog-bounded",
   },
   "sparse-items-in-the-index": {
-    mistake: "An item without the attribute that an index is keyed by has an entry all the same.",
+    mistake: "An item that lacks the index key attribute still gets an index entry.",
     caughtBy: "index-shows-what-was-written",
   },
   "backfill-forgets-what-it-had": {
-    mistake: "Entries made by a backfill do not say which write they show.",
+    mistake: "Backfilled index entries do not record which write they came from.",
     caughtBy: "indexes-converge",
   },
   "collection-grows-on": {
-    mistake:
-      "A table with local indexes takes writes that make a collection larger than it may be.",
+    mistake: "A table with LSIs accepts writes that grow an item collection beyond its size limit.",
     caughtBy: "collections-within-limit",
   },
   "split-inside-a-collection": {
-    mistake: "A partition with local indexes is split between two items of one partition key.",
+    mistake: "A partition with LSIs is split between two items that have the same partition key.",
     caughtBy: "collections-stay-whole",
   },
 } as const;

@@ -10,8 +10,8 @@ import { openLoop } from "../../../client/workload/workload.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { region } from "../hardware.ts";
 
-/** One partition key, whose items weigh 40 KB at most; transactions put three of 2 KB each. */
-const filling = (onePartitionAtOnce: boolean) =>
+/** One item collection limited to 40 KB. Each transaction puts three items of 2 KB. */
+const createFillingScenario = (onePartitionAtOnce: boolean) =>
   scenario({
     name: "full-collections",
     question: "Do transactions keep to the limit of item collections?",
@@ -56,8 +56,8 @@ const filling = (onePartitionAtOnce: boolean) =>
 
 for (const atOnce of [false, true]) {
   const way = atOnce ? "at once" : "by the ledger";
-  test(`a transaction for which a collection has no room is cancelled, done ${way}`, (t) => {
-    const { properties, measures } = simulate(filling(atOnce)).cases[0]!;
+  test(`a transaction that would overflow an item collection is canceled when run ${way}`, (t) => {
+    const { properties, measures } = simulate(createFillingScenario(atOnce)).cases[0]!;
     const judged = properties.find(({ name }) => name === "collections-within-limit");
     t.is(judged?.verdict, "holds", judged?.reason);
     t.true(measures.transactWritesDone!.value >= 5, "until it is full");

@@ -1,31 +1,44 @@
-/** A table with local indexes bounds the items of one partition key (developer guide, LSI). */
+/**
+ * The size limit on an item collection (all items with one partition key) in a table with LSIs
+ * (developer guide, LSI).
+ */
 
-import { collectionOf } from "../../../parts/primary-key.ts";
+import { getItemCollectionKey } from "../../../parts/primary-key.ts";
 import { buggy, type ReplicaState } from "../replication-group/state.ts";
 import type { Image } from "./entries.ts";
-import { collectionBytes, hasLocals, weightOf } from "./local-indexes.ts";
+import { computeCollectionBytes, computeReservedBytes, hasLsis } from "./local-indexes.ts";
 
 /**
- * Whether the write would make a collection too large, or one that is so larger.
+ * True if the write grows the collection and leaves it above the limit.
  *
- * @param besides bytes by which others of its transaction let the collection grow
+ * @param otherGrowth bytes that other writes in the same transaction add to the collection
  */
 export function isCollectionFull(
   state: ReplicaState,
   item: string,
-  found: Image,
-  left: Image,
-  besides = 0,
+  oldImage: Image,
+  newImage: Image,
+  otherGrowth = 0,
 ): boolean {
-  if (!hasLocals(state)) return false;
-  const growth = growthBy(state, item, found, left);
+  if (!hasLsis(state)) return false;
+  const growth = computeCollectionGrowth(state, item, oldImage, newImage);
   if (growth <= 0 || buggy(state, "collection-grows-on")) return false;
-  return collectionBytes(state, item) + besides + growth > state.setup.config.collectionLimit;
+  return (
+    computeCollectionBytes(state, item) + otherGrowth + growth > state.setup.config.collectionLimit
+  );
 }
 
-export const growthBy = (state: ReplicaState, item: string, found: Image, left: Image): number =>
-  weightOf(state, item, left) - weightOf(state, item, found);
+export const computeCollectionGrowth = (
+  state: ReplicaState,
+  item: string,
+  oldImage: Image,
+  newImage: Image,
+): number =>
+  computeReservedBytes(state, item, newImage) - computeReservedBytes(state, item, oldImage);
 
-/** Where a partition may be cut near a key: between collections, if there are local indexes. */
-export const cutFor = (state: ReplicaState, at: string): string =>
-  hasLocals(state) && !buggy(state, "split-inside-a-collection") ? collectionOf(at) : at;
+/**
+ * Returns the split key to use near `at`. A table with LSIs can only be split between item
+ * collections.
+ */
+export const alignSplitKey = (state: ReplicaState, at: string): string =>
+  hasLsis(state) && !buggy(state, "split-inside-a-collection") ? getItemCollectionKey(at) : at;

@@ -2,8 +2,8 @@ import test from "ava";
 import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { byIndex } from "../request-path/request-router.ts";
-import { tryOut } from "../small-fleet.test-helper.ts";
+import { resolveIndexRequest } from "../request-path/request-router.ts";
+import { runTrial } from "../small-fleet.test-helper.ts";
 import type { IndexSpec } from "../tables.ts";
 
 const staying: IndexSpec = { name: "by-customer", key: "customer" };
@@ -14,7 +14,7 @@ const leaving: IndexSpec = {
   capacity: { mode: "provisioned", read: 5, write: 5 },
 };
 
-test("an index that is deleted in use holds up no write any more, and others stay as they should be", (t) => {
+test("a GSI deleted under load stops blocking writes, and the other indexes stay correct", (t) => {
   const load = {
     mix: { put: 1 },
     keys: uniformKeys({ keys: 1_000 }),
@@ -28,11 +28,11 @@ test("an index that is deleted in use holds up no write any more, and others sta
     perSecond: 200,
     load,
   };
-  const kept = tryOut({
+  const kept = runTrial({
     ...trial,
     table: { indexes: [staying, { ...leaving, until: seconds(60) }] },
   });
-  const gone = tryOut({
+  const gone = runTrial({
     ...trial,
     table: { indexes: [staying, leaving] },
     judged: [indexesConverge],
@@ -43,7 +43,7 @@ test("an index that is deleted in use holds up no write any more, and others sta
   t.true(served(gone) > 1.5 * served(kept), `${served(gone)} against ${served(kept)}`);
 });
 
-test("routers refuse queries by an index that is gone, and take them until then", (t) => {
+test("routers accept queries on an index until it is deleted and reject them afterward", (t) => {
   const tables = new Map([
     ["orders", { name: "orders", capacity: { mode: "on-demand" }, indexes: [leaving] } as const],
   ]);
@@ -53,7 +53,8 @@ test("routers refuse queries by an index that is gone, and take them until then"
     index: "by-total",
     consistency: "eventual",
   } as never;
-  const at = (time: number) => byIndex({ tables } as never, query, seconds(time) as never)?.table;
+  const at = (time: number) =>
+    resolveIndexRequest({ tables } as never, query, seconds(time) as never)?.table;
   t.is(at(0.5), "orders/by-total");
   t.is(at(1.5), undefined);
 });

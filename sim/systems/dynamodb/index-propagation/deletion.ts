@@ -1,43 +1,43 @@
 /**
- * A global index that is deleted while its table is in use (developer guide, managing GSIs). That it is
- * gone goes through the log of each partition, as its creation did: from there on nothing is passed on,
- * whatever waits is dropped, and no write waits for room in its queue. Routers refuse queries by it.
- * Its partitions are left as they are: nobody can reach them.
+ * Deletion of a GSI from a table in use (developer guide, managing GSIs). Like creation, deletion
+ * is recorded in each partition's log. From that position on, nothing is propagated, queued changes
+ * are dropped, and the index causes no back pressure. Routers reject queries on the index. Its
+ * partitions are left in place but are unreachable.
  */
 
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
-import { logOnce } from "./backfill.ts";
-import { deleted, isDeleted } from "./creation.ts";
+import { logMarkerOnce } from "./backfill.ts";
+import { dropPendingIndexWrites } from "./entry-sender.ts";
+import { formatDeletedMarker, isIndexDeleted } from "./index-lifecycle.ts";
 import type { IndexQueue } from "./index-queues.ts";
-import { dropSendings } from "./sending-entries.ts";
 
-/** As leader: whether the index is gone; sees to it when it is time. */
-export function isOver(
+/** Leader only: logs the deletion when it is due. Returns true if the index has been deleted. */
+export function advanceIndexDeletion(
   state: ReplicaState,
-  place: number,
+  queueIndex: number,
   feed: IndexQueue,
   at: LocalTime,
   effects: ReplicaEffects,
 ): boolean {
   const { index, name } = feed;
   if (index.until === undefined) return false;
-  if (isDeleted(state, name)) {
-    forget(state, place, feed, effects);
+  if (isIndexDeleted(state, name)) {
+    dropQueue(state, queueIndex, feed, effects);
     return true;
   }
-  // Counted from the start of the run, as clocks begin with it.
+  // `until` is measured from the start of the run, which is also when clocks start.
   const wait = (index.until - at) as Duration;
   if (wait > 0) effects.setTimer("index-deletion", wait, wait);
-  else logOnce(state, deleted(name), at, effects);
+  else logMarkerOnce(state, formatDeletedMarker(name), at, effects);
   return false;
 }
 
-/** Nothing waits for it any more. */
-function forget(
+/** Drops all changes that are queued or in flight for the index. */
+function dropQueue(
   state: ReplicaState,
-  place: number,
+  queueIndex: number,
   feed: IndexQueue,
   effects: ReplicaEffects,
 ): void {
@@ -50,5 +50,5 @@ function forget(
   feed.items.clear();
   feed.throttle = undefined;
   feed.scan = undefined;
-  dropSendings(state, place, effects);
+  dropPendingIndexWrites(state, queueIndex, effects);
 }

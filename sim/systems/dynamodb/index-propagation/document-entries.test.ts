@@ -1,12 +1,12 @@
 import test from "ava";
-import { placeOf } from "../../../../properties/dynamodb/indexes/entry-place.ts";
-import { expectedEntry } from "../../../../properties/dynamodb/indexes/expected-entry.ts";
+import { formatEntryLocation } from "../../../../properties/dynamodb/indexes/entry-place.ts";
+import { computeExpectedEntry } from "../../../../properties/dynamodb/indexes/expected-entry.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { Document } from "../documents/document.ts";
 import { documentSize } from "../documents/item-size.ts";
 import type { DocumentKeys, IndexSpec } from "../tables.ts";
-import { whyNotIndexed } from "./document-entries.ts";
-import { countOf, entryChange, type Image, shownBy } from "./entries.ts";
+import { findIndexKeyError } from "./document-entries.ts";
+import { computeEntryChange, countEntryWrites, type Image, projectIndexEntry } from "./entries.ts";
 
 const item = itemKey("order-1");
 const image = (document: Document): Image => ({
@@ -30,27 +30,35 @@ const order = {
   customer: { S: "ann" },
 } as const;
 
-test("an entry has the keys out of the item's text, and the attributes that are projected", (t) => {
-  const whole = shownBy(byCustomer({}), item, image(order));
+test("an entry has the keys extracted from the item and the projected attributes", (t) => {
+  const whole = projectIndexEntry(byCustomer({}), item, image(order));
   t.like(whole, { partition: "ann", value: JSON.stringify(order) });
-  const cheaper = shownBy(byCustomer({}), item, image({ ...order, total: { N: "9" } }));
+  const cheaper = projectIndexEntry(byCustomer({}), item, image({ ...order, total: { N: "9" } }));
   t.true(String(cheaper?.sort) < String(whole?.sort));
   const keys = byCustomer({ shows: ["id", "customer", "total"] });
   const { note: _, ...kept } = order;
-  t.like(shownBy(keys, item, image(order)), {
+  t.like(projectIndexEntry(keys, item, image(order)), {
     value: JSON.stringify(kept),
     bytes: documentSize(kept),
   });
-  t.is(countOf(entryChange(keys, item, image(order), image({ ...order, note: { S: "" } }))), 0);
+  t.is(
+    countEntryWrites(
+      computeEntryChange(keys, item, image(order), image({ ...order, note: { S: "" } })),
+    ),
+    0,
+  );
 });
 
-test("an item that lacks one of the key's attributes, or has it of another type, has no entry", (t) => {
+test("an item whose key attribute is missing or has the wrong type has no entry", (t) => {
   const { total: _, ...free } = order;
-  t.is(shownBy(byCustomer({}), item, image(free)), undefined);
-  t.is(shownBy(byCustomer({}), item, image({ ...order, customer: { N: "7" } })), undefined);
+  t.is(projectIndexEntry(byCustomer({}), item, image(free)), undefined);
+  t.is(
+    projectIndexEntry(byCustomer({}), item, image({ ...order, customer: { N: "7" } })),
+    undefined,
+  );
 });
 
-test("keys of several attributes sort by the first, then by the next", (t) => {
+test("multi-attribute keys sort by the first attribute, then by the next", (t) => {
   const index = byCustomer({
     sort: [
       { name: "total", type: "N" },
@@ -58,23 +66,25 @@ test("keys of several attributes sort by the first, then by the next", (t) => {
     ],
   });
   const sortOf = (total: string, id: string): string =>
-    String(shownBy(index, item, image({ ...order, total: { N: total }, id: { S: id } }))?.sort);
+    String(
+      projectIndexEntry(index, item, image({ ...order, total: { N: total }, id: { S: id } }))?.sort,
+    );
   const inOrder = [sortOf("9", "z"), sortOf("12", "a"), sortOf("12", "a\0"), sortOf("12", "b")];
   t.deepEqual([...inOrder].sort(), inOrder);
 });
 
-test("the checks expect the same entries by words of their own", (t) => {
+test("the checker's independent implementation computes the same entries", (t) => {
   for (const index of [byCustomer({}), byCustomer({ shows: ["total", "id", "customer"] })]) {
-    const shown = shownBy(index, item, image(order))!;
-    t.like(expectedEntry(index, item, { ...image(order), extras: {} }), {
-      place: placeOf(String(shown.partition), shown.sort, item),
+    const shown = projectIndexEntry(index, item, image(order))!;
+    t.like(computeExpectedEntry(index, item, { ...image(order), extras: {} }), {
+      place: formatEntryLocation(String(shown.partition), shown.sort, item),
       shows: shown.value,
     });
   }
 });
 
-test("an updated item whose key an index cannot take is refused in the API's words", (t) => {
-  const why = (document: Document) => whyNotIndexed([byCustomer({})], JSON.stringify(document));
+test("an update that produces an invalid index key is rejected with the API's message", (t) => {
+  const why = (document: Document) => findIndexKeyError([byCustomer({})], JSON.stringify(document));
   t.is(why(order), undefined);
   t.regex(why({ ...order, total: { S: "12" } }) ?? "", /to unsupported type$/);
   t.regex(why({ ...order, customer: { S: "" } }) ?? "", /an empty string value\.$/);

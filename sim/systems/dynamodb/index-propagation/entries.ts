@@ -1,7 +1,6 @@
 /**
- * What an index shows of an item, and what a write changes in that. An item has at most one entry in
- * an index; without the attributes that the index is keyed by it has none (developer guide, sparse
- * indexes).
+ * Computes an item's index entry and how a write changes it. An item has at most one entry per
+ * index, and none if it lacks the index key attributes (developer guide, sparse indexes).
  */
 
 import type { Attributes } from "../../../client/operation.ts";
@@ -9,66 +8,76 @@ import { indexWriteUnits } from "../../../parts/capacity-units.ts";
 import { entryKey, parseItemKey } from "../../../parts/primary-key.ts";
 import type { Item } from "../messages/records.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";
-import { shownOfDocument } from "./document-entries.ts";
-import { keyBytes, keyIn } from "./index-keys.ts";
-import type { Shown } from "./shown.ts";
+import { projectDocumentEntry } from "./document-entries.ts";
+import { computeIndexKeyBytes, extractIndexKey } from "./index-keys.ts";
+import type { ProjectedEntry } from "./projected-entry.ts";
 
-export type { Shown } from "./shown.ts";
+export type { ProjectedEntry } from "./projected-entry.ts";
 
-/** An item as a write left or found it; a value that is undefined: there is none. */
+/** An item before or after a write. `value` is undefined if the item does not exist. */
 export interface Image extends Pick<Item, "value" | "bytes"> {
   readonly extras?: Item["extras"] | undefined;
 }
 
 export interface EntryChange {
-  readonly before: Shown | undefined;
-  readonly after: Shown | undefined;
-  /** What became of an entry that was there and still is. */
+  readonly before: ProjectedEntry | undefined;
+  readonly after: ProjectedEntry | undefined;
+  /** How the entry changed, if it exists both before and after the write. */
   readonly change: "none" | "content" | "key";
 }
 
-/** What of its key an item brings along: the rest is 32 digits of its hash. */
+/** An item's full key includes a 32-digit hash, which does not count toward its size. */
 const hashDigits = 32;
 
-/** @param item the whole key of the item */
-export function shownBy(
+/**
+ * Returns the item's entry in the index, or undefined if it has none.
+ *
+ * @param item the full key of the item
+ */
+export function projectIndexEntry(
   { kind, key, sort, projection = "all", documents }: IndexSpec,
   item: string,
   image: Image | undefined,
-): Shown | undefined {
+): ProjectedEntry | undefined {
   if (image?.value === undefined) return undefined;
   if (documents !== undefined) {
-    return shownOfDocument(documents, kind === "local", String(image.value), image.bytes);
+    return projectDocumentEntry(documents, kind === "local", String(image.value), image.bytes);
   }
   const attributes: Attributes = image.extras?.attributes ?? {};
-  const partition = kind === "local" ? undefined : keyIn(key, attributes);
-  const own = keyIn(sort, attributes);
-  if (sort !== undefined && own === undefined) return undefined;
+  const partition = kind === "local" ? undefined : extractIndexKey(key, attributes);
+  const sortKey = extractIndexKey(sort, attributes);
+  if (sort !== undefined && sortKey === undefined) return undefined;
   if (kind !== "local" && partition === undefined) return undefined;
   const { value } = image;
-  if (projection === "all") return { partition, sort: own, value, bytes: image.bytes };
-  const beside = kind === "local" ? 0 : keyBytes(key, attributes);
-  const keys = item.length - hashDigits + beside + keyBytes(sort, attributes);
-  if (projection === "keys-only") return { partition, sort: own, value: "", bytes: keys };
-  return { partition, sort: own, value, bytes: keys + projection.bytes };
+  if (projection === "all") return { partition, sort: sortKey, value, bytes: image.bytes };
+  const partitionKeyBytes = kind === "local" ? 0 : computeIndexKeyBytes(key, attributes);
+  const totalKeyBytes =
+    item.length - hashDigits + partitionKeyBytes + computeIndexKeyBytes(sort, attributes);
+  if (projection === "keys-only")
+    return { partition, sort: sortKey, value: "", bytes: totalKeyBytes };
+  return { partition, sort: sortKey, value, bytes: totalKeyBytes + projection.bytes };
 }
 
-export function entryChange(
+export function computeEntryChange(
   index: IndexSpec,
   item: string,
   before: Image | undefined,
   after: Image | undefined,
 ): EntryChange {
-  const [old, now] = [shownBy(index, item, before), shownBy(index, item, after)];
-  if (old === undefined || now === undefined) return { before: old, after: now, change: "none" };
-  if (old.partition !== now.partition || old.sort !== now.sort) {
-    return { before: old, after: now, change: "key" };
+  const [oldEntry, newEntry] = [
+    projectIndexEntry(index, item, before),
+    projectIndexEntry(index, item, after),
+  ];
+  if (oldEntry === undefined || newEntry === undefined)
+    return { before: oldEntry, after: newEntry, change: "none" };
+  if (oldEntry.partition !== newEntry.partition || oldEntry.sort !== newEntry.sort) {
+    return { before: oldEntry, after: newEntry, change: "key" };
   }
   const isSame =
-    old.value === now.value &&
-    old.bytes === now.bytes &&
+    oldEntry.value === newEntry.value &&
+    oldEntry.bytes === newEntry.bytes &&
     ((index.projection ?? "all") !== "all" || haveSameAttributes(before, after));
-  return { before: old, after: now, change: isSame ? "none" : "content" };
+  return { before: oldEntry, after: newEntry, change: isSame ? "none" : "content" };
 }
 
 function haveSameAttributes(left: Image | undefined, right: Image | undefined): boolean {
@@ -79,20 +88,27 @@ function haveSameAttributes(left: Image | undefined, right: Image | undefined): 
   );
 }
 
-/** Entries that have to be written or removed: 0 to 2. */
-export function countOf({ before, after, change }: EntryChange): number {
+/** Returns the number of entries to write or remove, from 0 to 2. */
+export function countEntryWrites({ before, after, change }: EntryChange): number {
   if (before !== undefined && after !== undefined) {
     return change === "none" ? 0 : change === "content" ? 1 : 2;
   }
   return before === undefined && after === undefined ? 0 : 1;
 }
 
-/** Units that the change costs: the index's own if it is global, the table's if local. */
-export const unitsOf = ({ before, after, change }: EntryChange): number =>
+/**
+ * Returns the WCU that the change consumes. A GSI uses its own capacity, and an LSI uses the
+ * table's.
+ */
+export const computeEntryWriteUnits = ({ before, after, change }: EntryChange): number =>
   indexWriteUnits(before?.bytes, after?.bytes, change);
 
-/** Where the B-tree of the index has the entry. */
-export const keyOfEntry = (index: IndexSpec, { partition, sort }: Shown, item: string): string =>
+/** Returns the entry's key in the B-tree of the index. */
+export const buildIndexEntryKey = (
+  index: IndexSpec,
+  { partition, sort }: ProjectedEntry,
+  item: string,
+): string =>
   entryKey({
     partition: isGlobal(index) ? String(partition) : parseItemKey(item).partition,
     sort,

@@ -1,61 +1,61 @@
-/** What a leader remembers of each index that it feeds. */
+/** The state that a leader keeps for each GSI to which it propagates changes. */
 
 import type { RequestId, Throttle } from "../../../client/operation.ts";
 import type { Value } from "../../../parts/condition.ts";
-import type { Places } from "../../../parts/places.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { SlotPool } from "../../../parts/slot-pool.ts";
 import type { IndexSpec } from "../tables.ts";
 
-/** One entry on its way to its partition of the index. */
-export interface Sending {
-  /** Place of its index among `Propagating.feeds`. */
+/** An entry that is being sent to its index partition. */
+export interface PendingIndexWrite {
+  /** Position of the entry's index in `feeds`. */
   readonly feed: number;
-  /** The write of the table that makes it so. */
+  /** Log position of the table write that produced the entry. */
   readonly source: Lsn;
-  /** Whole key of the item. */
+  /** The full key of the item. */
   readonly item: string;
   readonly key: string;
   /** Undefined removes the entry. */
   readonly value: Value | undefined;
   readonly bytes: number;
-  /** Its item has expired, and DynamoDB removed it. */
+  /** Set if the entry is removed because TTL deleted its item. */
   readonly expired?: true;
-  /** It is of the scan of an index that is being created, and not of the log. */
+  /** True if the entry comes from a backfill scan instead of the log. */
   readonly scanned: boolean;
-  /** The attempt under way; undefined: it waits. */
+  /** The attempt in flight, or undefined while the entry waits to be sent. */
   request: RequestId | undefined;
-  /** How often it was refused. */
+  /** The number of times the write has been rejected. */
   refused: number;
 }
 
-/** One index, as this partition feeds it. */
+/** This partition's queue of changes for one GSI. */
 export interface IndexQueue {
   readonly index: IndexSpec;
-  /** Its table. */
+  /** Name of the internal table that stores the index. */
   readonly name: string;
-  /** Entries of committed records up to here are counted in `backlog`. */
+  /** Entries of committed records up to this position have been counted in `backlog`. */
   counted: Lsn;
-  /** Records up to here are under way, or done. */
+  /** Records up to this position are in flight or confirmed. */
   walked: Lsn;
-  /** Entries of committed records that the index has not confirmed, but for those of expired items. */
+  /** Number of committed entries that the index has not confirmed, excluding TTL deletions. */
   backlog: number;
-  /** Positions that are under way, in the order of the log, with the entries that they still lack. */
+  /** Log positions in flight, in log order, each with its number of unconfirmed entries. */
   open: Map<Lsn, number>;
-  /** Items that have a position under way, with the positions that wait for it. */
+  /** Items with a change in flight, each with the log positions queued behind that change. */
   items: Map<string, Lsn[]>;
-  /** What refused the index's writes last; undefined: nothing has since the queue was empty. */
+  /** The latest reason the index throttled a write. Cleared when the queue empties. */
   throttle: Throttle | undefined;
-  /** While it is being created. */
+  /** Progress of the backfill while the index is being created. */
   scan: { next: string; underWay: number; ended: boolean } | undefined;
 }
 
-export interface Propagating {
+export interface PropagatorState {
   readonly feeds: IndexQueue[];
-  sendings: Places<Sending>;
-  /** Which entry an attempt is about. */
+  sendings: SlotPool<PendingIndexWrite>;
+  /** Maps the request ID of each attempt to its slot in `sendings`. */
   asked: Map<RequestId, number>;
-  /** The router asked, by its place. */
+  /** Index of the router in use. */
   router: number;
-  /** What of an index's creation has been put into the log, by its name there. */
+  /** Names of the lifecycle markers that this leader has logged. */
   ordered: Set<string>;
 }

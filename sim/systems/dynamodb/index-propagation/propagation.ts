@@ -1,20 +1,23 @@
-/** What a leader knows of the global indexes that it feeds. All of it is memory. */
+/** Creates and queries a leader's GSI propagation state, which is kept only in memory. */
 
-import { noPlaces } from "../../../parts/places.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import type { Derived } from "../derived.ts";
-import { followedBy } from "../replication-group/followed.ts";
+import { createSlotPool } from "../../../parts/slot-pool.ts";
+import type { DerivedDataSetup } from "../derived.ts";
+import { getConsumerPosition } from "../replication-group/consumer-positions.ts";
 import { buggy, type ReplicaState } from "../replication-group/state.ts";
 import { indexTable, isGlobal } from "../tables.ts";
-import type { IndexQueue, Propagating } from "./index-queues.ts";
+import type { IndexQueue, PropagatorState } from "./index-queues.ts";
 
-/** A leader begins where its log says that its predecessors have come to. */
-export const beginPropagating = (state: ReplicaState, { table }: Derived): Propagating => ({
+/** A new leader resumes from the progress that previous leaders recorded in the log. */
+export const createPropagatorState = (
+  state: ReplicaState,
+  { table }: DerivedDataSetup,
+): PropagatorState => ({
   feeds: (table.indexes ?? []).filter(isGlobal).map((index) => {
     const name = indexTable(table.name, index.name);
     const from = buggy(state, "index-followed-from-the-end")
       ? state.committed
-      : followedBy(state, name);
+      : getConsumerPosition(state, name);
     return {
       index,
       name,
@@ -27,28 +30,28 @@ export const beginPropagating = (state: ReplicaState, { table }: Derived): Propa
       scan: undefined,
     };
   }),
-  sendings: noPlaces(),
+  sendings: createSlotPool(),
   asked: new Map(),
   router: 0,
   ordered: new Set(),
 });
 
-/** Everything up to here has been confirmed by the index. */
-export function confirmedUpTo(feed: IndexQueue): Lsn {
+/** Returns the log position up to which the index has confirmed every change. */
+export function getConfirmedLsn(feed: IndexQueue): Lsn {
   for (const lsn of feed.open.keys()) return (lsn - 1) as Lsn;
   return feed.walked;
 }
 
-/** The ablation: answers wait for indexes. */
-export const isFedFirst = ({ propagating, setup }: ReplicaState): boolean =>
+/** True in the experimental synchronous mode, in which write responses wait for the GSIs. */
+export const isIndexingSynchronous = ({ propagating, setup }: ReplicaState): boolean =>
   propagating !== undefined && setup.config.indexFeeding === "synchronous";
 
-/** What is committed, and confirmed by all indexes. */
-export function fedUpTo({ propagating, committed }: ReplicaState): Lsn {
-  let least = committed;
+/** Returns the log position up to which writes are committed and confirmed by every GSI. */
+export function getFullyIndexedLsn({ propagating, committed }: ReplicaState): Lsn {
+  let minLsn = committed;
   for (const feed of propagating?.feeds ?? []) {
-    const upTo = confirmedUpTo(feed);
-    if (upTo < least) least = upTo;
+    const upTo = getConfirmedLsn(feed);
+    if (upTo < minLsn) minLsn = upTo;
   }
-  return least;
+  return minLsn;
 }

@@ -1,4 +1,4 @@
-/** Every knob of secondary indexes: meaning, unit, default, source. */
+/** Settings for secondary indexes, each with its meaning, unit, default and source. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
 import { choice, count, duration, onOff } from "../../../parts/setting.ts";
@@ -8,76 +8,82 @@ export const indexSettings = {
     words: ["asynchronous", "synchronous"],
     default: "asynchronous",
     meaning:
-      "Whether a write is answered before its entries are in the global indexes, or waits for them.",
-    source: "developer guide, GSI (asynchronous); synchronous is ablation",
+      "Whether a write is acknowledged before its GSI entries are written (asynchronous) or after (synchronous).",
+    source: "developer guide, GSI (asynchronous); synchronous is for comparison only",
   }),
   indexDelay: duration({
     default: ms(7),
-    meaning: "Median time that a committed change waits for the propagator of a global index.",
-    source: "assumption: with the way to the index 10 ms; the guide says a fraction of a second",
+    meaning: "Median delay before a committed change is sent to a GSI.",
+    source:
+      "assumption: 10 ms including the network path to the index; the developer guide says a fraction of a second",
   }),
   indexDelaySlow: duration({
     default: ms(140),
-    meaning: "The same at p99.",
-    source: "assumption: with the way to the index about 150 ms",
+    meaning: "The p99 delay before a committed change is sent to a GSI.",
+    source: "assumption: about 150 ms including the network path to the index",
   }),
   indexDelayMost: duration({
     default: ms(950),
-    meaning: "The longest such wait.",
-    source: "assumption: with the way to the index below 1 s",
+    meaning: "Maximum delay before a committed change is sent to a GSI.",
+    source: "assumption: under 1 s including the network path to the index",
   }),
   indexWindow: count({
     default: 64,
-    meaning: "Writes of a partition whose changes are on their way to one index at a time.",
-    source: "assumption: enough for a partition's 1,000 writes a second at the usual delay",
+    meaning: "Maximum number of writes that one partition propagates to one GSI concurrently.",
+    source: "assumption: enough for a partition's 1,000 writes per second at the typical delay",
   }),
   indexPatience: duration({
     default: ms(1_200),
-    meaning: "How long the propagator waits for a router before it asks another one.",
-    source: "assumption: above `routerGivesUp`, by which a router has answered everything",
+    meaning: "How long the GSI propagator waits for a router before it tries another one.",
+    source:
+      "assumption: longer than `routerGivesUp`, the time within which a router always responds",
   }),
   indexRetry: duration({
     default: ms(25),
-    meaning: "First wait of the propagator after an index refused; doubled each time.",
-    source: "assumption: as the back-off of SDKs for DynamoDB",
+    meaning: "Initial backoff after a GSI rejects a propagated write. It doubles with each retry.",
+    source: "assumption: the same backoff as the AWS SDKs use for DynamoDB",
   }),
   indexRetryMost: duration({
     default: ms(400),
-    meaning: "The longest such wait.",
-    source: "assumption: a fraction of a second, so that a queue shrinks as soon as there is room",
+    meaning: "Maximum backoff after a GSI rejects a propagated write.",
+    source:
+      "assumption: a fraction of a second, so that the queue drains soon after capacity is available",
   }),
   indexBackPressure: onOff({
     default: true,
-    meaning: "Whether a partition refuses writes while its queue to a global index is full.",
-    source: "developer guide, GSI throttling; off is ablation",
-    caution: "Off, a queue grows for as long as writes come faster than the index takes them.",
+    meaning: "Whether a partition throttles writes while its queue to a GSI is full.",
+    source: "developer guide, GSI throttling; off is for comparison only",
+    caution:
+      "If this is off, the queue grows without limit while writes arrive faster than the GSI accepts them.",
   }),
   indexBacklogLeast: count({
     default: 1_000,
-    meaning: "Changes that the queue of a partition to a global index holds at least.",
-    source: "assumption; that there is such a buffer: AWS hands-on lab on GSI back pressure",
+    meaning: "Minimum capacity, in changes, of the queue from a partition to a GSI.",
+    source:
+      "assumption; the AWS hands-on lab on GSI back pressure confirms that such a buffer exists",
   }),
   indexBacklogTime: duration({
     default: seconds(1),
-    meaning: "The queue holds what the index may write in this time, if that is more.",
+    meaning:
+      "The queue to a GSI holds as many changes as the index can write in this time, or `indexBacklogLeast` if that is larger.",
     source: "assumption; no size is published",
   }),
   indexPurge: duration({
     default: seconds(60),
     meaning:
-      "How often entries that are gone are forgotten; they are remembered at least so long, so that " +
-      "an older change that comes late does not bring them back.",
-    source: "assumption: some fifty times what a message may take at most",
+      "How often tombstones of removed index entries are purged. They are kept at least this long, so that " +
+      "a delayed older change cannot bring an entry back.",
+    source: "assumption: about 50 times the maximum message delay",
   }),
   backfillWindow: count({
     default: 32,
-    meaning: "Items of a partition that are on their way into an index that is being created.",
-    source: "assumption; the guide names no rate",
+    meaning: "Maximum number of items that one partition sends concurrently during a GSI backfill.",
+    source: "assumption; the developer guide gives no rate",
   }),
   collectionLimit: count({
     default: 10_737_418_240,
     meaning:
-      "Bytes that the items of one partition key and their entries in local indexes have at most.",
+      "Maximum size in bytes of an item collection: all items with one partition key, plus their LSI entries.",
     source: "developer guide, item collections (10 GB)",
   }),
 } as const;

@@ -1,7 +1,7 @@
-/** Delays with a long tail, from three figures that people quote. */
+/** A long-tailed delay distribution defined by its median, p99 and maximum. */
 
-/** Whole microseconds; median below slow below most. */
-export interface Skew {
+/** Values are whole microseconds, with `median` < `slow` < `most` (the maximum). */
+export interface DelayPercentiles {
   readonly median: number;
   /** p99. */
   readonly slow: number;
@@ -9,11 +9,14 @@ export interface Skew {
 }
 
 /**
- * The delay that a share of `drawn` in [0, 1) of all delays stays below. From a quarter of the median
- * it rises evenly to the median, to a third of p99 at p90, to p99, to twice that at p99.8 and to the
- * longest, piece by piece.
+ * Returns the delay at `quantile`, which is in [0, 1). Interpolates linearly between a quarter of
+ * the median at p0, the median at p50, a third of p99 at p90, p99 itself, twice p99 at p99.8, and
+ * the maximum.
  */
-export function skewed({ median, slow, most }: Skew, drawn: number): number {
+export function computeSkewedDelay(
+  { median, slow, most }: DelayPercentiles,
+  quantile: number,
+): number {
   const knots = [
     [0, median / 4],
     [0.5, median],
@@ -24,7 +27,7 @@ export function skewed({ median, slow, most }: Skew, drawn: number): number {
   ] as const;
   let [low, from] = knots[0] as readonly [number, number];
   for (const [high, to] of knots) {
-    if (drawn < high) return Math.round(from + ((to - from) * (drawn - low)) / (high - low));
+    if (quantile < high) return Math.round(from + ((to - from) * (quantile - low)) / (high - low));
     [low, from] = [high, to];
   }
   return most;

@@ -1,6 +1,6 @@
 /**
- * What the members of a replication group say to one another beside consensus
- * (`sim/parts/consensus/messages.ts`), and to those who ask them.
+ * Messages sent to and by the members of a replication group, other than the consensus messages
+ * (`sim/parts/consensus/messages.ts`).
  */
 
 import type { RequestId } from "../../../client/operation.ts";
@@ -10,68 +10,92 @@ import type { Ballot } from "../../../parts/ballot.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { GroupState, Item, LogRecord } from "./records.ts";
 
-/** Control plane to leader: split your partition there. */
+/** Control plane to leader: split the partition at this key. */
 export interface SplitAt {
   readonly kind: "split-at";
-  /** First key of the child's. */
+  /** The first key of the child partition. */
   readonly at: string;
 }
 
-/** A full copy of the B-tree and of what follows it, for a follower too far behind the log. */
-export interface Copy {
+/**
+ * A snapshot of the B-tree plus the log records after it, for a follower that is too far behind to
+ * catch up from the log.
+ */
+export interface SnapshotMessage {
   readonly kind: "copy";
   readonly ballot: Ballot;
   readonly items: readonly (readonly [string, Item])[];
-  /** The items hold everything up to here. */
+  /** The items reflect the log up to this position. */
   readonly upTo: Lsn;
-  /** Everything logged after that, committed or not. */
+  /** All records after `upTo`, committed or not. */
   readonly records: readonly LogRecord[];
   readonly group: GroupState;
-  /** In place of items found wrong: also for one that has as much. */
+  /**
+   * Set if the snapshot replaces corrupted items. The follower installs it even if it is up to
+   * date.
+   */
   readonly rebuild?: boolean;
 }
 
-/** Replica to the others, for a strong read in its Region: how far has your log written this item? */
+/**
+ * Replica to its peers, during a quorum read: requests the log position of their last write to this
+ * item.
+ */
 export interface AskLogPosition {
   readonly kind: "ask-log-position";
   readonly request: RequestId;
   readonly key: string;
 }
 
-/** Whoever has applied the log up to `upTo` shows the item as my log has it. */
+/**
+ * The response: a replica that has applied the log up to `upTo` reflects the sender's last write to
+ * the item.
+ */
 export interface LogPosition {
   readonly kind: "log-position";
   readonly request: RequestId;
   readonly upTo: Lsn;
-  /** The newest membership in my log, committed or not. */
+  /** The latest membership in the sender's log, committed or not. */
   readonly members: readonly Address[];
 }
 
-/** Replica to router: not me; `leader` is whom I believe to lead. Definite: nothing was done. */
+/**
+ * Replica to router: this replica is not the leader, and `leader` is its best guess. The request
+ * definitely had no effect.
+ */
 export interface NotLeader {
   readonly kind: "not-leader";
   readonly request: RequestId;
   readonly leader: Address | undefined;
 }
 
-/** Control plane to replica: your machine will be updated; hand over, do not stand. */
+/**
+ * Control plane to replica: the machine is about to be updated, so transfer leadership and do not
+ * start elections.
+ */
 export interface Drain {
   readonly kind: "drain";
 }
 
-/** Replica to its node: this key is another partition's now. Definite. */
+/**
+ * Replica to its node: the key has moved to another partition. The request definitely had no
+ * effect.
+ */
 export interface OutOfRange {
   readonly kind: "out-of-range";
   readonly request: RequestId;
 }
 
-/** Node to the leader it hosts: the follower on that node is not covered by beats any more. */
-export interface Uncovered {
+/** Node to a leader that it hosts: node heartbeats no longer cover the follower on node `by`. */
+export interface FollowerUncovered {
   readonly kind: "uncovered";
   readonly by: Address;
 }
 
-/** Node to a follower it hosts: the leader's node is silent; our grant to it ends at `until`. */
+/**
+ * Node to a follower that it hosts: the leader's node is unresponsive, and the lease granted to it
+ * ends at `until`.
+ */
 export interface LeaderNodeSilent {
   readonly kind: "leader-node-silent";
   readonly heard: LocalTime;

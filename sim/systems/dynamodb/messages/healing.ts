@@ -1,4 +1,4 @@
-/** What is said to bring a group back to full strength, and to keep its log for good. */
+/** Messages for replacing the lost replicas of a replication group and for archiving its log. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { KeyRange } from "../../../parts/key-range.ts";
@@ -6,8 +6,10 @@ import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { NodeHealth } from "./nodes.ts";
 import type { GroupState, Item, LogRecord } from "./records.ts";
 
-/** Leader to control plane, again and again: my group lacks a replica in place of that one. */
-export interface AskReplica {
+/**
+ * Leader to control plane, repeated periodically: the group needs a replica to replace `inPlaceOf`.
+ */
+export interface ReplicaRequest {
   readonly kind: "ask-replica";
   readonly partition: string;
   readonly table: string;
@@ -17,128 +19,141 @@ export interface AskReplica {
   readonly members: readonly Address[];
 }
 
-/** Control plane to storage node: build that replica here. */
+/** Control plane to storage node: create this replica on the node. */
 export interface HostReplica {
   readonly kind: "host-replica";
   readonly partition: string;
   readonly table: string;
   readonly range: KeyRange;
   readonly wanted: "storage" | "log";
-  /** The group that it is to join. */
+  /** The group that the replica will join. */
   readonly members: readonly Address[];
 }
 
-/** Control plane to the members, again and again until it is done: your replica goes there (§4.3). */
+/** Control plane to the members, repeated until done: move the replica at `from` to `to` (§4.3). */
 export interface MoveReplica {
   readonly kind: "move-replica";
   readonly from: Address;
   readonly to: Address;
 }
 
-/** Leader to control plane: the replica that should go is not one of ours. */
+/** Leader to control plane: the replica to be moved is no longer a member of the group. */
 export interface ReplicaMoved {
   readonly kind: "replica-moved";
   readonly partition: string;
 }
 
-/** Member-to-be to leader: give me the next part of the copy; or, once all is here, take me in. */
+/**
+ * Joining replica to leader: requests the next part of the snapshot or, once it has all parts,
+ * membership in the group.
+ */
 export interface Join {
   readonly kind: "join";
   readonly wanted: "storage" | "log";
-  /** Numbers what is asked for, so that an answer twice asked for counts once. */
+  /** Sequence number of the request, so that a duplicate response is applied only once. */
   readonly part: number;
-  /** Next key to copy; undefined: all items are here. */
+  /** The next key to copy, or undefined once all items have been received. */
   readonly cursor: string | undefined;
-  /** Bytes of weight (ballast, or of the log) that have come. */
+  /** Bytes of simulated bulk data (ballast or log) received so far. */
   readonly weighed: number;
-  /** Records are here up to this one; undefined: the copy begins. */
+  /** The last log record received, or undefined at the start of the transfer. */
   readonly have: Lsn | undefined;
-  /** All of it is on disk. */
+  /** True once everything is on disk. */
   readonly ready: boolean;
 }
 
-/** Leader to member-to-be: a part of the copy. */
+/** Leader to joining replica: one part of the snapshot. */
 export interface JoinPart {
   readonly kind: "join-part";
   readonly part: number;
-  /** What the part weighs on the wire. */
+  /** Size of the part on the network. */
   readonly bytes: number;
   readonly items: readonly (readonly [string, Item])[];
-  /** Next key to copy; undefined: that was all. */
+  /** The next key to copy, or undefined if there are no more items. */
   readonly cursor: string | undefined;
   readonly weighed: number;
-  /** No more weight is to come. */
+  /** True once all simulated bulk data has been sent. */
   readonly allWeighed: boolean;
-  /** Committed records behind those that the asker had. */
+  /** Committed records after the last one that the joining replica reported. */
   readonly records: readonly LogRecord[];
   readonly committed: Lsn;
-  /** With the first part: where the copy's records begin, and the group as of there. */
+  /**
+   * Sent with the first part: the log position at which the snapshot starts, and the group's state
+   * at that position.
+   */
   readonly beginning?: {
     readonly upTo: Lsn;
     readonly group: GroupState;
-    /** The log's older records that are still at hand. */
+    /** Earlier log records that the leader still has. */
     readonly older: readonly LogRecord[];
   };
 }
 
-/** Leader to member-to-be: the group does not lack you any more. */
-export interface CalledOff {
+/** Leader to joining replica: the group no longer needs this replica. */
+export interface JoinCanceled {
   readonly kind: "called-off";
 }
 
-/** Member to one who speaks as if it belonged: by this record you do not. */
-export interface Removed {
+/**
+ * Member to a replica that still acts as a member: the record at `lsn` removed it from the group.
+ */
+export interface RemovedFromGroup {
   readonly kind: "removed";
   readonly lsn: Lsn;
   readonly members: readonly Address[];
 }
 
-/** Replica to its storage node: I am of no more use; forget me. */
-export interface GiveUp {
+/** Replica to its storage node: the replica is no longer needed and can be deleted. */
+export interface DiscardReplica {
   readonly kind: "give-up";
   readonly partition: string;
 }
 
-/** Follower to leader: the checksum of its items as of that position. */
-export interface Scrubbed {
+/** Follower to leader: the checksum of its items at this log position. */
+export interface ScrubResult {
   readonly kind: "scrubbed";
   readonly lsn: Lsn;
   readonly sum: number;
 }
 
-/** A piece of a partition's log as the archive keeps it; both ends are part of it. */
+/** An archived segment of a partition's log. Both `from` and `to` are inclusive. */
 export interface Segment {
   readonly partition: string;
   readonly table: string;
   readonly from: Lsn;
   readonly to: Lsn;
-  /** Over all records in it. */
+  /** Checksum of all records in the segment. */
   readonly checksum: number;
 }
 
-/** Archiving agent to archive: which segments of this log do you have from there on? */
-export interface AskArchived {
+/** Archiving agent to archive: requests the list of this log's segments, starting at `from`. */
+export interface ArchiveStatusRequest {
   readonly kind: "ask-archived";
   readonly partition: string;
   readonly from: Lsn;
 }
 
-export interface Archived {
+export interface ArchiveStatus {
   readonly kind: "archived";
   readonly partition: string;
-  /** Nothing is archived beyond; 0: nothing at all. */
+  /** The last archived position, or 0 if nothing is archived. */
   readonly upTo: Lsn;
   readonly segments: readonly Segment[];
 }
 
-/** Archiving agent to archive: keep this. */
+/** Archiving agent to archive: store this segment. */
 export interface ArchiveSegment {
   readonly kind: "archive-segment";
   readonly segment: Segment;
   readonly records: readonly LogRecord[];
 }
 
-export type ArchiveMessage = AskArchived | Archived | ArchiveSegment;
+export type ArchiveMessage = ArchiveStatusRequest | ArchiveStatus | ArchiveSegment;
 
-/** What control plane, storage nodes and replicas say to one another to heal a group. */
-export type HealingMessage = NodeHealth | AskReplica | HostReplica | GiveUp | ReplicaMoved;
+/** Messages that the control plane, storage nodes and replicas exchange to repair a group. */
+export type HealingMessage =
+  | NodeHealth
+  | ReplicaRequest
+  | HostReplica
+  | DiscardReplica
+  | ReplicaMoved;

@@ -1,20 +1,23 @@
-/** What storage nodes say to one another and to the control plane, and their replicas to them. */
+/**
+ * Messages between storage nodes, from storage nodes to the control plane, and from replicas to
+ * their nodes.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Ballot } from "../../../parts/ballot.ts";
 
-/** Leader to its node: what the partition holds, and the key that halves it. */
+/** Leader to its node: the size of the partition and the key that would split it in half. */
 export interface PartitionSize {
   readonly kind: "partition-size";
   readonly partition: string;
   readonly bytes: number;
-  /** Undefined: no key parts it. */
+  /** Undefined if no key can split the partition. */
   readonly middle: string | undefined;
 }
 
-/** Storage node to control plane: this partition should be split there (ATC '22, §4.4). */
-export interface SplitWanted {
+/** Storage node to control plane: requests a split of the partition at this key (ATC '22, §4.4). */
+export interface SplitRequest {
   readonly kind: "split-wanted";
   readonly partition: string;
   readonly leader: Address;
@@ -22,36 +25,39 @@ export interface SplitWanted {
   readonly cause: "size" | "consumption" | "throughput";
 }
 
-/** A replica that a storage node would rather not carry. */
-export interface Offered {
+/** A replica that an overloaded storage node proposes to move elsewhere. */
+export interface MoveCandidate {
   readonly partition: string;
-  /** Share of the node's capacity that the replica takes. */
+  /** Fraction of the node's capacity that the replica uses. */
   readonly share: number;
   /** Nodes that have a replica of the partition. */
   readonly nodes: readonly Address[];
 }
 
 /**
- * Storage node to control plane, at regular intervals: how much of my capacity is used, from 0;
- * when it has been too much for too long, with the replicas that could go (ATC '22, §4.3).
+ * Storage node to control plane, periodically: the fraction of its capacity in use. After a
+ * sustained overload, it also lists replicas that could be moved (ATC '22, §4.3).
  */
 export interface NodeLoad {
   readonly kind: "node-load";
   readonly used: number;
-  readonly offers: readonly Offered[];
+  readonly offers: readonly MoveCandidate[];
 }
 
 /**
- * Storage node to storage node, at regular intervals: I am alive; grant me, for all groups that I
- * lead and you follow, the lease asked for at `asked`. One beat stands for the heartbeats of
- * thousands of groups.
+ * Storage node to storage node, periodically. It shows that the sender is alive and requests a
+ * lease, starting at `asked`, for all groups that the sender leads and the receiver follows. One
+ * node heartbeat replaces the heartbeats of thousands of groups.
  */
 export interface Heartbeat {
   readonly kind: "beat";
   readonly asked: LocalTime;
-  /** Counts the starts of the sender: what was agreed with an earlier one is void. */
+  /**
+   * The sender's incarnation number. A restart invalidates agreements made with earlier
+   * incarnations.
+   */
   readonly life: number;
-  /** Replies up to this one have been heard. */
+  /** The number of the last reply that the sender received. */
   readonly heard: number;
   /** The receiver's `life` that `heard` refers to. Reply numbers start over after a restart. */
   readonly heardLife?: number;
@@ -62,42 +68,53 @@ export interface HeartbeatReply {
   readonly asked: LocalTime;
   readonly life: number;
   readonly number: number;
-  /** Groups that the grant does not cover any more: their followers here have taken it back. */
+  /**
+   * Groups that the lease grant no longer covers, because their followers on this node have
+   * withdrawn from it.
+   */
   readonly takenBack: readonly string[];
 }
 
-/** Follower to its node: this group's leader on that node has its lease and liveness by beats. */
+/**
+ * Follower to its node: use node heartbeats for the lease and failure detection of this group's
+ * leader.
+ */
 export interface Follow {
   readonly kind: "follow";
   readonly partition: string;
   readonly leader: Address;
 }
 
-/** Follower to its node: no more. */
+/** Follower to its node: cancels `Follow`. */
 export interface Unfollow {
   readonly kind: "unfollow";
   readonly partition: string;
 }
 
-/** Leader to its node: the follower on that node has agreed to beats, for this ballot. */
-export interface Covered {
+/**
+ * Leader to its node: the follower on node `by` has agreed to use node heartbeats for this ballot.
+ */
+export interface FollowerCovered {
   readonly kind: "covered";
   readonly partition: string;
   readonly ballot: Ballot;
   readonly by: Address;
-  /** Nodes of all followers: a majority of the group must grant. */
+  /** The nodes of all followers. A majority of the group must grant the lease. */
   readonly peers: readonly Address[];
   /** When the leader sent the heartbeat to which the follower agreed. */
   readonly sent?: LocalTime | undefined;
 }
 
-/** Leader to its node: I do not lead any more. */
+/** Leader to its node: the replica is no longer the leader. */
 export interface Uncover {
   readonly kind: "uncover";
   readonly partition: string;
 }
 
-/** Storage node to control plane, at regular intervals; its size does not depend on the node. */
+/**
+ * Storage node to control plane, periodically. The message has a constant size, however much the
+ * node hosts.
+ */
 export interface NodeHealth {
   readonly kind: "node-health";
 }

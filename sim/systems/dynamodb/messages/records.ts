@@ -1,4 +1,4 @@
-/** What replicas and storage nodes write to their disks, in the order in which it must be read back. */
+/** Records that replicas and storage nodes write to disk. */
 
 import type { Attributes, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
@@ -10,140 +10,159 @@ import type { Version } from "../global-tables/versions.ts";
 import type { TableSpec } from "../tables.ts";
 import type { PreparedPart, Timestamp } from "./transactions.ts";
 
-/** What most items do not have. */
-export interface Extras {
+/** Optional item metadata, which most items do not have. */
+export interface ItemExtras {
   readonly attributes?: Attributes;
-  /** Of an entry of an index: position of the table's write that it shows, or that removed it. */
+  /** For an index entry: the log position of the table write that produced or removed it. */
   readonly source?: Lsn;
-  /** Where there are transactions: of the last write. */
+  /** If transactions are enabled: the timestamp of the last write. */
   readonly stamp?: Timestamp;
-  /** Position of the write that made the value, where the newest record left the value as it was. */
+  /**
+   * Log position of the write that set the value, if the latest record left the value unchanged.
+   */
   readonly made?: Lsn;
   /** A transaction that has prepared to write the item. */
   readonly transaction?: PreparedPart;
-  /** More of them, where several may wait; absent: none. */
+  /** Additional prepared transactions, if several are allowed per item. */
   readonly further?: readonly PreparedPart[];
-  /** Where older transactions may pass: of the last write that depended on what it found. */
+  /**
+   * If older transactions may be accepted out of order: the timestamp of the last write that
+   * depended on the item's value.
+   */
   readonly lookedAt?: Timestamp;
-  /** Of a global table: of the write that made it so, or that removed it. */
+  /** For a global table: the version of the write that set or deleted the item. */
   readonly global?: Version;
 }
 
 /**
- * An item as the B-tree holds it. One without a value is no item to anybody outside: it keeps only
- * what must not be forgotten of one that is gone.
+ * An item as stored in the B-tree. An item without a value is invisible to clients and only holds
+ * metadata, such as a tombstone.
  */
 export interface Item {
   readonly value: Value | undefined;
   readonly bytes: number;
-  /** Position of the write that made it. */
+  /** Log position of the item's last write. */
   readonly lsn: Lsn;
-  readonly extras?: Extras;
+  readonly extras?: ItemExtras;
 }
 
 /**
- * One entry of the write-ahead log: the item as the write leaves it. `value` undefined deletes.
- * A new leader's first record, and nothing else, has an empty key and changes no item.
+ * A write-ahead log entry, which holds the item's state after the write. An undefined `value`
+ * deletes the item. Only a new leader's first record has an empty key, and it changes no item.
  */
 export interface LogRecord {
   readonly lsn: Lsn;
   readonly ballot: Ballot;
-  /** Of a record that was proposed again: the ballot that created it. */
+  /** For a record that was proposed again: the ballot that created it. */
   readonly origin?: Ballot;
   readonly key: string;
   readonly value: Value | undefined;
   readonly bytes: number;
-  /** The attempt that asked for it; -1 for a leader's own record. */
+  /**
+   * The ID of the request attempt that caused the write, or -1 for a record that the leader
+   * created.
+   */
   readonly request: RequestId;
-  /** What the record changes in the group itself, in place of an item. */
-  readonly order?: Order;
-  readonly extras?: Extras;
-  /** The item that the write found, where somebody follows the log (`following-the-log.ts`). */
+  /** Set if the record changes the group itself instead of an item. */
+  readonly order?: GroupCommand;
+  readonly extras?: ItemExtras;
+  /** The item before the write, if the log has consumers (`log-consumers.ts`). */
   readonly before?: Item;
-  /** Of a record that leaves no item, where there are transactions: the timestamp of that. */
+  /** For a record that leaves no item, if transactions are enabled: the timestamp of the delete. */
   readonly deleteStamp?: Timestamp;
-  /** What else its transaction writes, at the positions behind it: a new leader sees to that. */
+  /**
+   * The other writes of the same transaction, which belong at the following positions. A new leader
+   * logs any that are missing.
+   */
   readonly rest?: readonly LogRecord[];
-  /** The item had expired, and DynamoDB removed it. */
+  /** Set if TTL deleted the item. */
   readonly byService?: true;
 }
 
-/** A partition that a split made: what a member that missed the split must know to host it. */
+/**
+ * A partition created by a split, with the information that a member needs to host it if it missed
+ * the split.
+ */
 export interface ChildGroup {
   readonly partition: string;
   readonly range: KeyRange;
   readonly members: readonly Address[];
-  /** Where the parent's log was split. */
+  /** Position of the split in the parent's log. */
   readonly born: Lsn;
 }
 
-/** A change of the group that goes through its log, so that all members make it at one position. */
-export type Order =
+/**
+ * A command that changes the group. It goes through the log, so all members apply it at the same
+ * position.
+ */
+export type GroupCommand =
   | {
       readonly kind: "membership";
       readonly members: readonly Address[];
       readonly roster: readonly Address[];
-      /** Those of the members that keep the log only; absent: none. */
+      /** The members that are log replicas. Defaults to none. */
       readonly logMembers?: readonly Address[];
     }
   | {
-      /** Those who follow the log have all of it up to these positions, by their names. */
+      /** Records the position that each log consumer has reached, by consumer name. */
       readonly kind: "followed";
       readonly upTo: readonly (readonly [string, Lsn])[];
     }
   | {
-      /** An index, or a global table, forgets what was gone by this position. */
+      /** Purges the tombstones of an index or a global table up to this position. */
       readonly kind: "purge";
       readonly upTo: Lsn;
-      /** Of a global table: only what was removed with a version before this instant, µs. */
+      /** For a global table: purge only tombstones with a timestamp before this time, in µs. */
       readonly before?: number;
     }
   | {
-      /** All members take the checksum of their items as of this position (§5.3). */
+      /** All members compute a checksum of their items at this position (§5.3). */
       readonly kind: "scrub";
     }
   | {
-      /** Indexes, stream and time to live of the table are these from now on. */
+      /** Replaces the table's index, stream and TTL configuration. */
       readonly kind: "table";
-      /** Grows with each change. */
+      /** Increases with each change. */
       readonly number: number;
       readonly spec: TableSpec;
     }
   | {
       readonly kind: "split";
-      /** First key of the child's range, which ends where the parent's ended. */
+      /** First key of the child's range, which extends to the end of the parent's old range. */
       readonly at: string;
       readonly child: string;
-      /** Bytes of ballast that go with it. */
+      /** Bytes of ballast (simulated bulk data) that move to the child. */
       readonly ballast: number;
     };
 
-/** Key of the records that carry an order: no item has it. */
+/** The key of records that carry a group command. No item can have this key. */
 export const orderKey = "\u0000";
 
-/** What a replica writes to its disk, in the order in which it must be read back. */
+/**
+ * A record on a replica's disk. Records must be read back in the order in which they were written.
+ */
 export type DiskRecord =
-  /** The disk belongs to this replica; without it the disk was lost. */
+  /** Marks the disk as initialized by this replica. If it is missing, the disk was lost. */
   | { readonly kind: "formatted" }
   | { readonly kind: "promise"; readonly ballot: Ballot }
   /**
-   * Records that take the place of whatever was at their positions. Behind a leader's own record
-   * (empty key) nothing older counts. Everything up to `committed` is committed.
+   * Log records that overwrite any earlier records at the same positions. A leader's first record
+   * (empty key) also discards older records after it. The log is committed up to `committed`.
    */
   | { readonly kind: "records"; readonly records: readonly LogRecord[]; readonly committed: Lsn }
   | {
       readonly kind: "checkpoint";
       readonly promised: Ballot;
       readonly items: readonly (readonly [string, Item])[];
-      /** The items hold everything up to here. */
+      /** The items reflect the log up to this position. */
       readonly upTo: Lsn;
-      /** Records kept: some below `upTo` for lagging followers, all above it. */
+      /** The retained records: all after `upTo`, and some before it for lagging followers. */
       readonly records: readonly LogRecord[];
-      /** The group as of `upTo`. */
+      /** The group's state at `upTo`. */
       readonly group: GroupState;
     };
 
-/** What orders have made of a group. */
+/** The state that results from applying the group commands in the log. */
 export interface GroupState {
   readonly membership: {
     readonly lsn: Lsn;
@@ -153,21 +172,27 @@ export interface GroupState {
   };
   readonly range: KeyRange;
   readonly ballast: number;
-  /** Partitions that splits have made of it, oldest first; absent: none. */
+  /** Partitions split from this one, oldest first. Defaults to none. */
   readonly children?: readonly ChildGroup[];
-  /** How far those who follow the log are; absent: nobody does, or from the beginning. */
+  /**
+   * The position of each log consumer. Absent if there are no consumers or none has recorded
+   * progress.
+   */
   readonly followed?: readonly (readonly [string, Lsn])[];
-  /** Highest timestamp of a delete in the partition (ATC '23, §3.3); absent: none. */
+  /**
+   * The highest timestamp of any delete in the partition (ATC '23, §3.3). Absent if there has been
+   * none.
+   */
   readonly deleteStamp?: Timestamp;
-  /** What the table was changed to, and by which change; absent: it never was. */
-  readonly tableIs?: TableNow;
+  /** The latest table definition and its change number. Absent if the table was never changed. */
+  readonly tableIs?: CurrentTableSpec;
 }
 
-export type TableNow = Omit<Extract<Order, { kind: "table" }>, "kind">;
+export type CurrentTableSpec = Omit<Extract<GroupCommand, { kind: "table" }>, "kind">;
 
 /**
- * What a storage node writes to its own disk: a replica that it was given to host after the
- * beginning, or that it has given up for good.
+ * A record on a storage node's own disk: the node was assigned a replica during the run, or has
+ * permanently discarded one.
  */
 export interface NodeRecord {
   readonly kind: "hosted" | "given-up";

@@ -1,62 +1,69 @@
-/** What is said of tables that are created, changed and deleted while the run goes on. */
+/** Messages for creating, updating and deleting tables during a run. */
 
 import type { TableSpec } from "../tables.ts";
-import type { Route } from "./path.ts";
+import type { Route } from "./routing.ts";
 
 /**
- * From outside to the control plane, and again until it has noted "table-set" with this number: the table is so
- * from now on. A name is used once: what is created under it again has another.
+ * External request to the control plane that sets a table's definition. It is repeated until the
+ * control plane records "table-set" with the same number. Names are never reused, so a re-created
+ * table gets a different internal name.
  */
 export interface SetTable {
   readonly kind: "set-table";
-  /** Grows by one. */
+  /** Sequence number, which increases by one per request. */
   readonly number: number;
   readonly table: string;
-  /** Undefined: it is deleted. */
+  /** Undefined deletes the table. */
   readonly spec: TableSpec | undefined;
 }
 
-/** What becomes of one table; a global index is one. */
+/** One change to one table. A GSI counts as a table. */
 export interface TableStep {
   readonly table: string;
-  /** Undefined: it is deleted. */
+  /** Undefined if the table is deleted. */
   readonly spec: TableSpec | undefined;
-  /** The partitions that it is created with; none: it was there. */
+  /** The initial partitions of a new table. Empty if the table already existed. */
   readonly routes: readonly Route[];
 }
 
-/** Control plane to all who know of tables: behind so many steps came these. None: that is all so far. */
+/**
+ * Control plane to every role that tracks tables: the steps that follow the first `after` steps. An
+ * empty list means that there are no more so far.
+ */
 export interface TableSteps {
   readonly kind: "table-steps";
   readonly after: number;
   readonly steps: readonly TableStep[];
 }
 
-/** The answer of one who lacks some. */
-export interface AskTableSteps {
+/** Sent in response by a role that is missing some steps. */
+export interface TableStepsRequest {
   readonly kind: "ask-table-steps";
   readonly have: number;
 }
 
-/** What the control plane writes down before it tells anybody. */
+/** The record that the control plane persists before it announces a change. */
 export interface TableRecord {
   readonly kind: "table-record";
   readonly number: number;
   readonly steps: readonly TableStep[];
 }
 
-/** Storage node to the replicas of a table that has been changed: it is so from now on. */
-export interface TableIs {
+/** Storage node to the replicas of a changed table: the new table definition. */
+export interface TableSpecUpdate {
   readonly kind: "table-is";
-  /** Of the last step that changed it. */
+  /** The number of the last step that changed the table. */
   readonly number: number;
   readonly spec: TableSpec;
 }
 
-/** What the control plane notes when an order counts: a fact for whoever gave it. */
+/**
+ * The event that the control plane records when a `SetTable` request takes effect, so that the
+ * sender can stop repeating it.
+ */
 export interface TableSet {
   readonly kind: "table-set";
   readonly number: number;
 }
 
-export type TablesMessage = SetTable | TableSteps | AskTableSteps;
+export type TablesMessage = SetTable | TableSteps | TableStepsRequest;

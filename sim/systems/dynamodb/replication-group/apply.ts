@@ -1,101 +1,110 @@
-/** Committed records go into the B-tree, in order, at the leader and at followers alike. */
+/** Applies committed records to the B-tree in log order, on the leader and on followers. */
 
 import { assertNever } from "../../../kernel/assert.ts";
 import { committedMembership } from "../../../parts/consensus/membership.ts";
-import { entriesOf, insert, lookUp, remove } from "../../../parts/ordered-map.ts";
+import { insert, listSortedEntries, lookUp, remove } from "../../../parts/ordered-map.ts";
 import { type Lsn, recordsBetween, trimBefore } from "../../../parts/replicated-log.ts";
-import { applyPurge, isGone } from "../index-propagation/gone-entries.ts";
-import { keepLocals } from "../index-propagation/local-indexes.ts";
-import type { Item, LogRecord, Order } from "../messages/records.ts";
+import { updateLsiEntries } from "../index-propagation/local-indexes.ts";
+import { applyPurge, isTombstoneItem } from "../index-propagation/tombstone-tracking.ts";
+import type { GroupCommand, Item, LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { applyTable } from "../table-life/at-replicas.ts";
-import { announceRoute } from "./announce.ts";
-import { applyFollowed, followedByAll } from "./followed.ts";
-import { sumOf } from "./healing/checksum.ts";
-import { groupOf, noteDelete } from "./membership.ts";
+import { applyTable } from "../table-life/replica-table-changes.ts";
+import { applyConsumerPositions, getMinConsumerPosition } from "./consumer-positions.ts";
+import { checksumItems } from "./healing/checksum.ts";
+import { captureGroupState, recordDeleteTimestamp } from "./membership.ts";
+import { announceRoute } from "./route-announcement.ts";
 import { applySplit } from "./split-off.ts";
 import { buggy, isLeading, type ReplicaState } from "./state.ts";
 
-/** Takes a committed record: into the B-tree, or into what the group is. */
+/**
+ * Applies a committed record: a write goes to the B-tree, and a group command changes the group's
+ * state.
+ */
 export function applyRecord(state: ReplicaState, record: LogRecord, effects: ReplicaEffects): void {
   if (record.order === undefined) applyWrite(state, record);
-  else applyOrder(state, record, record.order, effects);
+  else applyGroupCommand(state, record, record.order, effects);
 }
 
 function applyWrite(state: ReplicaState, record: LogRecord): void {
   const { key, bytes, lsn } = record;
   if (state.upkeep !== undefined) state.upkeep.unarchived += bytes;
-  if (record.deleteStamp !== undefined) noteDelete(state, record.deleteStamp);
+  if (record.deleteStamp !== undefined) recordDeleteTimestamp(state, record.deleteStamp);
   if (key === "" || state.setup.kind === "log") return;
-  const item = itemOf(state, record);
-  if (state.purging !== undefined && isGone(record)) state.purging.gone += 1;
-  if (state.locals !== undefined) keepLocals(state, key, lookUp(state.items, key), item);
+  const item = createItem(state, record);
+  if (state.purging !== undefined && isTombstoneItem(record)) state.purging.gone += 1;
+  if (state.locals !== undefined) updateLsiEntries(state, key, lookUp(state.items, key), item);
   if (item === undefined) remove(state.items, key);
   else insert(state.items, key, item);
   if (state.tentative?.get(key)?.lsn === lsn) state.tentative.delete(key);
 }
 
-/** What the record leaves under its key; undefined: nothing. */
-function itemOf(state: ReplicaState, { value, bytes, lsn, extras }: LogRecord): Item | undefined {
+/** Returns the item that the record stores under its key, or undefined if the key is removed. */
+function createItem(
+  state: ReplicaState,
+  { value, bytes, lsn, extras }: LogRecord,
+): Item | undefined {
   if (value === undefined && extras === undefined) return undefined;
-  const left = value !== undefined && isMistaken(state, lsn) ? "wrong" : value;
-  return extras === undefined ? { value: left, bytes, lsn } : { value: left, bytes, lsn, extras };
+  const storedValue = value !== undefined && shouldCorruptWrite(state, lsn) ? "wrong" : value;
+  return extras === undefined
+    ? { value: storedValue, bytes, lsn }
+    : { value: storedValue, bytes, lsn, extras };
 }
 
-/** The mistake of a follower: one write in a hundred goes wrong, at one member. */
-const isMistaken = (state: ReplicaState, lsn: Lsn): boolean =>
+/** Injected bug: one write in a hundred is applied incorrectly on one follower. */
+const shouldCorruptWrite = (state: ReplicaState, lsn: Lsn): boolean =>
   lsn % 100 === 99 &&
   state.members.indexOf(state.self) === Math.floor(lsn / 100) % state.members.length &&
   !isLeading(state) &&
   buggy(state, "follower-applies-wrong-value");
 
-/** An order takes effect on what the replica holds. */
-function applyOrder(
+/** Applies a committed group command. */
+function applyGroupCommand(
   state: ReplicaState,
   { lsn, ballot }: LogRecord,
-  order: Order,
+  order: GroupCommand,
   effects: ReplicaEffects,
 ): void {
   switch (order.kind) {
     case "membership":
       return applyMembership(state, lsn, order, effects);
     case "followed":
-      return applyFollowed(state, order.upTo);
+      return applyConsumerPositions(state, order.upTo);
     case "purge":
       return applyPurge(state, order);
     case "table":
       return applyTable(state, lsn, order, effects);
     case "scrub":
-      return takeSum(state, lsn, effects);
+      return applyScrubRecord(state, lsn, effects);
     case "split":
       applySplit(state, lsn, order, ballot, effects);
-      // A log that is replayed from here on does not make the child again.
+      // Checkpoint so that replaying the log does not create the child again.
       return writeCheckpoint(state, effects);
     default:
       return assertNever(order);
   }
 }
 
-/** The group is another one for good: who has gone is told, and routers will be. */
+/** Applies a committed membership change: announces the new route and notifies removed members. */
 function applyMembership(
   state: ReplicaState,
   lsn: Lsn,
-  { members }: Extract<Order, { kind: "membership" }>,
+  { members }: Extract<GroupCommand, { kind: "membership" }>,
   effects: ReplicaEffects,
 ): void {
   const before = committedMembership(state, lsn - 1).members;
   state.routeVersion = lsn;
   announceRoute(state, effects);
   if (state.role !== "leader") return;
-  for (const gone of before) {
-    if (!members.includes(gone)) effects.send(gone, { kind: "removed", lsn, members });
+  for (const member of before) {
+    if (!members.includes(member)) effects.send(member, { kind: "removed", lsn, members });
   }
 }
 
 /**
- * Writes the B-tree down from time to time and cuts the log below, so that memory and disk stay
- * bounded. Copying costs as much as the table holds, so it waits for at least as many records. What
- * was committed after `before`, just now, stays: whoever reads the log has not seen it there yet.
+ * Periodically checkpoints the B-tree and truncates the log, which bounds memory and disk use. A
+ * checkpoint's cost is proportional to the item count, so at least that many records must pass
+ * between checkpoints. Records just committed (after `before`) are kept because log consumers have
+ * not read them yet.
  */
 export function checkpointIfDue(state: ReplicaState, before: Lsn, effects: ReplicaEffects): void {
   const { checkpointEvery, retainedRecords } = state.setup.config;
@@ -103,9 +112,9 @@ export function checkpointIfDue(state: ReplicaState, before: Lsn, effects: Repli
   if (state.committed - state.checkpointed < due) return;
   const kept = Math.max(retainedRecords, state.committed - before, 1);
   const recent = Math.max(state.log.first, state.committed + 1 - kept);
-  // What is not archived stays.
+  // Keep records that have not been archived.
   const archived = state.setup.archive === undefined ? undefined : state.upkeep?.archived;
-  const followed = followedByAll(state);
+  const followed = getMinConsumerPosition(state);
   const needed = Math.min(archived ?? recent, followed ?? recent);
   const keepFrom = Math.min(recent, needed + 1);
   trimBefore(state.log, keepFrom as Lsn);
@@ -117,19 +126,22 @@ export function writeCheckpoint(state: ReplicaState, effects: ReplicaEffects): v
   effects.checkpoint({
     kind: "checkpoint",
     promised: state.promised,
-    items: entriesOf(state.items),
+    items: listSortedEntries(state.items),
     upTo: state.committed,
     records: recordsBetween(state.log, state.log.first, state.log.last),
-    group: groupOf(state),
+    group: captureGroupState(state),
   });
 }
 
-/** A scrub's record is applied: all members take their checksums as of the same position (§5.3). */
+/**
+ * Applies a scrub record, so that all members compute their checksums at the same log position
+ * (§5.3).
+ */
 
-export function takeSum(state: ReplicaState, lsn: Lsn, effects: ReplicaEffects): void {
+export function applyScrubRecord(state: ReplicaState, lsn: Lsn, effects: ReplicaEffects): void {
   const { upkeep, leader, self } = state;
   if (upkeep === undefined || state.setup.kind === "log") return;
-  const sum = sumOf(state.items);
+  const sum = checksumItems(state.items);
   if (state.role === "leader") {
     upkeep.scrub = { lsn, sums: new Map([[self, sum]]) };
   } else if (leader !== undefined && leader !== self) {

@@ -1,16 +1,16 @@
 /**
- * Lease and liveness left to the storage nodes.
+ * Delegates a group's lease renewal and failure detection to the storage nodes.
  *
- * A storage node carries thousands of replicas (ATC '22, §4.3); were each group to send its own
- * heartbeats, idle groups would cost most of what a node has. So once a leader serves, it asks its
- * followers to leave both to their machines: one beat between two storage nodes then renews the
- * leases, and is the sign of life, of all groups led by the one and followed by the other
- * (`storage-node/heartbeats.ts`). The group itself is silent until somebody writes.
+ * A storage node hosts thousands of replicas (ATC '22, §4.3). If each group sent its own
+ * heartbeats, idle groups would use most of the node's resources. So a serving leader asks its
+ * followers to delegate both tasks to their nodes. One heartbeat between two storage nodes then
+ * renews the leases, and shows liveness, for all groups with the leader on one node and a follower
+ * on the other (`storage-node/heartbeats.ts`). The group itself sends nothing until the next write.
  *
- * The paper does not describe this; CockroachDB's node liveness and quiescent ranges are the
- * precedent. Safe because a follower that takes its word back (a higher ballot, a silent leader)
- * counts the grant as running for as long as its node may have granted it, and its node tells the
- * leader's in every answer until that one has heard it.
+ * The paper does not describe this. It is modeled on CockroachDB's node liveness and quiescent
+ * ranges. It is safe because a follower that revokes its delegation (after a higher ballot or a
+ * silent leader) treats the lease as granted for as long as its node could have granted it, and its
+ * node repeats the revocation in every reply until the leader's node acknowledges it.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -18,14 +18,14 @@ import { after, type LocalTime } from "../../../kernel/time.ts";
 import type { Ballot } from "../../../parts/ballot.ts";
 import { wakeHeartbeats } from "../../../parts/consensus/lease.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import type { LeaderNodeSilent, Uncovered } from "../messages/group.ts";
-import type { NodeLease } from "../messages/path.ts";
+import type { FollowerUncovered, LeaderNodeSilent } from "../messages/group.ts";
+import type { NodeLease } from "../messages/routing.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { doorOf } from "../tables.ts";
+import { getHostAddress } from "../tables.ts";
 import { buggy, isLeading, type ReplicaState } from "./state.ts";
 
-/** As follower: from now on the nodes see to the lease and the liveness of this leader. */
-export function leaveToNodes(
+/** Follower only: delegates the lease and failure detection for this leader to the nodes. */
+export function delegateToNodes(
   state: ReplicaState,
   leader: Address,
   ballot: Ballot,
@@ -36,29 +36,39 @@ export function leaveToNodes(
   effects.cancelTimer("detect");
   if (state.delegated === ballot) return;
   state.delegated = ballot;
-  effects.send(node, { kind: "follow", partition, leader: doorOf(leader) });
+  effects.send(node, { kind: "follow", partition, leader: getHostAddress(leader) });
 }
 
-/** As follower: takes its word back. Its node may have granted the lease as late as now. */
-export function takeBack(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+/**
+ * Follower only: revokes the delegation. The node may have granted the lease just now, so a full
+ * lease period is assumed.
+ */
+export function revokeDelegation(
+  state: ReplicaState,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
   const { node, partition, config } = state.setup;
   const { delegated: ballot } = state;
   if (ballot === undefined || node === undefined || partition === undefined) return;
   state.delegated = undefined;
-  noteServed(state, ballot);
+  recordServingBallot(state, ballot);
   if (!buggy(state, "takes-back-without-a-grant")) {
-    const running = state.grants.filter(({ until }) => until > at);
-    state.grants = [...running, { ballot, until: after(at, config.leaderLease) }];
+    const activeGrants = state.grants.filter(({ until }) => until > at);
+    state.grants = [...activeGrants, { ballot, until: after(at, config.leaderLease) }];
   }
   effects.send(node, { kind: "unfollow", partition });
 }
 
-/** Only a leader that serves delegates; who answers strong reads without leading must know. */
-function noteServed(state: ReplicaState, ballot: Ballot): void {
+/**
+ * Records that the ballot's leader was serving, which delegation implies. Quorum reads need this
+ * information.
+ */
+function recordServingBallot(state: ReplicaState, ballot: Ballot): void {
   if (state.readsHere !== undefined) state.servedIn = ballot;
 }
 
-/** The leader's node is silent: this group must look for itself. */
+/** The leader's node is unresponsive, so the group resumes its own failure detection. */
 export function onLeaderNodeSilent(
   state: ReplicaState,
   { heard, until }: LeaderNodeSilent,
@@ -67,15 +77,18 @@ export function onLeaderNodeSilent(
   const { delegated: ballot } = state;
   if (ballot === undefined) return;
   state.delegated = undefined;
-  noteServed(state, ballot);
+  recordServingBallot(state, ballot);
   state.grants.push({ ballot, until });
   if (heard > state.heard) state.heard = heard;
-  // Not all followers at once: see `detectionSpread`.
+  // Stagger the followers: see `detectionSpread`.
   const { detectionSpread } = state.setup.config;
   effects.setTimer("detect", 0 as typeof detectionSpread, detectionSpread);
 }
 
-/** As leader: this follower has left it to the nodes; it needs no heartbeats of its own. */
+/**
+ * Leader only: records that a follower has delegated to its node and no longer needs group
+ * heartbeats.
+ */
 export function noteCovered(
   state: ReplicaState,
   by: Address,
@@ -86,20 +99,20 @@ export function noteCovered(
   if (node === undefined || partition === undefined || state.covered.includes(by)) return;
   state.covered.push(by);
   const { promised: ballot } = state;
-  const peers = state.peers.map(doorOf);
-  effects.send(node, { kind: "covered", partition, ballot, by: doorOf(by), peers, sent });
+  const peers = state.peers.map(getHostAddress);
+  effects.send(node, { kind: "covered", partition, ballot, by: getHostAddress(by), peers, sent });
 }
 
-/** As leader: the node of this follower has taken its word back, or is silent. */
+/** Leader only: the follower's node has revoked the delegation or is unresponsive. */
 export function onUncovered(
   state: ReplicaState,
-  { by }: Uncovered,
+  { by }: FollowerUncovered,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  state.covered = state.covered.filter((follower) => doorOf(follower) !== by);
+  state.covered = state.covered.filter((follower) => getHostAddress(follower) !== by);
   for (const peer of state.peers) {
-    if (doorOf(peer) !== by) continue;
+    if (getHostAddress(peer) !== by) continue;
     state.upkeep?.answered.set(peer, at);
     // A follower that restarted may have forgotten the last commit, so it must confirm it again.
     const progress = state.progress.get(peer);
@@ -108,19 +121,22 @@ export function onUncovered(
   if (isLeading(state)) wakeHeartbeats(state, effects);
 }
 
-/** As leader: the group has changed: only those who belong to it count for the lease. */
+/**
+ * Leader only: updates the delegation after a membership change, so that only current members count
+ * toward the lease.
+ */
 export function renewDelegatedLease(state: ReplicaState, effects: ReplicaEffects): void {
   const { node, partition } = state.setup;
   if (node === undefined || partition === undefined) return;
   state.covered = state.covered.filter((follower) => state.peers.includes(follower));
   const [first] = state.covered;
   if (first === undefined) return effects.send(node, { kind: "uncover", partition });
-  const peers = state.peers.map(doorOf);
+  const peers = state.peers.map(getHostAddress);
   const { promised: ballot } = state;
-  effects.send(node, { kind: "covered", partition, ballot, by: doorOf(first), peers });
+  effects.send(node, { kind: "covered", partition, ballot, by: getHostAddress(first), peers });
 }
 
-/** As leader: leads no more, so the node need not hold a lease for it. */
+/** Tells the node to stop holding a lease, because this replica is no longer the leader. */
 export function endDelegatedLease(state: ReplicaState, effects: ReplicaEffects): void {
   const { node, partition } = state.setup;
   if (node === undefined || partition === undefined) return;
@@ -129,18 +145,21 @@ export function endDelegatedLease(state: ReplicaState, effects: ReplicaEffects):
   effects.send(node, { kind: "uncover", partition });
 }
 
-/** As leader: the node holds a lease for this leadership up to then. */
+/** Leader only: extends the lease to the end time that the node holds for this ballot. */
 export function noteNodeLease(state: ReplicaState, { ballot, end }: NodeLease): void {
   if (ballot === state.promised && end > state.leaseEnd) state.leaseEnd = end;
 }
 
-/** Whether a follower lacks nothing and is covered: it need not be told anything. */
+/**
+ * True if a follower is up to date and covered by node heartbeats, so the leader has nothing to
+ * send it.
+ */
 export function isQuiet(state: ReplicaState, peer: Address): boolean {
   const progress = state.progress.get(peer);
   if (progress === undefined || !state.covered.includes(peer)) return false;
   return progress.persisted >= state.log.last && progress.knows >= state.committed;
 }
 
-/** Only a leader that serves leaves its lease to the nodes, and only where there are any. */
+/** Only a serving leader that is hosted on a storage node can delegate its lease. */
 export const mayDelegate = ({ setup, role }: ReplicaState): boolean =>
   setup.node !== undefined && role === "leader";

@@ -3,7 +3,7 @@ import type { RequestId } from "../../../client/operation.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { DocumentChange } from "../documents/change.ts";
 import type { Document } from "../documents/document.ts";
-import { leading, responses } from "./leading.test-helper.ts";
+import { createLeaderHarness, responses } from "./leader-harness.ts";
 
 const id = { id: { S: "x" } };
 const counted = (count: string): Document => ({ ...id, count: { N: count } });
@@ -20,9 +20,9 @@ const addOne: DocumentChange = {
   },
 };
 
-/** A leader without transactions, asked to change one item. */
-function leader() {
-  const replica = leading({}, { transactions: undefined } as object);
+/** Creates a leader without transactions and a helper that changes one item. */
+function createLeader() {
+  const replica = createLeaderHarness({}, { transactions: undefined } as object);
   let last = 0;
   const request = (change: DocumentChange, bytes = 20) =>
     ({
@@ -40,8 +40,8 @@ function leader() {
   };
 }
 
-test("an answer says what the change found and what it has left", (t) => {
-  const { change } = leader();
+test("the response includes the old and the new item", (t) => {
+  const { change } = createLeader();
   t.like(change(put(counted("1"))), { value: JSON.stringify(counted("1")), version: 1, units: 1 });
   t.like(change(addOne), {
     before: JSON.stringify(counted("1")),
@@ -53,8 +53,8 @@ test("an answer says what the change found and what it has left", (t) => {
   t.false("before" in change({ write: { kind: "delete" } })!);
 });
 
-test("changes that are on their way to the disks together see one another", (t) => {
-  const { ask, settle, request, change } = leader();
+test("concurrent uncommitted changes see each other", (t) => {
+  const { ask, settle, request, change } = createLeader();
   change(put(counted("1")));
   ask(request(addOne));
   ask(request(addOne));
@@ -64,8 +64,8 @@ test("changes that are on their way to the disks together see one another", (t) 
   );
 });
 
-test("a refusal says what the condition found, or why the item is not one for the change", (t) => {
-  const { change } = leader();
+test("a rejection includes the item that failed the condition, or the reason the change is invalid", (t) => {
+  const { change } = createLeader();
   const text = { ...id, count: { S: "many" } };
   t.is(change(put(text, true))?.kind, "done");
   t.like(change(put(counted("1"), true)), {
@@ -79,8 +79,8 @@ test("a refusal says what the condition found, or why the item is not one for th
   t.regex((invalid as { message: string }).message, /incorrect data type/i);
 });
 
-test("an item is charged by its size as it is left, not by what was sent", (t) => {
-  const { change } = leader();
+test("a write is charged by the resulting item size, not the request size", (t) => {
+  const { change } = createLeader();
   change(put({ ...counted("1"), text: { S: "a".repeat(3_000) } }));
   t.like(change(addOne), { units: 3 });
 });

@@ -1,17 +1,23 @@
 /**
- * Changes of documents at the leader: decided by the item as the log has it last, so that no other write
- * comes between a condition, or an update's arithmetic, and what is written.
+ * Evaluates document changes at the leader against the latest logged version of the item, so that
+ * no other write can come between a condition or an update's arithmetic and the resulting write.
  */
 
 import type { Value } from "../../../parts/condition.ts";
 import { itemSizeLimit } from "../../../parts/item-size.ts";
 import { changeDocument, type DocumentChange } from "../documents/change.ts";
 import type { Document } from "../documents/document.ts";
-import type { Found, Outcome } from "./outcome.ts";
+import type { CurrentItem, Outcome } from "./outcome.ts";
 
-export function documentOutcome(change: DocumentChange, { value }: Pick<Found, "value">): Outcome {
+export function evaluateDocumentChange(
+  change: DocumentChange,
+  { value }: Pick<CurrentItem, "value">,
+): Outcome {
   if (typeof value === "number") return { kind: "refused", reason: "unsupported" };
-  const changed = changeDocument(change, isBlindChange(change) ? undefined : documentOf(value));
+  const changed = changeDocument(
+    change,
+    isBlindChange(change) ? undefined : parseStoredDocument(value),
+  );
   if (changed.kind === "condition-failed") return { kind: "refused", reason: "condition-failed" };
   if (changed.kind === "invalid") {
     return { kind: "refused", reason: "invalid", message: changed.message };
@@ -23,20 +29,23 @@ export function documentOutcome(change: DocumentChange, { value }: Pick<Found, "
   return { kind: "write", value: JSON.stringify(item), bytes, extras: undefined };
 }
 
-/** The item that a replica keeps as this text; undefined: there is none. */
-const documentOf = (value: Exclude<Value, number> | undefined): Document | undefined =>
+/** Parses a stored item. Returns undefined if the item does not exist. */
+const parseStoredDocument = (value: Exclude<Value, number> | undefined): Document | undefined =>
   value === undefined ? undefined : (JSON.parse(value) as Document);
 
-/** Whether it asks nothing of the item that it finds. */
+/** True if the change does not depend on the current item. */
 export const isBlindChange = ({ condition, write }: DocumentChange): boolean =>
   condition === undefined && (write.kind === "put" || write.kind === "delete");
 
-/** Bytes that a transaction's change leaves; of one that is refused, and of a check, what was sent. */
-export function sizeLeft(
+/**
+ * Returns the item size after a transaction's change. A rejected change counts as the size of its
+ * request, and a condition check as 0.
+ */
+export function computeSizeAfterChange(
   { change, bytes }: { readonly change: DocumentChange; readonly bytes: number },
   value: Value | undefined,
 ): number {
   if (change.write.kind === "check") return 0;
-  const outcome = documentOutcome(change, { value });
+  const outcome = evaluateDocumentChange(change, { value });
   return outcome.kind === "write" ? outcome.bytes : bytes;
 }

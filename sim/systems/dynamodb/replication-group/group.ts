@@ -1,6 +1,6 @@
 /**
- * A partition's replication group: DynamoDB's store, what follows its log, and leases left to storage
- * nodes, on the consensus of `sim/parts/consensus`.
+ * Builds a partition's replication group by plugging DynamoDB's store, log consumers and lease
+ * delegation into the consensus protocol in `sim/parts/consensus`.
  */
 
 import type { RequestId } from "../../../client/operation.ts";
@@ -12,28 +12,28 @@ import type {
   Store,
 } from "../../../parts/consensus/context.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import { isFedFirst } from "../index-propagation/propagation.ts";
-import { stopPropagating } from "../index-propagation/sending-entries.ts";
+import { stopPropagating } from "../index-propagation/entry-sender.ts";
+import { isIndexingSynchronous } from "../index-propagation/propagation.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { announceRoute } from "./announce.ts";
-import { answerPending } from "./answers.ts";
 import { applyRecord, checkpointIfDue } from "./apply.ts";
 import {
+  delegateToNodes,
   endDelegatedLease,
   isQuiet,
-  leaveToNodes,
   mayDelegate,
   noteCovered,
-  takeBack,
+  revokeDelegation,
 } from "./delegation.ts";
-import { followLog } from "./following-the-log.ts";
-import { sendCopy } from "./healing/copying.ts";
+import { sendReplicaSnapshot } from "./healing/snapshot-transfer.ts";
+import { runLogConsumers } from "./log-consumers.ts";
 import { reportSize } from "./partition-size.ts";
+import { sendCommittedResponses } from "./pending-responses.ts";
+import { announceRoute } from "./route-announcement.ts";
 import type { ReplicaState } from "./state.ts";
-import { closeBefore } from "./transactions/read-timestamps.ts";
-import { unfinished } from "./transactions/single-partition-transaction.ts";
-import { sendBackWaiting } from "./transactions/waiting-writes.ts";
+import { initializeReadTimestampFloor } from "./transactions/read-timestamps.ts";
+import { listUnfinishedTransactionRecords } from "./transactions/single-partition-transaction.ts";
+import { rejectBlockedWrites } from "./transactions/waiting-writes.ts";
 
 const store: Store<LogRecord> = {
   firstRecord: (lsn, ballot) => ({
@@ -44,18 +44,18 @@ const store: Store<LogRecord> = {
     bytes: 0,
     request: -1 as RequestId,
   }),
-  unfinished,
+  unfinished: listUnfinishedTransactionRecords,
   apply: applyRecord,
-  answer: answerPending,
+  answer: sendCommittedResponses,
   snapshots: {
     checkpointIfDue(state: ReplicaState, before, at, effects: ReplicaEffects) {
       checkpointIfDue(state, before, effects);
       reportSize(state, at, effects);
     },
-    sendCopy,
+    sendCopy: sendReplicaSnapshot,
   },
   onServing(state: ReplicaState, at, effects: ReplicaEffects) {
-    closeBefore(state, at);
+    initializeReadTimestampFloor(state, at);
     state.routeVersion = Math.max(state.routeVersion, state.ownFrom) as Lsn;
     announceRoute(state, effects);
   },
@@ -64,8 +64,8 @@ const store: Store<LogRecord> = {
 
 const readers: LogReaders<LogRecord> = {
   onCommitted(state: ReplicaState, at, effects: ReplicaEffects) {
-    followLog(state, at, effects);
-    if (isFedFirst(state)) answerPending(state, effects);
+    runLogConsumers(state, at, effects);
+    if (isIndexingSynchronous(state)) sendCommittedResponses(state, effects);
   },
 };
 
@@ -73,29 +73,29 @@ const delegation: LeaseDelegation<LogRecord> = {
   mayDelegate,
   noteCovered,
   isQuiet,
-  leave: leaveToNodes,
-  takeBack,
+  leave: delegateToNodes,
+  takeBack: revokeDelegation,
 };
 
 const protocol = { store, readers, delegation };
 
-/** What the group's part of an event is handled with. */
-export const inGroup = (
+/** Creates the context that the consensus code needs to handle an event. */
+export const createGroupContext = (
   state: ReplicaState,
   at: LocalTime,
   effects: ReplicaEffects,
 ): Context<LogRecord> => ({ state, at, effects, protocol });
 
-/** A replica that leads no more lets go of all that only a leader does. */
+/** Clears all leader-only state and timers when a replica steps down. */
 
-/** Those who wait for an answer learn that nobody knows what became of their write. */
+/** Pending writes fail with `leader-changed`, which means that their outcome is unknown. */
 export function stopLeading(state: ReplicaState, effects: ReplicaEffects): void {
   for (const { to, response } of state.pending) {
     effects.send(to, { kind: "failed", request: response.request, reason: "leader-changed" });
   }
   state.pending = [];
   state.tentative = undefined;
-  sendBackWaiting(state, effects);
+  rejectBlockedWrites(state, effects);
   for (const timer of ["followed", "stream", "scrub", "expiry", "purge"]) {
     effects.cancelTimer(timer);
   }

@@ -1,38 +1,42 @@
-/** What a hosted replica sees to behind whatever it is asked: cheap where there is nothing to do. */
+/**
+ * Background work that a hosted replica checks for after every event. The checks are cheap when
+ * there is nothing to do.
+ */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import { mayForget } from "../global-tables/tombstones.ts";
-import { countGone } from "../index-propagation/gone-entries.ts";
-import { armPurge } from "../index-propagation/purging.ts";
+import { mayHaveExpiredTombstones } from "../global-tables/tombstones.ts";
+import { schedulePurge } from "../index-propagation/tombstone-purge.ts";
+import { countTombstones } from "../index-propagation/tombstone-tracking.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { armExpiry } from "../time-to-live/removing.ts";
-import { followLog } from "./following-the-log.ts";
-import { archiveIfLarge, armArchiving } from "./healing/archiving.ts";
+import { scheduleTtlScan } from "../time-to-live/ttl-scan.ts";
+import { archiveIfLarge, scheduleArchiving } from "./healing/archiving-agent.ts";
 import { endJoining } from "./healing/join.ts";
-import { armHealing } from "./healing/log-replica.ts";
-import { armScrub } from "./healing/scrub.ts";
+import { scheduleHealing } from "./healing/log-replica.ts";
+import { scheduleScrub } from "./healing/scrub.ts";
+import { runLogConsumers } from "./log-consumers.ts";
 import type { ReplicaState } from "./state.ts";
 
-export function keepHouse(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+export function runHousekeeping(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   if (state.role === "leader" && state.followedIn !== state.promised) {
-    // What the leader before has not passed on is this one's to pass on.
+    // A new leader must propagate the records that the previous leader had not.
     state.followedIn = state.promised;
-    followLog(state, at, effects);
+    runLogConsumers(state, at, effects);
   }
-  if (state.purging === undefined && mayForget(state, at)) state.purging = countGone(state);
-  if (state.purging !== undefined) armPurge(state, effects);
+  if (state.purging === undefined && mayHaveExpiredTombstones(state, at))
+    state.purging = countTombstones(state);
+  if (state.purging !== undefined) schedulePurge(state, effects);
   const { upkeep } = state;
   if (upkeep === undefined) return;
   if (state.joining?.ready === true && state.members.includes(state.self)) {
     endJoining(state, effects);
   }
-  armHealing(state, effects);
+  scheduleHealing(state, effects);
   archiveIfLarge(state, effects);
-  // Only those who have something: an idle replica costs nothing.
+  // Skip replicas with no data, so that an idle replica costs nothing.
   if (state.committed === 0 || state.role === "joining") return;
-  armArchiving(state, effects);
+  scheduleArchiving(state, effects);
   if (upkeep.keepsHouse || state.role !== "leader") return;
   upkeep.keepsHouse = true;
-  armScrub(state, effects);
-  armExpiry(state, effects);
+  scheduleScrub(state, effects);
+  scheduleTtlScan(state, effects);
 }

@@ -1,12 +1,13 @@
 /**
- * The leader's half of the write path.
+ * The leader's side of the write path.
  *
- * A write is logged, persisted here and at the followers in parallel, and answered once a quorum
- * of write-ahead logs holds it (ATC '22, §3; two of three replicas, §6.1). The leader applies it
- * before it answers, so that a strong read never misses an acknowledged write.
+ * A write is logged, persisted on the leader and the followers in parallel, and acknowledged once a
+ * quorum of write-ahead logs holds it (ATC '22, §3; two of three replicas, §6.1). The leader
+ * applies the write before it responds, so a strongly consistent read never misses an acknowledged
+ * write.
  *
- * The paper does not say whether the leader's own disk must be in the quorum. We count any two of
- * the three, so that followers can carry a leader whose disk is slow.
+ * The paper does not say whether the leader's own disk must be in the quorum. This model accepts
+ * any two of the three, so the followers can make up for a leader with a slow disk.
  */
 
 import type { Done, Rejected, Response } from "../../../client/operation.ts";
@@ -15,28 +16,35 @@ import type { LocalTime } from "../../../kernel/time.ts";
 import { commit } from "../../../parts/consensus/commit.ts";
 import { contains } from "../../../parts/key-range.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import { isAlone } from "../charge.ts";
+import { isTableOnlyCharge } from "../charge.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { followLog } from "./following-the-log.ts";
-import { inGroup } from "./group.ts";
-import { isLeaving, refuse, whyRefuse } from "./lease.ts";
-import { answerOnceCommitted, logWrite, newest } from "./log-write.ts";
-import type { AnyWrite, Found, Outcome } from "./outcome.ts";
-import { outcomeOf } from "./outcomes.ts";
+import { createGroupContext } from "./group.ts";
+import { findReasonNotToServe, isKeySplittingOff, rejectAsNotLeader } from "./lease.ts";
+import { runLogConsumers } from "./log-consumers.ts";
+import { getLatestItem, logWrite, respondOnceCommitted } from "./log-write.ts";
+import type { AnyWrite, CurrentItem, Outcome } from "./outcome.ts";
 import { buggy, type ReplicaState } from "./state.ts";
 import {
-  asFound,
+  applyLostVersionBugs,
+  deferOrRejectWrite,
+  evaluateWriteWithFeatures,
   hasFeatures,
-  holdsBack,
-  letGoBy,
-  outcomeIn,
-  turnsAway,
+  rejectIfIndexQueueFull,
+  releaseBlockedWrites,
 } from "./table-features.ts";
-import { madeOf } from "./transactions/stamping.ts";
-import { chargeOf, unitsOf, unitsOfRefusal } from "./write-units.ts";
+import { getValueLsn } from "./transactions/write-timestamps.ts";
+import { evaluateWrite } from "./write-evaluation.ts";
+import {
+  computeRejectedWriteUnits,
+  computeTableWriteUnits,
+  computeWriteCharge,
+} from "./write-units.ts";
 
-/** Logs a write and starts replicating it; or refuses, at once or when what it saw is committed. */
+/**
+ * Logs a write and starts replicating it, or rejects it. A rejection that depends on an uncommitted
+ * write waits for that write to commit.
+ */
 export function onWrite(
   state: ReplicaState,
   from: Address,
@@ -44,74 +52,85 @@ export function onWrite(
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  if (whyRefuse(state, at) !== undefined || isLeaving(state, write.key)) {
-    return refuse(state, from, write.request, effects);
+  if (findReasonNotToServe(state, at) !== undefined || isKeySplittingOff(state, write.key)) {
+    return rejectAsNotLeader(state, from, write.request, effects);
   }
   if (!contains(state.range, write.key)) {
     return effects.send(from, { kind: "out-of-range", request: write.request });
   }
-  const found = newest(state, write.key);
-  const asked = hasFeatures(state) ? { from, write, found } : undefined;
-  if (asked !== undefined && turnsAway(state, asked, at, effects)) return;
-  const outcome = asked
-    ? outcomeIn(state, asked, at)
-    : outcomeOf(write, asFound(state, write, found), undefined);
-  if (asked !== undefined && holdsBack(state, asked, outcome, effects)) return;
+  const found = getLatestItem(state, write.key);
+  const incoming = hasFeatures(state) ? { from, write, found } : undefined;
+  if (incoming !== undefined && rejectIfIndexQueueFull(state, incoming, at, effects)) return;
+  const outcome = incoming
+    ? evaluateWriteWithFeatures(state, incoming, at)
+    : evaluateWrite(write, applyLostVersionBugs(state, write, found), undefined);
+  if (incoming !== undefined && deferOrRejectWrite(state, incoming, outcome, effects)) return;
   if (outcome.kind !== "write") {
-    const response = withoutEffect(write, found, outcome);
-    return answerOnceCommitted(state, from, found.lsn, response, effects);
+    const response = createNoWriteResponse(write, found, outcome);
+    return respondOnceCommitted(state, from, found.lsn, response, effects);
   }
   const record = logWrite(state, write, outcome, found, effects);
-  const response = doneBy(state, write, record, found, outcome);
+  const response = createSuccessResponse(state, write, record, found, outcome);
   state.pending.push({ lsn: record.lsn, to: from, response });
-  if (state.setup.config.bugs.length > 0) actTooEarly(state, record.lsn, at, effects);
-  if (asked === undefined) return;
-  for (const next of letGoBy(state, record)) onWrite(state, next.from, next.write, at, effects);
+  if (state.setup.config.bugs.length > 0) applyEarlyActionBugs(state, record.lsn, at, effects);
+  if (incoming === undefined) return;
+  for (const next of releaseBlockedWrites(state, record))
+    onWrite(state, next.from, next.write, at, effects);
 }
 
-/** The mistakes of a leader that does not wait for disks. */
-function actTooEarly(state: ReplicaState, lsn: Lsn, at: LocalTime, effects: ReplicaEffects): void {
-  if (buggy(state, "index-shows-uncommitted")) followLog(state, at, effects);
+/** Injected bugs in which the leader acts before the write is durable. */
+function applyEarlyActionBugs(
+  state: ReplicaState,
+  lsn: Lsn,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  if (buggy(state, "index-shows-uncommitted")) runLogConsumers(state, at, effects);
   if (!buggy(state, "ack-before-persist")) return;
   state.durable = lsn;
-  commit(inGroup(state, at, effects));
+  commit(createGroupContext(state, at, effects));
 }
 
-/** What is answered once the record is committed. */
-function doneBy(
+/** Builds the response to send once the record is committed. */
+function createSuccessResponse(
   state: ReplicaState,
   write: AnyWrite,
   record: LogRecord,
-  found: Found,
-  { version = madeOf(record) }: Extract<Outcome, { kind: "write" }>,
+  found: CurrentItem,
+  { version = getValueLsn(record) }: Extract<Outcome, { kind: "write" }>,
 ): Response {
   const { value } = record;
-  const charge = chargeOf(state, write, found, record);
+  const charge = computeWriteCharge(state, write, found, record);
   const { request } = write;
-  const done = isAlone(charge)
+  const done = isTableOnlyCharge(charge)
     ? ({ kind: "done", request, value, version, units: charge.units } as const)
     : ({ kind: "done", request, value, version, ...charge } as const);
-  return withWhatItFound(write, found, done);
+  return withOldValue(write, found, done);
 }
 
-/** Nothing is logged: it is refused, or it is so already. */
-function withoutEffect(
+/**
+ * Builds the response for a write that logs nothing, because it is rejected or has already taken
+ * effect.
+ */
+function createNoWriteResponse(
   write: AnyWrite,
-  found: Found,
+  found: CurrentItem,
   outcome: Exclude<Outcome, { kind: "write" }>,
 ): Response {
   const { request } = write;
   if (outcome.kind === "refused") {
     const { reason } = outcome;
-    const units = unitsOfRefusal(write, found, reason);
-    const refused = { kind: "rejected", request, reason } as const;
-    const answer = units === undefined ? refused : { ...refused, units };
-    return changes(write) || returnsOld(write) ? whyNot(answer, found, outcome) : answer;
+    const units = computeRejectedWriteUnits(write, found, reason);
+    const rejection = { kind: "rejected", request, reason } as const;
+    const response = units === undefined ? rejection : { ...rejection, units };
+    return isDocumentChange(write) || returnsOld(write)
+      ? withRejectionDetails(response, found, outcome)
+      : response;
   }
   const { version = found.lsn } = outcome;
-  // What a propagator sends again is not the customer's to pay.
-  const units = write.kind === "index-write" ? 0 : unitsOf(write, found, 0);
-  return withWhatItFound(write, found, {
+  // The customer is not charged for an index write that the propagator resends.
+  const units = write.kind === "index-write" ? 0 : computeTableWriteUnits(write, found, 0);
+  return withOldValue(write, found, {
     kind: "done",
     request,
     value: found.value,
@@ -120,25 +139,26 @@ function withoutEffect(
   });
 }
 
-/** Who changes a document may ask for what was there before. */
-function withWhatItFound(write: AnyWrite, { value }: Found, done: Done): Done {
-  return changes(write) && value !== undefined ? { before: value, ...done } : done;
+/** Adds the old item, for `ReturnValues`. */
+function withOldValue(write: AnyWrite, { value }: CurrentItem, done: Done): Done {
+  return isDocumentChange(write) && value !== undefined ? { before: value, ...done } : done;
 }
 
-/** Alone or in a transaction. */
-const changes = (write: AnyWrite): boolean =>
+/** True for a document change, whether on its own or in a transaction. */
+const isDocumentChange = (write: AnyWrite): boolean =>
   write.kind === "change-document" ||
   ("part" in write && write.part.action.kind === "change-document");
 
 const returnsOld = (write: AnyWrite): boolean => "returnsOld" in write && write.returnsOld === true;
 
-function whyNot(
-  refused: Rejected,
-  { value }: Found,
+/** Adds the validation message, or the item that failed the condition, to a rejection. */
+function withRejectionDetails(
+  rejection: Rejected,
+  { value }: CurrentItem,
   { reason, message }: Extract<Outcome, { kind: "refused" }>,
 ): Rejected {
-  if (message !== undefined) return { message, ...refused };
+  if (message !== undefined) return { message, ...rejection };
   return reason === "condition-failed" && value !== undefined
-    ? { found: value, ...refused }
-    : refused;
+    ? { found: value, ...rejection }
+    : rejection;
 }

@@ -1,4 +1,7 @@
-/** Whom a replica serves, and what it tells the others. Its lease is consensus's: `sim/parts/consensus`. */
+/**
+ * Decides whether a replica may serve a request, and redirects the request if not. The lease itself
+ * is implemented in `sim/parts/consensus`.
+ */
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
@@ -6,18 +9,24 @@ import type { KeyRange } from "../../../parts/key-range.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import type { ReplicaState } from "./state.ts";
 
-export { servesUntil, whyRefuse } from "../../../parts/consensus/lease.ts";
+export { findReasonNotToServe, getServingDeadline } from "../../../parts/consensus/lease.ts";
 
-/** Whether the key is about to go to a child of a split: nobody serves it for the moment. */
-export const isLeaving = ({ leaving }: ReplicaState, key: string): boolean =>
+/**
+ * True if the key is moving to the child of a split. No replica serves it until the split
+ * completes.
+ */
+export const isKeySplittingOff = ({ leaving }: ReplicaState, key: string): boolean =>
   leaving !== undefined && key >= leaving;
 
-/** The same for a range: whether any of its keys is about to go. */
-export const isLeavingFrom = ({ leaving }: ReplicaState, { to }: KeyRange): boolean =>
+/** True if any key in the range is moving to the child of a split. */
+export const isRangeSplittingOff = ({ leaving }: ReplicaState, { to }: KeyRange): boolean =>
   leaving !== undefined && (to === undefined || to > leaving);
 
-/** Definite: nothing was logged. The router is told whom to ask instead. */
-export function refuse(
+/**
+ * Rejects a request with `not-leader` and a leader hint for the router. Nothing was logged, so the
+ * request definitely had no effect.
+ */
+export function rejectAsNotLeader(
   state: ReplicaState,
   to: Address,
   request: RequestId,

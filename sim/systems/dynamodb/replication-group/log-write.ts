@@ -1,4 +1,7 @@
-/** The end of every write at the leader: a record in the log, and an answer once it is committed. */
+/**
+ * The last step of every write at the leader: append a log record, and respond once it is
+ * committed.
+ */
 
 import type { Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
@@ -8,51 +11,51 @@ import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { Item, LogRecord } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import type { AnyWrite, Found, Outcome } from "./outcome.ts";
+import type { AnyWrite, CurrentItem, Outcome } from "./outcome.ts";
 import { buggy, nextLsn, type ReplicaState } from "./state.ts";
 
-type Written = Extract<Outcome, { kind: "write" }>;
-type Asked = Pick<AnyWrite, "key" | "request">;
+type WriteOutcome = Extract<Outcome, { kind: "write" }>;
+type WriteIdentity = Pick<AnyWrite, "key" | "request">;
 
-/** What a write finds where nothing was ever written. */
-const nothing: Found = { value: undefined, bytes: 0, lsn: 0 as Lsn };
+/** The state of a key that has never been written. */
+const missingItem: CurrentItem = { value: undefined, bytes: 0, lsn: 0 as Lsn };
 
-/** The item as the next write finds it, committed or not. */
-export const newest = ({ tentative, items }: ReplicaState, key: string): Found =>
-  tentative?.get(key) ?? lookUp(items, key) ?? nothing;
+/** Returns the latest version of an item, committed or not. */
+export const getLatestItem = ({ tentative, items }: ReplicaState, key: string): CurrentItem =>
+  tentative?.get(key) ?? lookUp(items, key) ?? missingItem;
 
 /** Logs a write and starts replicating it. */
 export function logWrite(
   state: ReplicaState,
-  asked: Asked,
-  outcome: Written,
-  found: Found,
+  write: WriteIdentity,
+  outcome: WriteOutcome,
+  found: CurrentItem,
   effects: ReplicaEffects,
 ): LogRecord {
-  const record = recordOf(state, asked, outcome, found, nextLsn(state));
-  logAll(state, [record], effects);
+  const record = createLogRecord(state, write, outcome, found, nextLsn(state));
+  logRecords(state, [record], effects);
   return record;
 }
 
-/** Puts new records into the log, and on their way to all disks together. */
-export function logAll(
+/** Appends records to the log and replicates them as one batch. */
+export function logRecords(
   state: ReplicaState,
   records: readonly LogRecord[],
   effects: ReplicaEffects,
 ): void {
   state.tentative ??= new Map();
   for (const { key, value, bytes, lsn, extras } of records) {
-    const left = { value, bytes, lsn };
-    state.tentative.set(key, extras === undefined ? left : { extras, ...left });
+    const item = { value, bytes, lsn };
+    state.tentative.set(key, extras === undefined ? item : { extras, ...item });
   }
   propose(state, records, effects);
 }
 
-export function recordOf(
+export function createLogRecord(
   state: ReplicaState,
-  { key, request }: Asked,
-  outcome: Written,
-  found: Found,
+  { key, request }: WriteIdentity,
+  outcome: WriteOutcome,
+  found: CurrentItem,
   lsn: Lsn,
 ): LogRecord {
   const { promised: ballot } = state;
@@ -60,33 +63,38 @@ export function recordOf(
   if (outcome.deleteStamp !== undefined) {
     state.deletesLogged = Math.max(state.deletesLogged ?? 0, outcome.deleteStamp) as Timestamp;
   }
-  const plain = { lsn, ballot, key, value, bytes, request };
+  const baseRecord = { lsn, ballot, key, value, bytes, request };
   const { derived, helpers } = state.setup;
-  // Somebody may follow the log before the record is committed.
-  const isFollowed = derived !== undefined || helpers !== undefined;
-  const before = isFollowed ? imageOf(found) : undefined;
-  return withExtra(plain, outcome, before);
+  // A log consumer may be added before the record is committed.
+  const hasConsumers = derived !== undefined || helpers !== undefined;
+  const before = hasConsumers ? toOldImage(found) : undefined;
+  return withOptionalFields(baseRecord, outcome, before);
 }
 
-/** The usual cases by themselves: this is the path of every write. */
-function withExtra(
-  plain: LogRecord,
+/**
+ * Adds the optional fields. Common combinations are special-cased because every write takes this
+ * path.
+ */
+function withOptionalFields(
+  baseRecord: LogRecord,
   outcome: Extract<Outcome, { kind: "write" }>,
   before: Item | undefined,
 ): LogRecord {
   const { extras, deleteStamp, byService } = outcome;
-  // Of items that have expired there may be many, and most have no more than this.
+  // TTL deletions can be numerous, and most have no other optional fields.
   if (byService !== undefined && deleteStamp === undefined && extras === undefined) {
-    return before === undefined ? { byService, ...plain } : { byService, before, ...plain };
+    return before === undefined
+      ? { byService, ...baseRecord }
+      : { byService, before, ...baseRecord };
   }
   if (deleteStamp !== undefined || byService !== undefined) {
-    return { ...extra(outcome, before), ...plain };
+    return { ...pickOptionalFields(outcome, before), ...baseRecord };
   }
-  if (extras === undefined) return before === undefined ? plain : { before, ...plain };
-  return before === undefined ? { extras, ...plain } : { extras, before, ...plain };
+  if (extras === undefined) return before === undefined ? baseRecord : { before, ...baseRecord };
+  return before === undefined ? { extras, ...baseRecord } : { extras, before, ...baseRecord };
 }
 
-const extra = (
+const pickOptionalFields = (
   { extras, deleteStamp, byService }: Extract<Outcome, { kind: "write" }>,
   before: Item | undefined,
 ): Pick<LogRecord, "extras" | "before" | "deleteStamp" | "byService"> => ({
@@ -96,17 +104,17 @@ const extra = (
   ...(before === undefined ? {} : { before }),
 });
 
-/** The item as those who follow the log see what was there; undefined: none. */
-function imageOf({ value, bytes, lsn, extras }: Found): Item | undefined {
+/** Returns the item's old image for log consumers, or undefined if the item did not exist. */
+function toOldImage({ value, bytes, lsn, extras }: CurrentItem): Item | undefined {
   if (value === undefined) return undefined;
   return extras === undefined ? { value, bytes, lsn } : { value, bytes, lsn, extras };
 }
 
 /**
- * A refusal has read the write it was refused for. If that write is not yet committed it may still
- * vanish with this leader, so the refusal waits for it.
+ * Sends a response once the log is committed up to `lsn`. A rejection can depend on an uncommitted
+ * write that may be lost with this leader, so the rejection must wait for that write.
  */
-export function answerOnceCommitted(
+export function respondOnceCommitted(
   state: ReplicaState,
   to: Address,
   lsn: Lsn,
@@ -117,7 +125,7 @@ export function answerOnceCommitted(
     effects.send(to, response);
     return;
   }
-  const index = state.pending.findIndex((answer) => answer.lsn > lsn);
-  const place = index === -1 ? state.pending.length : index;
-  state.pending.splice(place, 0, { lsn, to, response });
+  const index = state.pending.findIndex((entry) => entry.lsn > lsn);
+  const insertAt = index === -1 ? state.pending.length : index;
+  state.pending.splice(insertAt, 0, { lsn, to, response });
 }

@@ -1,13 +1,16 @@
-/** The group as a checkpoint or a copy hands it on: who belongs to it, and what orders have made of it. */
+/**
+ * Saves and restores the group state (membership and the effects of other group commands) for
+ * checkpoints and snapshots.
+ */
 
 import { adoptMembership, committedMembership } from "../../../parts/consensus/membership.ts";
 import type { GroupState } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";
-import { adoptTable } from "../table-life/at-replicas.ts";
+import { adoptTable } from "../table-life/replica-table-changes.ts";
 import type { ReplicaState } from "./state.ts";
 
-/** What orders have made of the group, as of the commit. */
-export const groupOf = (state: ReplicaState): GroupState => ({
+/** Returns the group state as of the commit position. */
+export const captureGroupState = (state: ReplicaState): GroupState => ({
   membership: committedMembership(state),
   range: state.range,
   ballast: state.ballast,
@@ -17,12 +20,12 @@ export const groupOf = (state: ReplicaState): GroupState => ({
   ...(state.tableIs === undefined ? {} : { tableIs: state.tableIs }),
 });
 
-/** Of a partition only the highest is kept (ATC '23, §3.3). */
-export function noteDelete(state: ReplicaState, stamp: Timestamp): void {
+/** A partition keeps only its highest delete timestamp (ATC '23, §3.3). */
+export function recordDeleteTimestamp(state: ReplicaState, stamp: Timestamp): void {
   state.deleteStamp = Math.max(state.deleteStamp ?? 0, stamp) as Timestamp;
 }
 
-/** Takes over a group as a checkpoint or a copy has it. */
+/** Restores the group state from a checkpoint or a snapshot. */
 export function adoptGroup(state: ReplicaState, group: GroupState): void {
   const { membership, range, ballast, children, followed, deleteStamp, tableIs } = group;
   if (tableIs !== undefined) adoptTable(state, tableIs);
@@ -30,6 +33,6 @@ export function adoptGroup(state: ReplicaState, group: GroupState): void {
   state.ballast = ballast;
   if (children !== undefined) state.children = children;
   state.followed = followed === undefined ? undefined : new Map(followed);
-  if (deleteStamp !== undefined) noteDelete(state, deleteStamp);
+  if (deleteStamp !== undefined) recordDeleteTimestamp(state, deleteStamp);
   adoptMembership(state, membership);
 }

@@ -1,46 +1,49 @@
-/** A write, what it finds, and what becomes of it. */
+/** Types for a write, the item that it finds, and its outcome. */
 
 import type { Write } from "../../../client/operation.ts";
 import type { Value } from "../../../parts/condition.ts";
-import type { Refusal } from "../errors.ts";
-import type { AnyRequest, ChangeDocument, OwnRequest } from "../messages/own.ts";
-import type { Extras, Item } from "../messages/records.ts";
-import type { ReadPart, Timestamp, WriteTogether } from "../messages/transactions.ts";
+import type { DynamoDbRejectionReason } from "../errors.ts";
+import type { AnyRequest, ChangeDocument, InternalRequest } from "../messages/internal-requests.ts";
+import type { Item, ItemExtras } from "../messages/records.ts";
+import type { ReadPart, SinglePartitionWrite, Timestamp } from "../messages/transactions.ts";
 
-/** A single write by a customer. */
+/** A client's single-item write. */
 export type SingleWrite = Write | ChangeDocument;
 
-/** A write by a customer, or by a part of DynamoDB. */
-export type AnyWrite = SingleWrite | Exclude<OwnRequest, ReadPart | WriteTogether>;
+/** A write from a client or from an internal DynamoDB component. */
+export type AnyWrite = SingleWrite | Exclude<InternalRequest, ReadPart | SinglePartitionWrite>;
 
-/** What stands under a key that nothing was ever written under: `lsn` 0. */
-export type Found = Pick<Item, "value" | "bytes" | "lsn" | "extras">;
+/** The current state of a key. `lsn` is 0 if the key has never been written. */
+export type CurrentItem = Pick<Item, "value" | "bytes" | "lsn" | "extras">;
 
 export type Outcome =
   | {
       readonly kind: "write";
-      /** Undefined: no item is left. */
+      /** Undefined if no item remains after the write. */
       readonly value: Value | undefined;
       readonly bytes: number;
-      readonly extras: Extras | undefined;
-      /** Where no item is left: the partition remembers when. Absent: there are no transactions. */
+      readonly extras: ItemExtras | undefined;
+      /**
+       * If no item remains: the delete timestamp for the partition to record. Absent if
+       * transactions are disabled.
+       */
       readonly deleteStamp?: Timestamp;
-      /** What the answer gives as the version that was made. Absent: the record's. */
+      /** The version to report in the response. Defaults to the record's version. */
       readonly version?: number;
-      /** DynamoDB removes an item that has expired. */
+      /** Set if TTL is deleting the item. */
       readonly byService?: true;
     }
-  /** It is so already: nothing is logged, and the answer is "done". */
+  /** The write has already taken effect. Nothing is logged, and the response is "done". */
   | { readonly kind: "nothing"; readonly version?: number }
   | {
       readonly kind: "refused";
-      readonly reason: Refusal;
-      /** In the API's words, where it has some. */
+      readonly reason: DynamoDbRejectionReason;
+      /** The API's error message, if it has one. */
       readonly message?: string;
     };
 
-export const isSingleWrite = (asked: AnyRequest): asked is SingleWrite =>
-  asked.kind === "put" ||
-  asked.kind === "update" ||
-  asked.kind === "delete" ||
-  asked.kind === "change-document";
+export const isSingleWrite = (request: AnyRequest): request is SingleWrite =>
+  request.kind === "put" ||
+  request.kind === "update" ||
+  request.kind === "delete" ||
+  request.kind === "change-document";

@@ -1,9 +1,9 @@
 import test from "ava";
 import type { Put, Query, RequestId } from "../../../client/operation.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
-import type { PagePart } from "../messages/own.ts";
+import type { PagePart } from "../messages/internal-requests.ts";
 import type { IndexSpec, TableSpec } from "../tables.ts";
-import { leading } from "./leading.test-helper.ts";
+import { createLeaderHarness } from "./leader-harness.ts";
 
 const byTotal: IndexSpec = {
   name: "by-total",
@@ -42,16 +42,16 @@ const query: Query = {
   index: "by-total",
 };
 
-/** Three items of 5,000 bytes, and a local index that holds their keys alone. */
-function partition() {
+/** Creates three items of 5,000 bytes and a KEYS_ONLY LSI. */
+function createPartition() {
   const derived = { table: orders, followers: [], routers: [], streams: [] };
-  const group = leading({}, { derived, transactions: [] });
+  const group = createLeaderHarness({}, { derived, transactions: [] });
   for (const sort of [1, 2, 3]) group.answer(put(sort));
   return group;
 }
 
-test("a query by a local index gives what that holds, for the price of its entries", (t) => {
-  const answer = partition().answer(query);
+test("an LSI query returns the projected attributes and is charged for the index entries", (t) => {
+  const answer = createPartition().answer(query);
   if (answer?.kind !== "done") return t.fail(answer?.reason);
   t.is(answer.units, 1);
   t.deepEqual(
@@ -60,10 +60,10 @@ test("a query by a local index gives what that holds, for the price of its entri
   );
 });
 
-test("what the index does not hold is fetched from each item, and each is paid for", (t) => {
-  const answer = partition().answer({ ...query, fetches: true });
+test("unprojected attributes are fetched from each item, and each fetch is charged", (t) => {
+  const answer = createPartition().answer({ ...query, fetches: true });
   if (answer?.kind !== "done") return t.fail(answer?.reason);
-  // One unit for the entries, and two for each item of more than 4 KB.
+  // One RCU for the entries, and two for each item larger than 4 KB.
   t.is(answer.units, 7);
   t.deepEqual(
     answer.page?.items.map(({ value, bytes }) => [value, bytes]),
@@ -75,11 +75,11 @@ test("what the index does not hold is fetched from each item, and each is paid f
   );
 });
 
-test("a page ends at 1 MB with what other partitions have given for it", (t) => {
+test("the 1 MB page limit includes bytes read by earlier partitions", (t) => {
   const { index: _, ...whole } = query;
   const itemsOf = (gathered: number): number | undefined => {
     const asked: PagePart = { ...whole, gathered };
-    const answer = partition().answer(asked);
+    const answer = createPartition().answer(asked);
     return answer?.kind === "done" ? answer.page?.items.length : undefined;
   };
   t.is(itemsOf(1_048_576 - 15_000), 3);

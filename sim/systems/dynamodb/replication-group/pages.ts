@@ -1,7 +1,7 @@
 /**
- * Queries and scans: what this partition holds of the keys wanted, in their order, until a limit or
- * 1 MB of items looked at (developer guide, Query). The router goes on where a page ends, and from
- * one partition to the next.
+ * Serves queries and scans. A partition returns its items in the requested key range, in order,
+ * until it reaches the limit or has read 1 MB (developer guide, Query). The router continues from
+ * the end of the page, and from one partition to the next.
  */
 
 import type { PageItem, PageRequest } from "../../../client/operation.ts";
@@ -12,18 +12,18 @@ import type { Value } from "../../../parts/condition.ts";
 import { contains, type KeyRange } from "../../../parts/key-range.ts";
 import { keepOrder, lookUp, visitBetween } from "../../../parts/ordered-map.ts";
 import { parseEntryKey, parseItemKey } from "../../../parts/primary-key.ts";
-import { localEntries } from "../index-propagation/local-indexes.ts";
-import type { PagePart } from "../messages/own.ts";
+import { getLsiEntries } from "../index-propagation/local-indexes.ts";
+import type { PagePart } from "../messages/internal-requests.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { isBackwards, justBefore, remainingRange } from "../request-path/requests.ts";
-import { holdsAll, isIndexTable } from "../tables.ts";
-import { isLeavingFrom, refuse, whyRefuse } from "./lease.ts";
-import type { PendingPage } from "./parts-of-state.ts";
+import { getKeyJustBefore, getRemainingRange, isBackwards } from "../request-path/requests.ts";
+import { isIndexTable, projectsAllAttributes } from "../tables.ts";
+import { findReasonNotToServe, isRangeSplittingOff, rejectAsNotLeader } from "./lease.ts";
 import { buggy, type ReplicaState } from "./state.ts";
+import type { PendingPage } from "./state-types.ts";
 
-/** A page of items ends when those looked at come to this many bytes. */
-const pageBytes = 1_048_576;
+/** A page ends once the items read total this many bytes. */
+const maxPageBytes = 1_048_576;
 
 export function onPage(
   state: ReplicaState,
@@ -33,13 +33,13 @@ export function onPage(
   effects: ReplicaEffects,
 ): void {
   const { request, consistency } = page;
-  const wanted = rangeOf(page);
-  const refused =
+  const wanted = getRequestedRange(page);
+  const cannotServe =
     consistency === "strong"
-      ? whyRefuse(state, at) !== undefined || isLeavingFrom(state, wanted)
+      ? findReasonNotToServe(state, at) !== undefined || isRangeSplittingOff(state, wanted)
       : state.role === "recovering";
-  if (refused) return refuse(state, from, request, effects);
-  if (!reaches(state.range, wanted, isBackwards(page))) {
+  if (cannotServe) return rejectAsNotLeader(state, from, request, effects);
+  if (!startsInRange(state.range, wanted, isBackwards(page))) {
     return effects.send(from, { kind: "out-of-range", request });
   }
   keepOrder(state.items);
@@ -50,56 +50,62 @@ export function onPage(
   effects.fetch(ticket);
 }
 
-/** Whether the page begins here: with the first key wanted, or, backwards, just before the end. */
-function reaches(range: KeyRange, wanted: KeyRange, backwards: boolean): boolean {
+/**
+ * True if the page starts in this partition: at the first requested key or, for a backward read,
+ * just before the end of the range.
+ */
+function startsInRange(range: KeyRange, wanted: KeyRange, backwards: boolean): boolean {
   if (!backwards) return contains(range, wanted.from);
   if (wanted.to === undefined) return range.to === undefined;
   return wanted.to > range.from && (range.to === undefined || wanted.to <= range.to);
 }
 
-/** The keys wanted, with the partition key back from the whole key that the router sent. */
-function rangeOf(page: PageRequest): KeyRange {
-  if (page.kind === "scan" || page.table === undefined) return remainingRange(page);
-  return remainingRange({ ...page, key: parseItemKey(page.key).partition });
+/**
+ * Returns the key range that remains to be read, first recovering the partition key from the full
+ * key that the router sent.
+ */
+function getRequestedRange(page: PageRequest): KeyRange {
+  if (page.kind === "scan" || page.table === undefined) return getRemainingRange(page);
+  return getRemainingRange({ ...page, key: parseItemKey(page.key).partition });
 }
 
-export function answerPage(
+export function sendPage(
   state: ReplicaState,
   { from, page, wanted }: PendingPage,
   effects: ReplicaEffects,
 ): void {
-  // The partition may have been split since.
-  if (!reaches(state.range, wanted, isBackwards(page))) {
+  // The partition may have been split during the fetch.
+  if (!startsInRange(state.range, wanted, isBackwards(page))) {
     return effects.send(from, { kind: "out-of-range", request: page.request });
   }
   const items: PageItem[] = [];
-  let read = 0;
+  let itemsRead = 0;
   let bytes = 0;
-  let shown = 0;
-  let fetched = 0;
+  let responseBytes = 0;
+  let fetchUnits = 0;
   let last: string | undefined;
   const { limit = Number.POSITIVE_INFINITY, gathered = 0 } = page;
-  const isFull = (): boolean => read >= limit || gathered + bytes >= pageBytes;
+  const isFull = (): boolean => itemsRead >= limit || gathered + bytes >= maxPageBytes;
   const visit = (key: string, item: Item) => {
     if (item.value === undefined) return true;
     if (isFull()) return false;
-    const whole = wholeItem(state, page, key);
-    if (whole !== undefined) fetched += readUnits(whole.bytes, page.consistency);
-    const { value, bytes: size } = whole ?? item;
-    if (passes(page, whole ?? item)) {
-      items.push(shownAs(page, key, { ...item, bytes: size }, value ?? item.value));
-      shown += Math.min(size, page.projection ?? size);
+    const baseItem = fetchBaseItem(state, page, key);
+    if (baseItem !== undefined) fetchUnits += readUnits(baseItem.bytes, page.consistency);
+    const { value, bytes: size } = baseItem ?? item;
+    if (matchesFilter(page, baseItem ?? item)) {
+      items.push(toPageItem(page, key, { ...item, bytes: size }, value ?? item.value));
+      responseBytes += Math.min(size, page.projection ?? size);
     }
-    read += 1;
+    itemsRead += 1;
     bytes += item.bytes;
     last = key;
     return true;
   };
   const backwards = isBackwards(page) && !buggy(state, "backwards-read-forwards");
-  const held = page.index === undefined ? state.items : localEntries(state, page.index);
-  visitBetween(held, wanted.from, endOf(wanted, state.range), visit, backwards);
-  const isWhole = page.filter === undefined && page.fetches === undefined;
-  const counts = isWhole ? {} : { read: { items: read, bytes } };
+  const source = page.index === undefined ? state.items : getLsiEntries(state, page.index);
+  visitBetween(source, wanted.from, clampRangeEnd(wanted, state.range), visit, backwards);
+  const returnsAllRead = page.filter === undefined && page.fetches === undefined;
+  const counts = returnsAllRead ? {} : { read: { items: itemsRead, bytes } };
   effects.send(
     from,
     {
@@ -107,29 +113,36 @@ export function answerPage(
       request: page.request,
       value: undefined,
       version: 0,
-      units: readUnits(bytes, page.consistency) + fetched,
-      page: { items, last: isFull() ? last : partitionEnd(page, wanted, state.range), ...counts },
+      units: readUnits(bytes, page.consistency) + fetchUnits,
+      page: {
+        items,
+        last: isFull() ? last : getPartitionEndCursor(page, wanted, state.range),
+        ...counts,
+      },
     },
-    shown,
+    responseBytes,
   );
 }
 
-const passes = ({ filter }: PageRequest, { extras }: Item): boolean =>
+const matchesFilter = ({ filter }: PageRequest, { extras }: Item): boolean =>
   filter === undefined || extras?.attributes?.[filter.attribute] === filter.equals;
 
 /**
- * The item that an entry of a local index shows, where its query wants more than the entry holds: read
- * one by one, and paid for so (developer guide, LSI). Undefined: the entry will do.
+ * Fetches the base item of an LSI entry if the query needs attributes that are not projected. Each
+ * fetch is charged separately (developer guide, LSI). Returns undefined if the entry is sufficient.
  */
-function wholeItem(state: ReplicaState, page: PageRequest, entry: string): Item | undefined {
+function fetchBaseItem(state: ReplicaState, page: PageRequest, entry: string): Item | undefined {
   if (page.index === undefined || page.fetches !== true) return undefined;
   const index = state.setup.derived?.table.indexes?.find(({ name }) => name === page.index);
-  if (index === undefined || holdsAll(index)) return undefined;
+  if (index === undefined || projectsAllAttributes(index)) return undefined;
   return lookUp(state.items, parseEntryKey(entry).of);
 }
 
-/** A system with one table stores keys as they are; what an index holds says of which item it is. */
-function shownAs(
+/**
+ * Converts a stored item to a page item. A single-table system stores keys unencoded. An index
+ * entry also identifies its base item.
+ */
+function toPageItem(
   page: PageRequest,
   key: string,
   { bytes, lsn, extras }: Item,
@@ -155,14 +168,18 @@ function shownAs(
   };
 }
 
-/** The router may take this partition for longer than it is by now: so it is told where it ends. */
-function partitionEnd(page: PageRequest, wanted: KeyRange, { to }: KeyRange): string | undefined {
+/** The router's route may predate a split, so the response reports where this partition ends. */
+function getPartitionEndCursor(
+  page: PageRequest,
+  wanted: KeyRange,
+  { to }: KeyRange,
+): string | undefined {
   if (to === undefined || isBackwards(page)) return undefined;
-  return wanted.to === undefined || to < wanted.to ? justBefore(to) : undefined;
+  return wanted.to === undefined || to < wanted.to ? getKeyJustBefore(to) : undefined;
 }
 
-/** What is wanted beyond this partition's range is another partition's to answer. */
-function endOf(wanted: KeyRange, range: KeyRange): string | undefined {
+/** Clamps the end of the requested range to this partition's range. */
+function clampRangeEnd(wanted: KeyRange, range: KeyRange): string | undefined {
   if (wanted.to === undefined) return range.to;
   return range.to === undefined || wanted.to < range.to ? wanted.to : range.to;
 }

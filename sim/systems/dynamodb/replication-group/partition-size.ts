@@ -1,44 +1,53 @@
 /**
- * What a partition holds, and where it would have to be split to halve that. A partition holds at
- * most 10 GB (developer guide, quotas); the paper does not say how splits for size choose the key.
+ * Measures a partition and finds the key that splits it in half. A partition holds at most 10 GB
+ * (developer guide, quotas). The paper does not say how a split for size chooses its key.
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import { after } from "../../../kernel/time.ts";
 import { itemSizeLimit } from "../../../parts/item-size.ts";
-import { contains, type KeyRange, pointAt, shareOf } from "../../../parts/key-range.ts";
-import { entriesOf, keepOrder, type OrderedMap } from "../../../parts/ordered-map.ts";
+import {
+  computeHashSpaceFraction,
+  contains,
+  type KeyRange,
+  pointAt,
+} from "../../../parts/key-range.ts";
+import { keepOrder, listSortedEntries, type OrderedMap } from "../../../parts/ordered-map.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import type { Weighed } from "./parts-of-state.ts";
 import { isLeading, type ReplicaState } from "./state.ts";
+import type { SizeMeasurement } from "./state-types.ts";
 
-/** Items and ballast, in bytes. */
-export function sizeOf({ items, ballast }: Readonly<ReplicaState>): number {
+/** Returns the total size of the items and the ballast (simulated bulk data), in bytes. */
+export function measurePartitionBytes({ items, ballast }: Readonly<ReplicaState>): number {
   let bytes = ballast;
   for (const bucket of items.buckets) for (const item of bucket.values()) bytes += item.bytes;
   return bytes;
 }
 
-/** As leader: now and then lets its node know that the partition should be split. */
+/** Leader only: periodically measures the partition and notifies the node if it should be split. */
 export function reportSize(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   const { node, partition, config } = state.setup;
   if (node === undefined || partition === undefined || !config.splitting) return;
   if (!isLeading(state) || state.leaving !== undefined) return;
-  if (state.weighed !== undefined && !isWorthWeighing(state, state.weighed, at)) return;
-  const bytes = sizeOf(state);
+  if (state.weighed !== undefined && !shouldMeasure(state, state.weighed, at)) return;
+  const bytes = measurePartitionBytes(state);
   state.weighed = { at, upTo: state.committed, bytes };
   if (bytes < config.splitSize) return;
-  // It will be asked for again and again until the split is there, and the split wants it too.
+  // Keep the items sorted: the middle key is recomputed until the split happens, and the split also
+  // needs the order.
   keepOrder(state.items);
-  const middle = middleOf(state.items, state.range, state.ballast);
+  const middle = findMiddleKey(state.items, state.range, state.ballast);
   effects.send(node, { kind: "partition-size", partition, bytes, middle });
 }
 
-/** Not too soon, and not before it can have grown enough: a record leaves one item at most. */
-function isWorthWeighing(
+/**
+ * True if enough time has passed and the partition could have reached the split size. Each record
+ * adds at most one item.
+ */
+function shouldMeasure(
   { setup, committed }: ReplicaState,
-  { at: last, upTo, bytes }: Weighed,
+  { at: last, upTo, bytes }: SizeMeasurement,
   at: LocalTime,
 ): boolean {
   const { splitWatch, splitSize } = setup.config;
@@ -46,37 +55,40 @@ function isWorthWeighing(
 }
 
 /**
- * The key that has half of the bytes before it: items weigh what they do, ballast is spread evenly
- * over the range. Undefined: no key leaves something on both sides.
+ * Returns the key that has half of the bytes before it. Items count at their actual size, and
+ * ballast is spread evenly over the range. Returns undefined if no key leaves data on both sides.
  */
-export function middleOf(
+export function findMiddleKey(
   items: Readonly<OrderedMap<Item>>,
   range: KeyRange,
   ballast: number,
 ): string | undefined {
-  const entries = entriesOf(items);
+  const entries = listSortedEntries(items);
   const half = (entries.reduce((sum, [, { bytes }]) => sum + bytes, 0) + ballast) / 2;
-  const perShare = ballast / shareOf(range);
-  let before = 0;
+  const perShare = ballast / computeHashSpaceFraction(range);
+  let bytesBefore = 0;
   let reached = range.from;
-  let shareReached = shareOf({ from: "", to: reached });
+  let shareReached = computeHashSpaceFraction({ from: "", to: reached });
   for (const [key, { bytes }] of entries) {
-    const share = shareOf({ from: "", to: key });
-    const rise = perShare * (share - shareReached);
-    if (ballast > 0 && before + rise >= half) return inside(range, beyond(reached, half - before));
-    before += rise;
-    // The item on the boundary goes where it leaves the smaller difference.
-    if (before + bytes / 2 >= half && key !== range.from) return key;
-    before += bytes;
+    const share = computeHashSpaceFraction({ from: "", to: key });
+    const ballastBytes = perShare * (share - shareReached);
+    if (ballast > 0 && bytesBefore + ballastBytes >= half)
+      return keepIfInterior(range, advanceByBallast(reached, half - bytesBefore));
+    bytesBefore += ballastBytes;
+    // The item on the boundary goes to the side that makes the halves more even.
+    if (bytesBefore + bytes / 2 >= half && key !== range.from) return key;
+    bytesBefore += bytes;
     reached = key;
     shareReached = share;
   }
-  return ballast === 0 ? inside(range, reached) : inside(range, beyond(reached, half - before));
+  return ballast === 0
+    ? keepIfInterior(range, reached)
+    : keepIfInterior(range, advanceByBallast(reached, half - bytesBefore));
 
-  function beyond(key: string, bytes: number): string {
-    return pointAt(shareOf({ from: "", to: key }) + Math.max(0, bytes) / perShare);
+  function advanceByBallast(key: string, bytes: number): string {
+    return pointAt(computeHashSpaceFraction({ from: "", to: key }) + Math.max(0, bytes) / perShare);
   }
 }
 
-const inside = (range: KeyRange, key: string): string | undefined =>
+const keepIfInterior = (range: KeyRange, key: string): string | undefined =>
   key !== range.from && contains(range, key) ? key : undefined;

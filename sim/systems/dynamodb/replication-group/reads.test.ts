@@ -4,10 +4,10 @@ import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { stepDown } from "../../../parts/consensus/step-down.ts";
 import type { PreparedPart, ReadPart, Timestamp, TransactionId } from "../messages/transactions.ts";
-import { timestampAt } from "../transactions/timestamps.ts";
-import { inGroup } from "./group.ts";
-import { leading, responses } from "./leading.test-helper.ts";
-import { closeBefore } from "./transactions/read-timestamps.ts";
+import { createTimestamp } from "../transactions/timestamps.ts";
+import { createGroupContext } from "./group.ts";
+import { createLeaderHarness, responses } from "./leader-harness.ts";
+import { initializeReadTimestampFloor } from "./transactions/read-timestamps.ts";
 
 const item = { table: "orders", key: "k" };
 const put = (request: number, value: string): Put => ({
@@ -27,8 +27,8 @@ const part: PreparedPart = {
 
 const conflict = { kind: "rejected", reason: "transaction-conflict" };
 
-test("a read transaction does not pass a single write that is on its way to the disks", (t) => {
-  const group = leading();
+test("a read transaction conflicts with an uncommitted single write", (t) => {
+  const group = createLeaderHarness();
   group.answer(put(1, "old"));
   group.ask(put(2, "new"));
   group.ask(readPart);
@@ -37,16 +37,16 @@ test("a read transaction does not pass a single write that is on its way to the 
   t.like(group.answer(readPart), { kind: "done", value: "new" });
 });
 
-test("a single strong read passes it, and gives the item as it was", (t) => {
-  const group = leading();
+test("a strongly consistent read ignores an uncommitted write and returns the old item", (t) => {
+  const group = createLeaderHarness();
   group.answer(put(1, "old"));
   group.ask(put(2, "new"));
   group.ask({ kind: "get", request: 3 as RequestId, ...item, consistency: "strong" });
   t.like(responses(group.fetched())[0], { kind: "done", value: "old" });
 });
 
-test("a read transaction passes a prepare until that is on disk, and then does not", (t) => {
-  const group = leading();
+test("a read transaction conflicts with a prepare only after the prepare is durable", (t) => {
+  const group = createLeaderHarness();
   group.answer(put(1, "old"));
   group.ask({ kind: "prepare-part", request: 2 as RequestId, ...item, part });
   group.ask(readPart);
@@ -55,8 +55,8 @@ test("a read transaction passes a prepare until that is on disk, and then does n
   t.like(group.answer(readPart), conflict);
 });
 
-test("where transactions may pass one another a reader takes a place among them", (t) => {
-  const group = leading({ olderTransactionsPass: true });
+test("a read transaction gets a timestamp when transactions may be accepted out of order", (t) => {
+  const group = createLeaderHarness({ olderTransactionsPass: true });
   group.answer(put(1, "old"));
   group.answer({ ...readPart, stamp: 100_001 as Timestamp });
   const prepare = { kind: "prepare-part", request: 2 as RequestId, ...item, part } as const;
@@ -77,16 +77,16 @@ const prepareAt = (stamp: number) =>
     part: { ...part, stamp: stamp as Timestamp },
   }) as const;
 
-test("in one round a reader passes an item that waits for a later transaction, not for an earlier one", (t) => {
-  const group = leading(oneRound);
+test("a one-round read conflicts with an earlier prepared transaction but not with a later one", (t) => {
+  const group = createLeaderHarness(oneRound);
   group.answer(put(1, "old"));
   group.answer(prepareAt(100_000));
   t.like(group.answer(readAt(99_999)), { kind: "done", value: "old" });
   t.like(group.answer(readAt(100_001)), conflict);
 });
 
-test("what it has read no earlier transaction writes any more, nor what has been written since does it read", (t) => {
-  const group = leading(oneRound);
+test("a timestamped read blocks earlier writes and cannot read later ones", (t) => {
+  const group = createLeaderHarness(oneRound);
   group.answer(put(1, "old"));
   group.answer(readAt(100_000));
   t.like(group.answer(prepareAt(99_999)), conflict);
@@ -95,28 +95,29 @@ test("what it has read no earlier transaction writes any more, nor what has been
   t.like(group.answer(readAt(100_100)), { kind: "done", value: "new" });
 });
 
-test("a leader that steps down while the page comes sends the reader on, elected again or not", (t) => {
+test("a leader that steps down during the page fetch redirects the read, even if it is elected again", (t) => {
   for (const role of ["follower", "waiting"] as const) {
-    const group = leading(oneRound);
+    const group = createLeaderHarness(oneRound);
     group.ask(readAt(100_000));
-    // On its way to the disk, with an earlier timestamp: the next leader may still commit it.
+    // This prepare is uncommitted and has an earlier timestamp. The next leader may still commit
+    // it.
     group.ask(prepareAt(50_000));
-    stepDown(inGroup(group.state, 0 as LocalTime, new EffectBuffer()));
+    stepDown(createGroupContext(group.state, 0 as LocalTime, new EffectBuffer()));
     group.state.role = role;
     const sent = group.fetched().flatMap((one) => (one.kind === "send" ? [one.message.kind] : []));
     t.deepEqual(sent, ["not-leader"], role);
   }
 });
 
-test("a new leader takes everything for read that its predecessor may have let somebody read", (t) => {
-  const group = leading(oneRound);
+test("a new leader assumes that every read the previous leader could have allowed took place", (t) => {
+  const group = createLeaderHarness(oneRound);
   const { clockBound } = group.state.setup.config;
-  const latest = timestampAt(clockBound as number as LocalTime, 63);
+  const latest = createTimestamp(clockBound as number as LocalTime, 63);
   t.like(group.answer(readAt(latest + 1)), conflict);
   t.like(group.answer(readAt(latest)), { kind: "done" });
-  // Its clock may be behind by as much as that reader's was ahead.
-  const next = leading(oneRound);
-  closeBefore(next.state, -clockBound as LocalTime);
+  // The new leader's clock may be as far behind as the reader's was ahead.
+  const next = createLeaderHarness(oneRound);
+  initializeReadTimestampFloor(next.state, -clockBound as LocalTime);
   t.like(next.answer(prepareAt(latest)), conflict);
   t.like(next.answer(prepareAt(latest + 64)), { kind: "done" });
 });

@@ -1,11 +1,10 @@
 /**
- * Reads. A strongly consistent read is answered by the leader inside its lease, an eventually
- * consistent one by any storage replica from what it has applied (ATC '22, §3).
+ * Single-item reads. The leader serves strongly consistent reads while it holds its lease. Any
+ * storage replica serves eventually consistent reads from the records it has applied (ATC '22, §3).
  *
- * The page comes from disk, which takes time in which the lease can run out. That does no harm: the
- * lease was good at one instant between call and answer, and at that instant this replica had all
- * that was committed (a second look at the lease, when the page is there, can be left out without
- * any property noticing: we tried).
+ * The lease can expire while the page is being fetched from disk. This is safe: the lease was valid
+ * at one instant between request and response, and at that instant the replica had every committed
+ * write. Checking the lease again after the fetch made no difference to any check.
  */
 
 import type { Done, Get, Rejected } from "../../../client/operation.ts";
@@ -18,14 +17,18 @@ import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReadPart, Timestamp } from "../messages/transactions.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { isLeaving, refuse, whyRefuse } from "./lease.ts";
-import { answerPage } from "./pages.ts";
-import type { PendingRead } from "./parts-of-state.ts";
+import { findReasonNotToServe, isKeySplittingOff, rejectAsNotLeader } from "./lease.ts";
+import { sendPage } from "./pages.ts";
 import { buggy, type ReplicaState } from "./state.ts";
-import { isFromTheFuture, noteReading } from "./transactions/read-timestamps.ts";
-import { noteStalled } from "./transactions/stalled.ts";
-import { lastTimestamp, madeOf, stampingOf } from "./transactions/stamping.ts";
-import { waitingParts } from "./transactions/waiting-parts.ts";
+import type { PendingRead } from "./state-types.ts";
+import { reportIfStalled } from "./transactions/inline-recovery.ts";
+import { listPreparedParts } from "./transactions/prepared-parts.ts";
+import { isFromTheFuture, recordReadTimestamp } from "./transactions/read-timestamps.ts";
+import {
+  getLastWriteTimestamp,
+  getTimestampContext,
+  getValueLsn,
+} from "./transactions/write-timestamps.ts";
 
 export function onRead(
   state: ReplicaState,
@@ -34,14 +37,15 @@ export function onRead(
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  // The router has to know how much it puts together.
+  // The router needs item sizes to limit the size of the batch response.
   const sized = batch === undefined ? {} : { tellsSize: true as const };
-  read(state, from, { request, key, consistency, ...sized }, at, effects);
+  startRead(state, from, { request, key, consistency, ...sized }, at, effects);
 }
 
 /**
- * For a read transaction: as a strong read, but of no item that waits for a transaction. Where readers
- * take a place among the others, of none that waits for an earlier one.
+ * Serves one item of a read transaction. It is like a strongly consistent read, but fails if a
+ * transaction has prepared the item. If reads have timestamps, it fails only for an earlier
+ * transaction.
  */
 export function onReadPart(
   state: ReplicaState,
@@ -50,30 +54,31 @@ export function onReadPart(
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const asked = { request, key, consistency: "strong", isPart: true } as const;
-  if (stamp === undefined) return read(state, from, asked, at, effects);
-  if (isFromTheFuture(state, stamp, at)) return effects.send(from, inConflict(asked));
-  read(state, from, { stamp, ...asked }, at, effects);
+  const pendingRead = { request, key, consistency: "strong", isPart: true } as const;
+  if (stamp === undefined) return startRead(state, from, pendingRead, at, effects);
+  if (isFromTheFuture(state, stamp, at))
+    return effects.send(from, createConflictResponse(pendingRead));
+  startRead(state, from, { stamp, ...pendingRead }, at, effects);
 }
 
-function read(
+function startRead(
   state: ReplicaState,
   from: Address,
-  asked: Omit<PendingRead, "from">,
+  pendingRead: Omit<PendingRead, "from">,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const { request, key, consistency } = asked;
-  const refused =
+  const { request, key, consistency } = pendingRead;
+  const cannotServe =
     consistency === "strong"
-      ? mayNotRead(state, at) || isLeaving(state, key)
+      ? cannotServeStrongRead(state, at) || isKeySplittingOff(state, key)
       : state.role === "recovering";
-  if (refused) return refuse(state, from, request, effects);
+  if (cannotServe) return rejectAsNotLeader(state, from, request, effects);
   if (!contains(state.range, key)) return effects.send(from, { kind: "out-of-range", request });
   const ticket = state.nextTicket;
   state.nextTicket += 1;
   state.reads ??= new Map();
-  state.reads.set(ticket, { from, ...asked });
+  state.reads.set(ticket, { from, ...pendingRead });
   effects.fetch(ticket);
 }
 
@@ -86,80 +91,89 @@ export function onFetched(
   const page = state.pages?.get(ticket);
   if (page !== undefined) {
     state.pages?.delete(ticket);
-    return answerPage(state, page, effects);
+    return sendPage(state, page, effects);
   }
   const read = state.reads?.get(ticket);
   if (read === undefined) return;
   state.reads?.delete(ticket);
-  // The partition may have been split since.
+  // The partition may have been split during the fetch.
   if (!contains(state.range, read.key)) {
     return effects.send(read.from, { kind: "out-of-range", request: read.request });
   }
-  // Who has stepped down has forgotten what is on its way to the disks, and may come before the reader.
-  // Elected again, it knows only once all that is committed: then it serves.
+  // A replica that has stepped down no longer tracks uncommitted writes, which may be ordered
+  // before this read. If it is elected again, it knows them only once they are committed, which is
+  // when it starts serving.
   if (read.stamp !== undefined && state.role !== "leader") {
-    return refuse(state, read.from, read.request, effects);
+    return rejectAsNotLeader(state, read.from, read.request, effects);
   }
-  const item = itemSeen(state, read.key);
-  if (item?.extras?.transaction !== undefined) noteStalled(state, read, item, at, effects);
-  if (mayNotPass(state, read, item)) {
+  const item = getVisibleItem(state, read.key);
+  if (item?.extras?.transaction !== undefined) reportIfStalled(state, read, item, at, effects);
+  if (hasReadConflict(state, read, item)) {
     const units = readUnits(item?.bytes ?? 0, read.consistency);
-    return effects.send(read.from, { ...inConflict(read), units });
+    return effects.send(read.from, { ...createConflictResponse(read), units });
   }
   if (read.stamp !== undefined && !buggy(state, "readers-leave-no-stamp")) {
-    noteReading(state, read.key, read.stamp);
+    recordReadTimestamp(state, read.key, read.stamp);
   }
-  const answer = answerRead(read, item);
-  if (read.isPart !== true && read.tellsSize !== true) return effects.send(read.from, answer);
-  effects.send(read.from, { itemBytes: item?.bytes ?? 0, ...answer });
+  const response = createReadResponse(read, item);
+  if (read.isPart !== true && read.tellsSize !== true) return effects.send(read.from, response);
+  effects.send(read.from, { itemBytes: item?.bytes ?? 0, ...response });
 }
 
-function mayNotRead(state: ReplicaState, at: LocalTime): boolean {
-  const reason = whyRefuse(state, at);
+function cannotServeStrongRead(state: ReplicaState, at: LocalTime): boolean {
+  const reason = findReasonNotToServe(state, at);
   if (reason === "no-lease" && buggy(state, "read-without-lease")) return false;
   return reason !== undefined;
 }
 
 /**
- * An eventual read, and as it stands a strong one, passes an item that waits for a transaction. A
- * read transaction does not, nor a single write that is logged and not yet committed (developer
- * guide, transactions: it conflicts with ongoing puts, updates and deletes as well).
+ * True if the read conflicts with a write in progress. Eventually consistent reads, and by default
+ * strongly consistent ones, ignore prepared transactions. A read transaction conflicts with them,
+ * and also with uncommitted single writes (developer guide, transactions: it conflicts with ongoing
+ * puts, updates and deletes).
  */
-function mayNotPass(state: ReplicaState, read: PendingRead, item: Item | undefined): boolean {
+function hasReadConflict(state: ReplicaState, read: PendingRead, item: Item | undefined): boolean {
   const { setup, tentative } = state;
   const { key, consistency, isPart, stamp } = read;
   if (isPart === true && isBeingWritten(tentative?.get(key))) return true;
-  if (stamp !== undefined) return isOutOfPlace(state, key, stamp, item);
+  if (stamp !== undefined) return violatesTimestampOrder(state, key, stamp, item);
   if (item?.extras?.transaction === undefined || consistency === "eventual") return false;
   return isPart === true || !setup.config.singleReadsPassPrepared;
 }
 
-/** A prepare on its way to the disks is none yet: the read comes before it. */
+/** An uncommitted prepare does not count, because the read is ordered before it. */
 const isBeingWritten = (uncommitted: Item | undefined): boolean =>
   uncommitted !== undefined && uncommitted.extras?.transaction === undefined;
 
-/** It would see what came after it, or not see what is about to come before it. */
-function isOutOfPlace(
+/**
+ * True if the read would see a write with a later timestamp, or miss a pending write with an
+ * earlier one.
+ */
+function violatesTimestampOrder(
   state: ReplicaState,
   key: string,
   stamp: Timestamp,
-  item: Item = nobody,
+  item: Item = missingItem,
 ): boolean {
-  const stamping = stampingOf(state, key);
+  const stamping = getTimestampContext(state, key);
   if (stamping === undefined) return false;
-  const isToChange = waitingParts(item.extras).some((part) => part.stamp < stamp);
-  return state.tentative?.has(key) === true || isToChange || lastTimestamp(item, stamping) > stamp;
+  const hasEarlierPrepare = listPreparedParts(item.extras).some((part) => part.stamp < stamp);
+  return (
+    state.tentative?.has(key) === true ||
+    hasEarlierPrepare ||
+    getLastWriteTimestamp(item, stamping) > stamp
+  );
 }
 
-const nobody: Item = { value: undefined, bytes: 0, lsn: 0 as Lsn };
+const missingItem: Item = { value: undefined, bytes: 0, lsn: 0 as Lsn };
 
-const inConflict = ({ request }: Pick<PendingRead, "request">): Rejected => ({
+const createConflictResponse = ({ request }: Pick<PendingRead, "request">): Rejected => ({
   kind: "rejected",
   request,
   reason: "transaction-conflict",
 });
 
-export function answerRead(
+export function createReadResponse(
   { request, consistency }: Pick<PendingRead, "request" | "consistency">,
   item: Item | undefined,
 ): Done {
@@ -167,13 +181,13 @@ export function answerRead(
     kind: "done",
     request,
     value: item?.value,
-    version: item?.value === undefined ? 0 : madeOf(item),
+    version: item?.value === undefined ? 0 : getValueLsn(item),
     units: readUnits(item?.bytes ?? 0, consistency),
   };
 }
 
-/** The item as committed and applied. */
-function itemSeen(state: ReplicaState, key: string): Item | undefined {
+/** Returns the committed and applied version of the item. */
+function getVisibleItem(state: ReplicaState, key: string): Item | undefined {
   const uncommitted = state.tentative?.get(key);
   if (uncommitted !== undefined && buggy(state, "read-uncommitted")) {
     const { value, bytes, lsn } = uncommitted;

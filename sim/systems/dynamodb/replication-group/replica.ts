@@ -1,9 +1,10 @@
 /**
- * A storage replica: write-ahead log, B-tree, and its part in the replication group.
- * Which code answers which event. Read this first.
+ * A storage replica: a write-ahead log, a B-tree, and a member of a replication group. This file
+ * dispatches events to their handlers and is the best place to start reading.
  *
  * Source: Elhemali et al., USENIX ATC '22, §3 (Multi-Paxos, leader lease, write path), §6.2
- * (failure detection), §6.4 (hand-over). Where the paper is silent, `../README.md` says what we chose.
+ * (failure detection), §6.4 (leadership transfer). `../README.md` lists the choices made where the
+ * paper gives no detail.
  */
 
 import { assertNever } from "../../../kernel/assert.ts";
@@ -13,47 +14,53 @@ import { onGroupPersisted } from "../../../parts/consensus/member.ts";
 import { finishRecovery } from "../../../parts/consensus/recovery.ts";
 import { admitOnce } from "../../../parts/replay-window.ts";
 import { describe } from "../describe.ts";
-import { meetsAnotherRegion, noteOrigin } from "../global-tables/conflicts.ts";
-import { answerHere, onPageHere, readHere, takesTheirWord } from "../global-tables/reading-here.ts";
-import { onIndexAnswer } from "../index-propagation/follow-indexes.ts";
-import { isFedFirst } from "../index-propagation/propagation.ts";
-import type { AnyRequest } from "../messages/own.ts";
+import { recordWriteOrigin, rejectIfRegionConflict } from "../global-tables/conflicts.ts";
+import {
+  completeQuorumReads,
+  needsQuorumRead,
+  onQuorumReadPageFetched,
+  startQuorumRead,
+} from "../global-tables/quorum-reads.ts";
+import { onIndexResponse } from "../index-propagation/log-propagator.ts";
+import { isIndexingSynchronous } from "../index-propagation/propagation.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { DiskRecord } from "../messages/records.ts";
 import type { DynamoMessage, ReplicaEffects, ReplicaMessage } from "../messages.ts";
 import { isResponse } from "../request-path/requests.ts";
-import { serviceOf } from "../service-time.ts";
-import { onStreamKept } from "../streams/follow-stream.ts";
-import { answerPending } from "./answers.ts";
+import { computeServiceTime } from "../service-time.ts";
+import { onStreamAcknowledged } from "../streams/stream-publisher.ts";
 import { noteNodeLease } from "./delegation.ts";
-import { onPeer } from "./from-peers.ts";
-import { inGroup } from "./group.ts";
-import { beReady } from "./healing/join.ts";
-import { turnedAway } from "./healing/non-members.ts";
-import { keepHouse } from "./housekeeping.ts";
+import { createGroupContext } from "./group.ts";
+import { markReadyToJoin } from "./healing/join.ts";
+import { rejectIfNonMember } from "./healing/non-members.ts";
+import { runHousekeeping } from "./housekeeping.ts";
 import { onWrite } from "./leader.ts";
-import { refuse } from "./lease.ts";
+import { rejectAsNotLeader } from "./lease.ts";
 import { onPage } from "./pages.ts";
+import { onPeerMessage } from "./peer-messages.ts";
+import { sendCommittedResponses } from "./pending-responses.ts";
 import { onFetched, onRead, onReadPart } from "./reads.ts";
 import { startReplica } from "./restart.ts";
 import type { ReplicaSetup } from "./setup.ts";
 import { buggy, type ReplicaState } from "./state.ts";
 import { onTimer } from "./timers.ts";
-import { onWriteTogether } from "./transactions/single-partition-transaction.ts";
+import { onSinglePartitionWrite } from "./transactions/single-partition-transaction.ts";
 
 export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup> = {
   name: "replica",
   describe,
-  // On a node of its own a replica has the machine to itself, and nothing is known of its speed.
+  // Service time is modeled only on a storage node. A standalone replica has the machine to itself,
+  // and its speed is unknown.
   serviceTime: (message, { node, config }) =>
     message.kind === "forward" && node !== undefined
-      ? serviceOf(message.request, config)
+      ? computeServiceTime(message.request, config)
       : (0 as Duration),
   start: startReplica,
 
   handle(state, event, effects) {
     dispatch(state, event, effects);
-    keepHouse(state, event.at, effects);
-    if (state.readsHere !== undefined) answerHere(state, effects);
+    runHousekeeping(state, event.at, effects);
+    if (state.readsHere !== undefined) completeQuorumReads(state, effects);
   },
 };
 
@@ -70,7 +77,7 @@ function dispatch(
     case "persisted":
       return onPersisted(state, event.record, event.at, effects);
     case "fetched":
-      onPageHere(state, event.ticket);
+      onQuorumReadPageFetched(state, event.ticket);
       return onFetched(state, event.ticket, event.at, effects);
     default:
       return assertNever(event);
@@ -85,32 +92,34 @@ function onMessage(
   effects: ReplicaEffects,
 ): void {
   if (message.kind === "forward") {
-    const fresh = admitOnce(state.seen, from, message.turn);
-    if (!fresh && !buggy(state, "no-duplicate-filter")) return effects.mark("copy-ignored");
+    const isFirstDelivery = admitOnce(state.seen, from, message.turn);
+    if (!isFirstDelivery && !buggy(state, "no-duplicate-filter"))
+      return effects.mark("copy-ignored");
     if (message.lease !== undefined) noteNodeLease(state, message.lease);
     const { request, region } = message;
     if (region === undefined) return onRequest(state, from, request, at, effects);
-    if (region.readsHere && takesTheirWord(state, request, at)) {
-      return readHere(state, from, request, at, effects);
+    if (region.readsHere && needsQuorumRead(state, request, at)) {
+      return startQuorumRead(state, from, request, at, effects);
     }
-    if (meetsAnotherRegion(state, from, request, region.name, effects)) return;
+    if (rejectIfRegionConflict(state, from, request, region.name, effects)) return;
     onRequest(state, from, request, at, effects);
-    return noteOrigin(state, request, region.name);
+    return recordWriteOrigin(state, request, region.name);
   }
   const { kind } = message;
   if (state.role === "joining" && kind !== "join-part" && kind !== "called-off") return;
-  // A replica that lost its disk does not know what it promised: it may answer nobody but these.
+  // A replica that lost its disk has forgotten its promises, so it may only handle recovery
+  // messages.
   if (state.role === "recovering" && message.kind !== "copy" && message.kind !== "recover-answer") {
     return;
   }
   if (isResponse(message)) {
-    onIndexAnswer(state, message, at, effects);
-    if (isFedFirst(state)) answerPending(state, effects);
+    onIndexResponse(state, message, at, effects);
+    if (isIndexingSynchronous(state)) sendCommittedResponses(state, effects);
     return;
   }
-  if (message.kind === "stream-kept") return onStreamKept(state, message, at, effects);
-  if (turnedAway(state, from, message as ReplicaMessage, effects)) return;
-  onPeer(state, from, message as ReplicaMessage, at, effects);
+  if (message.kind === "stream-kept") return onStreamAcknowledged(state, message, at, effects);
+  if (rejectIfNonMember(state, from, message as ReplicaMessage, effects)) return;
+  onPeerMessage(state, from, message as ReplicaMessage, at, effects);
 }
 
 function onRequest(
@@ -121,7 +130,7 @@ function onRequest(
   effects: ReplicaEffects,
 ): void {
   if (state.setup.kind === "log" || state.role === "joining") {
-    return refuse(state, from, request.request, effects);
+    return rejectAsNotLeader(state, from, request.request, effects);
   }
   switch (request.kind) {
     case "get":
@@ -137,7 +146,7 @@ function onRequest(
     case "cancel-part":
       return onWrite(state, from, request, at, effects);
     case "write-together":
-      return onWriteTogether(state, from, request, at, effects);
+      return onSinglePartitionWrite(state, from, request, at, effects);
     case "read-part":
       return onReadPart(state, from, request, at, effects);
     case "query":
@@ -148,7 +157,7 @@ function onRequest(
   }
 }
 
-/** The disk has done what was asked: whoever waits for that can be told now. */
+/** Handles a completed disk write and resumes the work that was waiting for it. */
 
 export function onPersisted(
   state: ReplicaState,
@@ -157,11 +166,16 @@ export function onPersisted(
   effects: ReplicaEffects,
 ): void {
   if (record.kind === "formatted") return;
-  if (record.kind !== "checkpoint") return onGroupPersisted(inGroup(state, at, effects), record);
+  if (record.kind !== "checkpoint")
+    return onGroupPersisted(createGroupContext(state, at, effects), record);
   const { promised, upTo, records } = record;
   if (promised > state.promiseDurable) state.promiseDurable = promised;
   if (upTo > state.durable) state.durable = upTo;
   if (state.role === "recovering") finishRecovery(state, effects);
-  if (state.role === "joining") beReady(state, at, effects);
-  onGroupPersisted(inGroup(state, at, effects), { kind: "records", records, committed: upTo });
+  if (state.role === "joining") markReadyToJoin(state, at, effects);
+  onGroupPersisted(createGroupContext(state, at, effects), {
+    kind: "records",
+    records,
+    committed: upTo,
+  });
 }

@@ -1,22 +1,25 @@
-/** A replica starts: the first time, after a crash, or with a disk that was lost. One path. */
+/**
+ * Starts a replica. The same code handles a first start, a restart after a crash, and a restart
+ * with a lost disk.
+ */
 
 import type { Address, Survived } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { type Ballot, noBallot } from "../../../parts/ballot.ts";
-import { stand } from "../../../parts/consensus/election.ts";
+import { startElection } from "../../../parts/consensus/election.ts";
 import { noteLogged, syncProgress } from "../../../parts/consensus/membership.ts";
 import { recover } from "../../../parts/consensus/recovery.ts";
-import { assumeLease, readBack, resume } from "../../../parts/consensus/restart.ts";
+import { assumeLease, finishReplay, replayGroupRecord } from "../../../parts/consensus/restart.ts";
 import { armDetection } from "../../../parts/consensus/step-down.ts";
 import { fromEntries } from "../../../parts/ordered-map.ts";
 import { append, emptyLog, type Lsn } from "../../../parts/replicated-log.ts";
 import type { DiskRecord, LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { announceRoute } from "./announce.ts";
-import { freshState } from "./fresh-state.ts";
-import { inGroup } from "./group.ts";
+import { createGroupContext } from "./group.ts";
 import { beginJoining } from "./healing/join.ts";
+import { createReplicaState } from "./initial-state.ts";
 import { adoptGroup } from "./membership.ts";
+import { announceRoute } from "./route-announcement.ts";
 import type { ReplicaSetup } from "./setup.ts";
 import { buggy, type ReplicaState } from "./state.ts";
 
@@ -27,10 +30,10 @@ export function startReplica(
   at: LocalTime,
   effects: ReplicaEffects,
 ): ReplicaState {
-  const state = freshState(self, setup, at);
+  const state = createReplicaState(self, setup, at);
   if (setup.established === true && !disk.restarted) {
     readDisk(state, disk, at, effects);
-    beAtWork(state, at);
+    initializeEstablished(state, at);
     return state;
   }
   const wiped = disk.records.length === 0;
@@ -38,7 +41,7 @@ export function startReplica(
     beginJoining(state, disk.restarted, at, effects);
     return state;
   }
-  // Its node may not know that it is here, or not any more.
+  // The node may not know about this replica, or may have forgotten it.
   if (setup.established !== true) announceRoute(state, effects);
   if (wiped && !buggy(state, "wiped-replica-votes")) {
     state.role = "recovering";
@@ -50,26 +53,37 @@ export function startReplica(
   readDisk(state, disk, at, effects);
   const isNew = state.promised === noBallot && !wiped;
   if (!isNew) assumeLease(state, at);
-  if (isNew && setup.firstLeader === self) standFirst(state, at, effects);
+  if (isNew && setup.firstLeader === self) startFirstElection(state, at, effects);
   else armDetection(state, effects);
   return state;
 }
 
-/** A child of a split gives the other members time to cut. */
-function standFirst(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+/**
+ * Starts the group's first election. The child of a split waits so that the other members can apply
+ * the split first.
+ */
+function startFirstElection(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   const { standsAfter } = state.setup;
-  if (standsAfter === undefined) return stand(inGroup(state, at, effects));
+  if (standsAfter === undefined) return startElection(createGroupContext(state, at, effects));
   effects.setTimer("stand-first", standsAfter, standsAfter);
   armDetection(state, effects);
 }
 
-/** The time is over: unless somebody leads already. */
-export function onStandFirst(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
-  if (state.role === "follower" && state.promised === noBallot) stand(inGroup(state, at, effects));
+/** Starts the delayed first election, unless another member has already started one. */
+export function onFirstElectionTimer(
+  state: ReplicaState,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  if (state.role === "follower" && state.promised === noBallot)
+    startElection(createGroupContext(state, at, effects));
 }
 
-/** The group has been at work before the run began: its first leader leads, by beats. */
-function beAtWork(state: ReplicaState, at: LocalTime): void {
+/**
+ * Initializes a group that was already running when the simulation began: its first leader is
+ * serving, with its lease delegated to the nodes.
+ */
+function initializeEstablished(state: ReplicaState, at: LocalTime): void {
   const { firstLeader } = state.setup;
   state.leader = firstLeader;
   if (firstLeader !== state.self) {
@@ -92,12 +106,12 @@ function readDisk(
     committed = Math.max(committed, readRecord(state, record)) as Lsn;
   }
   if (torn?.kind === "records" && buggy(state, "torn-record-replayed")) {
-    readRecord(state, { ...torn, records: torn.records.map(garble) });
+    readRecord(state, { ...torn, records: torn.records.map(corruptRecord) });
   }
-  resume(inGroup(state, at, effects), committed);
+  finishReplay(createGroupContext(state, at, effects), committed);
 }
 
-/** Takes one record of the disk into the state; the commit that it vouches for. */
+/** Loads one disk record into the state and returns the commit position that it proves. */
 function readRecord(state: ReplicaState, record: DiskRecord): Lsn {
   switch (record.kind) {
     case "formatted":
@@ -115,9 +129,9 @@ function readRecord(state: ReplicaState, record: DiskRecord): Lsn {
       }
       return record.upTo;
     default:
-      return readBack(state, record);
+      return replayGroupRecord(state, record);
   }
 }
 
-/** What a torn record holds: half of it is what was there before. */
-const garble = (record: LogRecord): LogRecord => ({ ...record, value: "torn" });
+/** Simulates the contents of a torn record, part of which is stale data. */
+const corruptRecord = (record: LogRecord): LogRecord => ({ ...record, value: "torn" });

@@ -1,55 +1,69 @@
-/** What an operator's configuration says of a replica: it outlives crashes and wipes. */
+/** A replica's static configuration, which survives crashes and disk loss. */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import type { KeyRange } from "../../../parts/key-range.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { Config } from "../config.ts";
-import type { Derived } from "../derived.ts";
+import type { DerivedDataSetup } from "../derived.ts";
 
-/** What an operator's configuration says of one replica. */
 export interface ReplicaSetup {
-  /** All members of the group, in the same order everywhere. */
+  /** All members of the group, in the same order on every replica. */
   readonly members: readonly Address[];
   readonly config: Config;
-  /** The member that stands at once when the group is new. */
+  /** The member that starts an election immediately when the group is new. */
   readonly firstLeader: Address | undefined;
-  /** The member in the witness's Region: a log replica for good. Absent: there is none. */
+  /** The member in the witness Region, if there is one. It is a permanent log replica. */
   readonly witness?: Address;
-  /** The storage node that hosts it; absent: it is alone on its machine. */
+  /** The storage node that hosts the replica. Absent if the replica has its own machine. */
   readonly node?: Address;
-  /** The partition it holds, and of which table; absent: the system has one. */
+  /** The replica's partition and table. Absent if the system has a single partition. */
   readonly partition?: string;
   readonly table?: string;
-  /** Absent: the whole of one table. */
+  /** Defaults to the table's entire key range. */
   readonly range?: KeyRange;
   /**
-   * Data beyond the items of `items`, as a number: what a large table weighs where it is copied and
-   * split, without being kept. Bytes; absent: none.
+   * Bytes of simulated bulk data in addition to `items`. It gives a large table its size for copies
+   * and splits without storing the data. Defaults to 0.
    */
   readonly ballast?: number;
-  /** "log": it keeps the recent write-ahead log only, votes, and serves nobody. Absent: "storage". */
+  /**
+   * A "log" replica keeps only the recent write-ahead log and votes, but serves no requests.
+   * Defaults to "storage".
+   */
   readonly kind?: MemberKind;
   /**
-   * The group was at work when the run began: its first leader leads by the first ballot, which all
-   * have promised, and its storage nodes hold the lease. Counts at a role's very first start only.
+   * True if the group was already running when the simulation began: all members have promised the
+   * first ballot, `firstLeader` is the leader, and the storage nodes hold the lease. Applies only
+   * to a role's first start.
    */
   readonly established?: boolean;
-  /** The control plane, to be asked for replicas; absent: there is none. */
+  /** The control plane, if there is one. The leader requests replacement replicas from it. */
   readonly control?: Address;
-  /** Where logs are archived; absent: nowhere. */
+  /** The log archive, if there is one. */
   readonly archive?: Address;
-  /** Of a child of a split: the position at which its parent's log was split. Absent: 0. */
+  /** For the child of a split: the position of the split in the parent's log. Defaults to 0. */
   readonly born?: Lsn;
-  /** It begins with nothing, and is to join the group of `members`. Absent: it belongs to it. */
+  /**
+   * True if the replica starts empty and must join the group in `members`. By default it is already
+   * a member.
+   */
   readonly joins?: boolean;
-  /** What follows its log; absent: nothing. */
-  readonly derived?: Derived;
-  /** Where tables may be changed: who helps with what will be derived from them. */
-  readonly helpers?: Pick<Derived, "routers" | "streams">;
-  /** Whom to tell of items that wait for a transaction too long; absent: there are no transactions. */
+  /** The indexes and stream derived from the replica's log, if any. */
+  readonly derived?: DerivedDataSetup;
+  /**
+   * If tables can be updated during the run: the routers and stream servers that a later index or
+   * stream will use.
+   */
+  readonly helpers?: Pick<DerivedDataSetup, "routers" | "streams">;
+  /**
+   * The recovery managers to notify of stalled transactions. Absent if transactions are disabled.
+   */
   readonly transactions?: readonly Address[];
-  /** A child of a split: its first leader stands after so long. Absent: at once. */
+  /**
+   * For the child of a split: the delay before its first leader starts an election. Defaults to no
+   * delay.
+   */
   readonly standsAfter?: Duration;
 }
 

@@ -1,17 +1,18 @@
 /**
- * A partition splits in two where it is told to (ATC '22, §4.4). The split is a record of the log:
- * each member cuts its B-tree at the same position, and starts the child's replica beside its own,
- * on the same storage node. Nothing is copied.
+ * Splits a partition in two at a given key (ATC '22, §4.4). The split is a log record, so each
+ * member splits its B-tree at the same position and starts the child's replica on the same storage
+ * node. No data is copied.
  *
- * The paper does not describe the cut-over. Ours: the leader stops serving the keys that go when it
- * logs the order, so that a leader whose lease outlives its leadership does not serve them beside
- * the child. The child's first leader, on the same node, stands after `splitPause`, when the other
- * members have cut too, and serves when it is elected: a pause of a few milliseconds more.
+ * The paper does not describe the cutover. In this model, the leader stops serving the moving keys
+ * when it logs the split, so that a deposed leader whose lease is still valid cannot serve them at
+ * the same time as the child. The child's first leader, on the same node, starts an election after
+ * `splitPause`, by which time the other members have split too. It serves once elected, which takes
+ * a few more milliseconds.
  *
- * A member applies the record before its disk knows that it has: after a crash it may do so again.
- * Hosting what is there already changes nothing, as making a directory that exists. A member that
- * never applies it, because a full copy took it past the record, hosts the child with an empty disk:
- * a replica that has lost everything, and recovers as such.
+ * A member applies the record before that fact is durable, so it may apply it again after a crash.
+ * This is harmless because hosting an existing replica has no effect. A member that skips the
+ * record by installing a snapshot hosts the child with an empty disk, and the child recovers like
+ * any replica that lost its disk.
  */
 
 import { InvariantViolation } from "../../../kernel/assert.ts";
@@ -19,23 +20,29 @@ import type { Address } from "../../../kernel/role.ts";
 import { type Ballot, noBallot } from "../../../parts/ballot.ts";
 import { committedMembership } from "../../../parts/consensus/membership.ts";
 import { type KeyRange, splitAt } from "../../../parts/key-range.ts";
-import { entriesOf, splitOff } from "../../../parts/ordered-map.ts";
+import { listSortedEntries, splitOff } from "../../../parts/ordered-map.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import type { ChildGroup, DiskRecord, GroupState, Item, Order } from "../messages/records.ts";
+import type {
+  ChildGroup,
+  DiskRecord,
+  GroupCommand,
+  GroupState,
+  Item,
+} from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { doorOf, replicaOn } from "../tables.ts";
-import { announceRoute, tellNode } from "./announce.ts";
+import { getHostAddress, replicaOn } from "../tables.ts";
+import { announceRoute, sendRouteToNode } from "./route-announcement.ts";
 import type { ReplicaSetup } from "./setup.ts";
-import { buggy, memberOf, type ReplicaState } from "./state.ts";
-import { sendBackWaiting } from "./transactions/waiting-writes.ts";
+import { buggy, findBallotProposer, type ReplicaState } from "./state.ts";
+import { rejectBlockedWrites } from "./transactions/waiting-writes.ts";
 
-export type Split = Extract<Order, { kind: "split" }>;
+export type SplitCommand = Extract<GroupCommand, { kind: "split" }>;
 
-/** The order is committed: the right part goes to the child. */
+/** Applies a committed split: the upper part of the key range moves to the child. */
 export function applySplit(
   state: ReplicaState,
   lsn: Lsn,
-  order: Split,
+  order: SplitCommand,
   ballot: Ballot,
   effects: ReplicaEffects,
 ): void {
@@ -43,20 +50,21 @@ export function applySplit(
   const [left, right] = splitAt(state.range, order.at);
   if (!buggy(state, "parent-serves-moved-keys")) state.range = left;
   state.leaving = undefined;
-  sendBackWaiting(state, effects);
+  rejectBlockedWrites(state, effects);
   state.ballast -= order.ballast;
   state.routeVersion = lsn;
-  const child = childOf(state, order.child, right);
+  const child = createChildGroup(state, order.child, right);
   state.children = [...(state.children ?? []), child];
-  const items = childItems(state, order.at);
+  const items = extractChildItems(state, order.at);
   effects.mark("split-applied");
   const { members } = child;
   const membership = { lsn, members, roster: members };
-  // What the parent has not passed on of what leaves, it will; the child passes on its own.
+  // The parent still propagates all writes from before the split. The child propagates only its
+  // own.
   const followers = state.setup.derived?.followers ?? [];
   const followed = [
     ...followers.map((name) => [name, lsn] as const),
-    // What of an index's creation is over is over for the child.
+    // The child inherits the index lifecycle markers.
     ...[...(state.followed ?? [])].filter(([name]) => !followers.includes(name)),
   ];
   const group: GroupState = {
@@ -71,16 +79,19 @@ export function applySplit(
     { kind: "formatted" },
     { kind: "checkpoint", promised: noBallot, items, upTo: lsn, records: [], group },
   ];
-  const parentLeader = memberOf(state, ballot);
-  const firstLeader = parentLeader && replicaOn(order.child, doorOf(parentLeader));
+  const parentLeader = findBallotProposer(state, ballot);
+  const firstLeader = parentLeader && replicaOn(order.child, getHostAddress(parentLeader));
   hostChild(state, child, firstLeader, disk, effects);
   announceRoute(state, effects);
   announceChild(state, child, lsn, firstLeader, effects);
 }
 
-/** Which transactions they wait for goes with them (ATC '23, §3.3). */
-function childItems(state: ReplicaState, at: string): readonly (readonly [string, Item])[] {
-  const items = entriesOf(splitOff(state.items, at));
+/**
+ * Removes and returns the child's items. Their prepared transactions move with them (ATC '23,
+ * §3.3).
+ */
+function extractChildItems(state: ReplicaState, at: string): readonly (readonly [string, Item])[] {
+  const items = listSortedEntries(splitOff(state.items, at));
   state.locals = undefined;
   if (!buggy(state, "split-forgets-transactions")) return items;
   return items.map(([key, { extras, ...item }]) => {
@@ -89,14 +100,14 @@ function childItems(state: ReplicaState, at: string): readonly (readonly [string
   });
 }
 
-/** The child's members are on the nodes of the parent's. */
-function childOf(state: ReplicaState, partition: string, range: KeyRange): ChildGroup {
+/** The child's members are on the same nodes as the parent's. */
+function createChildGroup(state: ReplicaState, partition: string, range: KeyRange): ChildGroup {
   const { members } = committedMembership(state);
   const born = state.routeVersion;
   return {
     partition,
     range,
-    members: members.map((one) => replicaOn(partition, doorOf(one))),
+    members: members.map((one) => replicaOn(partition, getHostAddress(one))),
     born,
   };
 }
@@ -109,8 +120,11 @@ function hostChild(
   effects: ReplicaEffects,
 ): void {
   const { config, node, table } = state.setup;
-  if (node === undefined) throw new InvariantViolation(`${state.self} splits without a node`);
-  // One that is being built replays a split at which it did not belong to the group.
+  if (node === undefined)
+    throw new InvariantViolation(
+      `${state.self} cannot split because it is not hosted on a storage node`,
+    );
+  // A joining replica may replay a split from before it was a member.
   if (!members.includes(replicaOn(partition, node))) return;
   const { control, archive, derived, helpers, transactions } = state.setup;
   const setup: ReplicaSetup = {
@@ -132,7 +146,9 @@ function hostChild(
   effects.host({ address: replicaOn(partition, node), role: "replica", setup, disk });
 }
 
-/** Until the child's leader speaks for itself: where it will be. */
+/**
+ * Announces the child's expected route, which is used until the child's leader announces its own.
+ */
 function announceChild(
   state: ReplicaState,
   { partition: id, range, members }: ChildGroup,
@@ -141,11 +157,11 @@ function announceChild(
   effects: ReplicaEffects,
 ): void {
   const { table = "" } = state.setup;
-  tellNode(state, { table, id, range, version, members, leader }, effects);
+  sendRouteToNode(state, { table, id, range, version, members, leader }, effects);
 }
 
-/** A full copy goes past splits that this member has not made: it hosts what they made. */
-export function hostMissed(
+/** Hosts the children of any splits that this member skipped by installing a snapshot. */
+export function hostMissedChildren(
   state: ReplicaState,
   { children = [] }: GroupState,
   effects: ReplicaEffects,

@@ -1,36 +1,36 @@
-/** A leader is told to split its partition: see `split-off.ts` for what that does. */
+/** The leader's handling of a request to split its partition. `split-off.ts` applies the split. */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import { whyNotChange } from "../../../parts/consensus/membership.ts";
-import { shareOf, splitAt } from "../../../parts/key-range.ts";
-import { cutFor } from "../index-propagation/collection-limit.ts";
+import { findMembershipChangeBlocker } from "../../../parts/consensus/membership.ts";
+import { computeHashSpaceFraction, splitAt } from "../../../parts/key-range.ts";
+import { alignSplitKey } from "../index-propagation/collection-limit.ts";
 import type { SplitAt } from "../messages/group.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { logOrder } from "./orders.ts";
-import { applySplit, type Split } from "./split-off.ts";
+import { logGroupCommand } from "./group-commands.ts";
+import { applySplit, type SplitCommand } from "./split-off.ts";
 import { buggy, nextLsn, type ReplicaState } from "./state.ts";
 
 /**
- * As leader: begins to split, unless the group is busy changing. An order that comes twice, or late,
- * names a key that is not inside any more.
+ * Leader only: starts a split unless another group change is in progress. A duplicate or late
+ * request is rejected because its key is no longer inside the range.
  */
 export function onSplitAt(
   state: ReplicaState,
-  { at: wanted }: SplitAt,
+  { at: requestedKey }: SplitAt,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const key = cutFor(state, wanted);
-  if (whyNotSplitAt(state, key) !== undefined) return effects.mark("split-refused");
+  const key = alignSplitKey(state, requestedKey);
+  if (findSplitBlocker(state, key) !== undefined) return effects.mark("split-refused");
   effects.mark("split-begun");
-  const order = orderAt(state, key);
+  const order = createSplitCommand(state, key);
   if (buggy(state, "split-without-committing")) {
     applySplit(state, nextLsn(state), order, state.promised, effects);
   } else if (!buggy(state, "child-forgets-writes-during-split")) state.leaving = key;
-  logOrder(state, order, at, effects);
+  logGroupCommand(state, order, at, effects);
 }
 
-function whyNotSplitAt(
+function findSplitBlocker(
   state: ReplicaState,
   at: string,
 ): "not-leader" | "not-settled" | "handing-over" | "has-log-replica" | "not-inside" | undefined {
@@ -39,16 +39,22 @@ function whyNotSplitAt(
   if (logMembers.length > 0) return "has-log-replica";
   if (leaving !== undefined) return "not-settled";
   if (at <= range.from || (range.to !== undefined && at >= range.to)) return "not-inside";
-  return whyNotChange(state);
+  return findMembershipChangeBlocker(state);
 }
 
-/** The child is named by its number among the parent's, which the log knows: no name comes twice. */
-function orderAt(state: ReplicaState, at: string): Split {
+/**
+ * The child's name comes from its number among the parent's children. The log determines that
+ * number, so names are never reused.
+ */
+function createSplitCommand(state: ReplicaState, at: string): SplitCommand {
   const { range, children = [], setup } = state;
   const [, right] = splitAt(range, at);
-  const whole = shareOf(range);
-  // A part of one partition key has no share of the hash space.
-  const ballast = whole === 0 ? 0 : Math.round((state.ballast * shareOf(right)) / whole);
+  const totalShare = computeHashSpaceFraction(range);
+  // A range within a single partition key covers none of the hash space.
+  const ballast =
+    totalShare === 0
+      ? 0
+      : Math.round((state.ballast * computeHashSpaceFraction(right)) / totalShare);
   const child = `${setup.partition ?? ""}.${children.length + 1}`;
   return { kind: "split", at, child, ballast };
 }

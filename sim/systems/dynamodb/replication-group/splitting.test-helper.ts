@@ -1,4 +1,4 @@
-/** For tests of splits: a small fleet whose partitions are told to split at certain times. */
+/** Test helper for splits: a small fleet whose partitions are split at scheduled times. */
 
 import { groupsAreWhole } from "../../../../properties/dynamodb/finals/groups-are-whole.ts";
 import { routesConverge } from "../../../../properties/dynamodb/finals/routes-converge.ts";
@@ -23,7 +23,7 @@ import { replicaOn } from "../tables.ts";
 export interface Told {
   readonly at: Duration;
   readonly partition: string;
-  /** Share of the hash space at which it is to split, as two hex digits. */
+  /** The split point in the hash space, as two hex digits. */
   readonly key: string;
 }
 
@@ -32,7 +32,10 @@ interface DirectorSetup {
   readonly nodes: readonly Address[];
 }
 
-/** Tells every member, as it does not know who leads: the others refuse. */
+/**
+ * Sends each split request to every member, because it does not know the leader. The followers
+ * reject it.
+ */
 const director: Role<DirectorSetup, DynamoMessage, never, DirectorSetup> = {
   name: "director",
   start(_self, setup, { restarted }, _at, effects) {
@@ -59,16 +62,19 @@ export interface SplitTrial {
   readonly perSecond?: number;
   readonly keys?: number;
   readonly duration?: Duration;
-  /** How many splits all three members must make. */
+  /** The number of splits that all three members must apply. */
   readonly splits?: number;
-  /** A mark that must be left. */
+  /** A coverage mark that the run must reach. */
   readonly reaches?: string;
 }
 
 const nodes = ["a", "b", "c"].map((zone) => `storage-${zone}-1` as Address);
 
-/** One table in one partition, three storage nodes: `orders` at `orders@storage-a-1` leads. */
-export function directed(options: Partial<FleetOptions>, told: readonly Told[]): System {
+/**
+ * Creates one single-partition table on three storage nodes. The leader of `orders` is
+ * `orders@storage-a-1`.
+ */
+export function createSplitFleet(options: Partial<FleetOptions>, told: readonly Told[]): System {
   const system = fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 1 }],
     ...options,
@@ -87,7 +93,7 @@ export function directed(options: Partial<FleetOptions>, told: readonly Told[]):
         ],
       };
     },
-    with: () => directed(options, told),
+    with: () => createSplitFleet(options, told),
   };
 }
 
@@ -117,7 +123,7 @@ export function splitScenario(trial: SplitTrial): Scenario {
     seeds: { first: 1, count: 1 },
     cases: [
       {
-        system: directed(options, told),
+        system: createSplitFleet(options, told),
         expect: [
           holds(linearizable),
           holds(acknowledgedWritesSurvive),
@@ -131,7 +137,7 @@ export function splitScenario(trial: SplitTrial): Scenario {
   });
 }
 
-/** Runs it; what broke, with its reason. */
+/** Runs the trial and returns the failed checks with their reasons. */
 export function runSplit(trial: SplitTrial, seed: number, mode: "fast" | "check" = "fast") {
   const outcome = runScenario(splitScenario(trial), {
     seed,
@@ -141,7 +147,7 @@ export function runSplit(trial: SplitTrial, seed: number, mode: "fast" | "check"
   });
   const result = outcome.recording.result.cases[0]!;
   const broken = result.properties
-    // Invariants of other matters may have had nothing to look at.
+    // Unrelated invariants may have had nothing to check.
     .filter(
       ({ verdict, kind }) => verdict !== "holds" && (kind !== "invariant" || verdict === "broken"),
     )

@@ -7,11 +7,13 @@ import { ms, seconds, us } from "../../../kernel/time.ts";
 import type { SplitTrial } from "./splitting.test-helper.ts";
 import { runSplit, soon } from "./splitting.test-helper.ts";
 
-/** When the leader logs the order: told at 1 s, half a millisecond on the way. */
+/**
+ * The split is requested at 1 s, and the leader logs it after half a millisecond of network delay.
+ */
 const told = [soon(1_000, "8")];
 const short = { told, perSecond: 600, duration: seconds(3) } satisfies SplitTrial;
 
-test("a partition splits under load, in three generations, and nothing is lost or stale [long]", (t) => {
+test("three generations of splits under load cause no lost writes or stale reads [long]", (t) => {
   const generations = [soon(1_000, "8"), soon(2_000, "4"), soon(2_500, "c", "orders.1")];
   const { broken, result } = runSplit(
     { told: generations, splits: 3, duration: seconds(4) },
@@ -24,19 +26,22 @@ test("a partition splits under load, in three generations, and nothing is lost o
   t.true(value > 20 && value < 150, `the pause shows, and is short: ${value} ms`);
 });
 
-test("an order that comes twice, or names a key that is not there any more, splits once", (t) => {
+test("a duplicate split request, or one for a key that has moved, causes no extra split", (t) => {
   const again = [soon(1_000, "8"), soon(1_001, "8"), soon(1_500, "8"), soon(1_800, "a")];
   const { broken, result } = runSplit({ ...short, told: again }, 2);
   t.deepEqual(broken, []);
   t.is(result.measures.elections?.value, 1);
 });
 
-/** Before the order is logged, while it travels, around its commit, with the child's election. */
+/**
+ * Crash times: before the split is logged, during replication, around its commit, and during the
+ * child's election.
+ */
 const moments = [300, 700, 900, 1_100, 1_400, 1_800, 2_200, 3_000, 20_500, 22_500, 24_000];
 
 for (const machine of ["storage-a-1", "storage-b-1"]) {
   const who = machine === "storage-a-1" ? "the leader's machine" : "a follower's machine";
-  test(`${who} may crash at any moment around a split [long]`, (t) => {
+  test(`${who} can crash at any time around a split [long]`, (t) => {
     for (const [index, moment] of moments.entries()) {
       const from = us(1_000_000 + moment);
       const faults = [crash({ machine, from, until: us(from + 1_200_000) })];
@@ -46,20 +51,20 @@ for (const machine of ["storage-a-1", "storage-b-1"]) {
   });
 }
 
-test("all three machines may crash right after a split: it is made once [long]", (t) => {
+test("a split happens exactly once if all three machines crash right after it [long]", (t) => {
   const faults = ["a", "b", "c"].map((zone) =>
     crash({ machine: `storage-${zone}-1`, from: us(1_002_500), until: ms(1_600) }),
   );
   t.deepEqual(runSplit({ ...short, faults }, 5).broken, []);
 });
 
-test("a leader that is paused across the split of its successor serves nothing twice", (t) => {
+test("a leader that is paused while its successor splits does not serve the moved keys", (t) => {
   const orders = [soon(1_000, "8"), soon(4_500, "8"), soon(5_000, "8")];
   const faults = [pause({ machine: "storage-a-1", from: us(1_000_900), until: ms(4_700) })];
   t.deepEqual(runSplit({ ...short, told: orders, faults, duration: seconds(7) }, 3).broken, []);
 });
 
-test("a member that a full copy takes past the split hosts the child all the same [long]", (t) => {
+test("a member that skips the split by installing a snapshot still hosts the child [long]", (t) => {
   const sides = [["storage-c-1"], ["storage-a-1", "storage-b-1"]];
   const faults = [
     cut({ groups: sides, from: ms(500), until: seconds(4) }),
@@ -75,7 +80,7 @@ test("a member that a full copy takes past the split hosts the child all the sam
   );
 });
 
-test("whatever the weather, splits add up", (t) => {
+test("splits stay consistent under random faults", (t) => {
   const orders = [
     soon(2_000, "8"),
     soon(3_000, "8"),

@@ -1,4 +1,4 @@
-/** What a storage replica knows. Plain data: the handlers beside this file change it. */
+/** The state of a storage replica. It is plain data that the handlers in this folder modify. */
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
@@ -9,112 +9,135 @@ import type { OrderedMap } from "../../../parts/ordered-map.ts";
 import type { ReplayWindow } from "../../../parts/replay-window.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { Bug } from "../bugs.ts";
-import type { Propagating } from "../index-propagation/index-queues.ts";
-import type { Locals } from "../index-propagation/locals.ts";
-import type { Purging } from "../index-propagation/purging-state.ts";
-import type { ChildGroup, Item, LogRecord, TableNow } from "../messages/records.ts";
+import type { PropagatorState } from "../index-propagation/index-queues.ts";
+import type { LsiState } from "../index-propagation/lsi-state.ts";
+import type { PurgeState } from "../index-propagation/purge-state.ts";
+import type { ChildGroup, CurrentTableSpec, Item, LogRecord } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";
+import type { ReplicaSetup } from "./setup.ts";
 import type {
-  Joining,
+  JoinProgress,
   Maintenance,
-  PendingAnswer,
   PendingPage,
   PendingRead,
-  ReadHere,
+  PendingResponse,
+  QuorumRead,
   ReadTimestamps,
+  SizeMeasurement,
   WaitingWrite,
-  Weighed,
-} from "./parts-of-state.ts";
-import type { ReplicaSetup } from "./setup.ts";
+} from "./state-types.ts";
 
 export {
   ballotAt,
+  findBallotProposer,
   isLeading,
-  memberOf,
   nextLsn,
 } from "../../../parts/consensus/state.ts";
 
-/** Its part in the group (`sim/parts/consensus`), what it stores, and what its table has beside items. */
+/**
+ * A replica's consensus state (`sim/parts/consensus`), its stored items, and the state of its
+ * table's optional features.
+ */
 export interface ReplicaState extends MemberState<LogRecord> {
-  /** What it was hosted with, and what its table has been changed to since. */
+  /** The initial configuration, updated with later changes to the table. */
   setup: ReplicaSetup;
-  /** Keys of this partition. */
+  /** The partition's key range. */
   range: KeyRange;
   ballast: number;
-  /** Partitions that splits have made of this one, oldest first; absent: none. */
+  /** Partitions split from this one, oldest first. Absent if there are none. */
   children?: readonly ChildGroup[];
-  /** As leader: what the partition held when it looked last; absent: it never has. */
-  weighed?: Weighed;
-  /** As leader: keys from here on go to a child; a split is logged. */
+  /** Leader only: the latest measurement of the partition's size, if any. */
+  weighed?: SizeMeasurement;
+  /** Leader only: while a split is uncommitted, the first key that moves to the child. */
   leaving: string | undefined;
-  /** Grows with whatever changes the way to this partition. */
+  /** Increases whenever the route to this partition changes. */
   routeVersion: Lsn;
   items: OrderedMap<Item>;
-  /** Position up to which the last checkpoint holds the items. */
+  /** The log position that the last checkpoint covers. */
   checkpointed: Lsn;
-  pending: PendingAnswer[];
-  /** As leader: newest uncommitted write of a key. Undefined, like all such: there was none yet. */
+  pending: PendingResponse[];
+  /**
+   * Leader only: the latest uncommitted write of each key. Like the other maps here, it is
+   * undefined until first used.
+   */
   tentative: Map<string, Item> | undefined;
-  /** As leader: single writes that wait for a transaction to be done with their item, by key. */
+  /** Leader only: single writes that wait for a transaction to release their item, by key. */
   waitingWrites?: Map<string, WaitingWrite[]>;
-  /** As leader: of read transactions, where they leave timestamps. */
+  /** Leader only: timestamps left by read transactions, if that is enabled. */
   readStamps?: ReadTimestamps;
-  /** As leader of a table that is strong over Regions: where uncommitted writes come from, by key. */
+  /**
+   * Leader only, with multi-Region strong consistency: the source Region of each uncommitted write,
+   * by key.
+   */
   origins?: Map<string, string>;
   reads: Map<number, PendingRead> | undefined;
-  /** Of a table that is strong over Regions: reads that wait for other members' word, by request. */
-  readsHere?: Map<RequestId, ReadHere>;
-  /** Where there are such reads: the last ballot that was `delegated`; its leader served. */
+  /**
+   * With multi-Region strong consistency: quorum reads that are waiting for other members, by
+   * request ID.
+   */
+  readsHere?: Map<RequestId, QuorumRead>;
+  /**
+   * For quorum reads: the last ballot that was `delegated`, which proves that its leader was
+   * serving.
+   */
   servedIn?: Ballot;
   pages: Map<number, PendingPage> | undefined;
   nextTicket: number;
   seen: ReplayWindow;
   /** While recovering: the promised ballots that peers report. */
   recovered: Map<Address, Ballot> | undefined;
-  /** As follower: the ballot whose leader's lease and liveness is left to the storage nodes. */
+  /**
+   * Follower only: the ballot whose lease and failure detection are delegated to the storage nodes.
+   */
   delegated: Ballot | undefined;
-  /** As leader: followers that left it to the nodes; heartbeats are for the others. */
+  /** Leader only: followers covered by node heartbeats. Group heartbeats go only to the others. */
   covered: Address[];
-  /** While being built, and until the group has taken it in. */
-  joining?: Joining | undefined;
-  /** What a hosted replica sees to beside its group's work; absent: it is alone on its machine. */
+  /** Set while the replica is copying the partition, until it is added to the group. */
+  joining?: JoinProgress | undefined;
+  /** Background work of a hosted replica. Absent if the replica has its own machine. */
   upkeep?: Maintenance;
-  /** Highest timestamp of a delete, as far as it is applied; absent: none. */
+  /** The highest timestamp of any applied delete. */
   deleteStamp?: Timestamp;
-  /** As leader: the same of deletes that it logged, committed or not. */
+  /** Leader only: the highest timestamp of any delete that it has logged, committed or not. */
   deletesLogged?: Timestamp;
-  /** How far those who follow the log are, as the log says; those it says nothing of are left out. */
+  /**
+   * The position of each log consumer, as recorded in the log. Consumers with no recorded position
+   * are omitted.
+   */
   followed: Map<string, Lsn> | undefined;
-  /** As leader: how far they are by now, where that is not yet logged. */
+  /** Leader only: consumer positions that have not been logged yet. */
   following: Map<string, Lsn> | undefined;
   followTimer: boolean;
-  /** As leader: the ballot in which it has begun to see to those who follow. */
+  /** The ballot in which this leader started its log consumers. */
   followedIn: Ballot;
-  /** As leader: what of its log is in the stream; undefined: it has not begun. */
-  publishing?: Publishing | undefined;
-  /** Of a partition of an index, or of a global table old enough: what it will forget. */
-  purging?: Purging;
-  /** What it has of local indexes; undefined: nobody has asked, or the items are others by now. */
-  locals?: Locals | undefined;
-  /** As leader: what of its log is in the global indexes; undefined: it has not begun. */
-  propagating?: Propagating | undefined;
-  /** Where it goes on to look for expired items; absent: at the beginning. */
+  /** Leader only: progress in publishing the log to the stream, once started. */
+  publishing?: PublisherState | undefined;
+  /**
+   * Tombstone state for an index partition, or for a global table old enough to have expired
+   * tombstones.
+   */
+  purging?: PurgeState;
+  /** The LSI entries. Undefined until first use, and after the items are replaced. */
+  locals?: LsiState | undefined;
+  /** Leader only: progress in propagating the log to the GSIs, once started. */
+  propagating?: PropagatorState | undefined;
+  /** The key at which the TTL scan resumes. Defaults to the start of the range. */
   expiryCursor?: string;
-  /** What its table was changed to, as the log has it; absent: it never was. */
-  tableIs?: TableNow;
-  /** As leader: number of the last change that it logged. */
+  /** The latest table definition in the log. Absent if the table was never changed. */
+  tableIs?: CurrentTableSpec;
+  /** Leader only: the number of the last table change that it logged. */
   tableLogged?: number | undefined;
-  /** As leader: requests of its own asked so far. */
+  /** Leader only: counter for the IDs of internal requests. */
   ownRequests: number;
 }
 
 export const buggy = (state: ReplicaState, bug: Bug): boolean =>
   state.setup.config.bugs.includes(bug);
 
-/** As leader: what the server of the shard has. */
-export interface Publishing {
-  /** On its disk, as far as it has said. */
+/** A leader's progress in publishing its log to the stream server. */
+export interface PublisherState {
+  /** The position up to which the server has acknowledged durable records. */
   kept: Lsn;
-  /** A batch is under way. */
+  /** True while a batch is in flight. */
   waiting: boolean;
 }

@@ -1,90 +1,104 @@
 /**
- * What a table has beside its items may have a say in a write: global indexes, local ones, other Regions,
- * transactions. The write path asks here, and a plain table is not asked at all.
+ * Hooks through which optional table features (GSIs, LSIs, global tables and transactions) affect a
+ * write. The write path skips them for a table that has none of these.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { DocumentChange } from "../documents/change.ts";
-import { comesTooLate } from "../global-tables/tombstones.ts";
-import { forgetsVersion, versioned } from "../global-tables/versioning.ts";
-import { fullIndex } from "../index-propagation/back-pressure.ts";
+import { assignGlobalVersion, forgetsVersion } from "../global-tables/last-writer-wins.ts";
+import { isOlderThanTombstones } from "../global-tables/tombstones.ts";
+import { findIndexBackPressure } from "../index-propagation/back-pressure.ts";
 import { isCollectionFull } from "../index-propagation/collection-limit.ts";
-import { whyNotIndexed } from "../index-propagation/document-entries.ts";
+import { findIndexKeyError } from "../index-propagation/document-entries.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { documentOutcome } from "./document-writes.ts";
-import { type AnyWrite, type Found, isSingleWrite, type Outcome } from "./outcome.ts";
-import { outcomeOf } from "./outcomes.ts";
-import type { WaitingWrite } from "./parts-of-state.ts";
+import { evaluateDocumentChange } from "./document-writes.ts";
+import { type AnyWrite, type CurrentItem, isSingleWrite, type Outcome } from "./outcome.ts";
 import { buggy, type ReplicaState } from "./state.ts";
-import { noteStalled } from "./transactions/stalled.ts";
-import { stampingOf } from "./transactions/stamping.ts";
-import { letWait, mayWait, noLongerWaiting } from "./transactions/waiting-writes.ts";
+import type { WaitingWrite } from "./state-types.ts";
+import { reportIfStalled } from "./transactions/inline-recovery.ts";
+import { mayWait, queueBlockedWrite, takeBlockedWrites } from "./transactions/waiting-writes.ts";
+import { getTimestampContext } from "./transactions/write-timestamps.ts";
+import { evaluateWrite } from "./write-evaluation.ts";
 
-/** A write at the leader, with what stands under its key. */
-export interface Asked {
+/** A write at the leader, with the current state of its item. */
+export interface IncomingWrite {
   readonly from: Address;
   readonly write: AnyWrite;
-  readonly found: Found;
+  readonly found: CurrentItem;
 }
 
 export const hasFeatures = ({ setup }: ReplicaState): boolean =>
   setup.derived !== undefined || setup.transactions !== undefined;
 
-/** Whether it is refused before anybody looks at what it does: the queue to an index is full. */
-export function turnsAway(
+/**
+ * Throttles the write before it is evaluated if the queue to a GSI is full. Returns true if it did.
+ */
+export function rejectIfIndexQueueFull(
   state: ReplicaState,
-  { from, write, found }: Asked,
+  { from, write, found }: IncomingWrite,
   at: LocalTime,
   effects: ReplicaEffects,
 ): boolean {
-  noteStalled(state, write, found, at, effects);
-  const throttle = begins(write) ? fullIndex(state) : undefined;
+  reportIfStalled(state, write, found, at, effects);
+  const throttle = isNewWrite(write) ? findIndexBackPressure(state) : undefined;
   if (throttle === undefined) return false;
   effects.mark("throttled-by-index");
-  const answer = { kind: "rejected", request: write.request, reason: "throttled" } as const;
-  effects.send(from, { ...answer, throttle });
+  const response = { kind: "rejected", request: write.request, reason: "throttled" } as const;
+  effects.send(from, { ...response, throttle });
   return true;
 }
 
-/** What the write makes of the item, with the version and the timestamp that the table wants. */
-export function outcomeIn(state: ReplicaState, { write, found }: Asked, at: LocalTime): Outcome {
-  if (write.kind === "replicate" && comesTooLate(state, write, found, at)) {
+/** Evaluates the write, adding the version and the timestamp that the table's features require. */
+export function evaluateWriteWithFeatures(
+  state: ReplicaState,
+  { write, found }: IncomingWrite,
+  at: LocalTime,
+): Outcome {
+  if (write.kind === "replicate" && isOlderThanTombstones(state, write, found, at)) {
     return { kind: "nothing" };
   }
-  const stamping = stampingOf(state, write.key);
-  const judged = outcomeOf(write, asFound(state, write, found), stamping);
-  const outcome = indexable(state, write, found, judged);
-  const isFromHere = write.kind !== "replicate" && write.kind !== "index-write";
-  return outcome.kind === "write" && isFromHere ? versioned(state, outcome, found, at) : outcome;
+  const stamping = getTimestampContext(state, write.key);
+  const evaluated = evaluateWrite(write, applyLostVersionBugs(state, write, found), stamping);
+  const outcome = validateIndexKeys(state, write, found, evaluated);
+  const isLocalWrite = write.kind !== "replicate" && write.kind !== "index-write";
+  return outcome.kind === "write" && isLocalWrite
+    ? assignGlobalVersion(state, outcome, found, at)
+    : outcome;
 }
 
-/** An update may leave an item that an index cannot take. What is put has been looked at before. */
-function indexable(
+/** Rejects an update that would produce an invalid index key. Puts have already been validated. */
+function validateIndexKeys(
   { setup }: ReplicaState,
   write: AnyWrite,
-  found: Found,
+  found: CurrentItem,
   outcome: Outcome,
 ): Outcome {
   const indexes = setup.derived?.table.indexes;
-  const change = indexes === undefined ? undefined : changeBy(write);
+  const change = indexes === undefined ? undefined : getDocumentChange(write);
   if (change?.write.kind !== "update" || outcome.kind !== "write") return outcome;
-  // One in a transaction is prepared: the item is not changed yet.
-  const left = write.kind === "prepare-part" ? documentOutcome(change, found) : outcome;
-  const message = left.kind === "write" ? whyNotIndexed(indexes!, left.value) : undefined;
+  // A prepare does not change the item yet, so compute the result that the commit would have.
+  const result = write.kind === "prepare-part" ? evaluateDocumentChange(change, found) : outcome;
+  const message = result.kind === "write" ? findIndexKeyError(indexes!, result.value) : undefined;
   return message === undefined ? outcome : { kind: "refused", reason: "invalid", message };
 }
 
-function changeBy(write: AnyWrite): DocumentChange | undefined {
+function getDocumentChange(write: AnyWrite): DocumentChange | undefined {
   if (write.kind === "change-document") return write.change;
   if (write.kind !== "prepare-part" || write.part.action.kind !== "change-document")
     return undefined;
   return write.part.action.change;
 }
 
-/** The mistakes of an index, or of a Region, that forgets which write an item shows. */
-export function asFound(state: ReplicaState, { kind }: AnyWrite, found: Found): Found {
+/**
+ * Applies the injected bugs in which an index or a Region forgets which write an item came from.
+ */
+export function applyLostVersionBugs(
+  state: ReplicaState,
+  { kind }: AnyWrite,
+  found: CurrentItem,
+): CurrentItem {
   const forgets =
     kind === "index-write"
       ? buggy(state, "removed-entry-comes-back")
@@ -92,18 +106,21 @@ export function asFound(state: ReplicaState, { kind }: AnyWrite, found: Found): 
   return forgets ? { value: found.value, bytes: found.bytes, lsn: found.lsn } : found;
 }
 
-/** Whether it does not come to that: it waits for a transaction, or its item collection is full. */
-export function holdsBack(
+/**
+ * Queues the write behind a transaction, or rejects it if its item collection is full. Returns true
+ * if it did either.
+ */
+export function deferOrRejectWrite(
   state: ReplicaState,
-  { from, write, found }: Asked,
+  { from, write, found }: IncomingWrite,
   outcome: Outcome,
   effects: ReplicaEffects,
 ): boolean {
   if (outcome.kind === "refused" && isSingleWrite(write) && mayWait(state, outcome.reason)) {
-    letWait(state, from, write, found, effects);
+    queueBlockedWrite(state, from, write, found, effects);
     return true;
   }
-  if (outcome.kind !== "write" || !begins(write)) return false;
+  if (outcome.kind !== "write" || !isNewWrite(write)) return false;
   if (!isCollectionFull(state, write.key, found, outcome)) return false;
   effects.mark("collection-full");
   const reason = "item-collection-size-limit";
@@ -111,12 +128,16 @@ export function holdsBack(
   return true;
 }
 
-/** Writes that waited for the item, which no transaction holds any more. */
-export const letGoBy = (
+/** Returns the writes that were waiting for the item, once no transaction holds it. */
+export const releaseBlockedWrites = (
   state: ReplicaState,
   { key, extras }: LogRecord,
 ): readonly WaitingWrite[] =>
-  extras?.transaction === undefined ? noLongerWaiting(state, key) : [];
+  extras?.transaction === undefined ? takeBlockedWrites(state, key) : [];
 
-/** What a transaction has prepared it will write, however full a queue or a collection is by then. */
-const begins = (write: AnyWrite): boolean => isSingleWrite(write) || write.kind === "prepare-part";
+/**
+ * True for a new write. A commit is excluded because a prepared write must succeed even if a queue
+ * or collection has filled up.
+ */
+const isNewWrite = (write: AnyWrite): boolean =>
+  isSingleWrite(write) || write.kind === "prepare-part";

@@ -1,22 +1,22 @@
-/** Which code acts when which timer of a replica has run out. */
+/** Dispatches a replica's timers to their handlers. */
 
 import type { Event } from "../../../kernel/role.ts";
 import { onGroupTimer } from "../../../parts/consensus/member.ts";
-import { onReadsHereTimer } from "../global-tables/reading-here.ts";
-import { onPurgeTimer } from "../index-propagation/purging.ts";
-import { onSendingTimer, sendingOf } from "../index-propagation/sending-entries.ts";
+import { onQuorumReadTimer } from "../global-tables/quorum-reads.ts";
+import { onIndexWriteTimer, parseIndexWriteTimer } from "../index-propagation/entry-sender.ts";
+import { onPurgeTimer } from "../index-propagation/tombstone-purge.ts";
 import type { DiskRecord } from "../messages/records.ts";
 import type { DynamoMessage, ReplicaEffects } from "../messages.ts";
-import { onStreamTimer } from "../streams/follow-stream.ts";
-import { onExpiryTimer } from "../time-to-live/removing.ts";
-import { followLog } from "./following-the-log.ts";
-import { inGroup } from "./group.ts";
-import { onArchiveTimer } from "./healing/archiving.ts";
+import { onStreamTimer } from "../streams/stream-publisher.ts";
+import { onExpiryTimer } from "../time-to-live/ttl-scan.ts";
+import { onConsumerProgressTimer } from "./consumer-progress.ts";
+import { createGroupContext } from "./group.ts";
+import { onArchiveTimer } from "./healing/archiving-agent.ts";
 import { onJoinTimer } from "./healing/join.ts";
 import { onHealTimer } from "./healing/log-replica.ts";
 import { onScrubTimer } from "./healing/scrub.ts";
-import { onFollowedTimer } from "./note-followed.ts";
-import { onStandFirst } from "./restart.ts";
+import { runLogConsumers } from "./log-consumers.ts";
+import { onFirstElectionTimer } from "./restart.ts";
 import type { ReplicaState } from "./state.ts";
 
 export function onTimer(
@@ -32,7 +32,7 @@ export function onTimer(
     case "stream":
       return onStreamTimer(state, at, effects);
     case "followed":
-      return onFollowedTimer(state, at, effects);
+      return onConsumerProgressTimer(state, at, effects);
     case "archive":
       return onArchiveTimer(state, effects);
     case "scrub":
@@ -40,19 +40,19 @@ export function onTimer(
     case "expiry":
       return onExpiryTimer(state, at, effects);
     case "stand-first":
-      return onStandFirst(state, at, effects);
+      return onFirstElectionTimer(state, at, effects);
     case "reads-here":
-      return onReadsHereTimer(state, at, effects);
+      return onQuorumReadTimer(state, at, effects);
     case "purge":
       return onPurgeTimer(state, at, effects);
     case "index-creation":
     case "index-deletion":
-      return followLog(state, at, effects);
+      return runLogConsumers(state, at, effects);
     default: {
-      const sending = sendingOf(timer);
-      if (sending !== undefined) return onSendingTimer(state, sending, effects);
-      if (onGroupTimer(inGroup(state, at, effects), timer)) return;
-      throw new RangeError(`a replica has no timer called ${timer}`);
+      const sending = parseIndexWriteTimer(timer);
+      if (sending !== undefined) return onIndexWriteTimer(state, sending, effects);
+      if (onGroupTimer(createGroupContext(state, at, effects), timer)) return;
+      throw new RangeError(`unknown replica timer "${timer}"`);
     }
   }
 }

@@ -1,56 +1,81 @@
-/** Capacity units that a write has cost (developer guide, read and write operations). */
+/**
+ * Computes the capacity units that a write consumes (developer guide, read and write operations).
+ */
 
 import {
   conditionCheckUnits,
   expiryUnits,
-  refusedWriteUnits,
+  failedConditionWriteUnits,
   transactWriteUnits,
   writeUnits,
 } from "../../../parts/capacity-units.ts";
 import type { Charge } from "../charge.ts";
-import type { Refusal } from "../errors.ts";
-import { otherRegionsOf } from "../global-tables/regions.ts";
+import type { DynamoDbRejectionReason } from "../errors.ts";
+import { countOtherBilledRegions } from "../global-tables/regions.ts";
 import type { Image } from "../index-propagation/entries.ts";
-import { unitsOnIndexes, unitsOnLocal } from "../index-propagation/units-on-indexes.ts";
-import { sizeLeft } from "./document-writes.ts";
-import { type AnyWrite, type Found, isSingleWrite } from "./outcome.ts";
+import {
+  computeGsiWriteUnits,
+  computeLsiWriteUnits,
+} from "../index-propagation/index-write-units.ts";
+import { computeSizeAfterChange } from "./document-writes.ts";
+import { type AnyWrite, type CurrentItem, isSingleWrite } from "./outcome.ts";
 import { buggy, type ReplicaState } from "./state.ts";
 
-/** Of a write that found this and has left that. */
-export function chargeOf(state: ReplicaState, write: AnyWrite, found: Found, left: Image): Charge {
+/** Returns the charge for a write, given the item before and after it. */
+export function computeWriteCharge(
+  state: ReplicaState,
+  write: AnyWrite,
+  found: CurrentItem,
+  newImage: Image,
+): Charge {
   const { table } = state.setup.derived ?? {};
-  const own = buggy(state, "write-units-rounded-down")
-    ? unitsOf(write, { bytes: found.bytes - begun }, left.bytes - begun)
-    : unitsOf(write, found, left.bytes);
-  if (table === undefined) return { units: own };
-  const local = unitsOnLocal(table, write, found, left);
-  const indexUnits = unitsOnIndexes(state, write, found, left);
-  const units = own + local;
-  // At most: of several changes in a short time another Region may be sent the last alone.
-  const replicated = isSingleWrite(write) ? own : ofTransaction(write, found, left);
-  const elsewhere =
-    replicated === 0 ? 0 : otherRegionsOf(table) * (replicated + local + (indexUnits ?? 0));
+  const tableUnits = buggy(state, "write-units-rounded-down")
+    ? computeTableWriteUnits(
+        write,
+        { bytes: found.bytes - maxPartialKilobyte },
+        newImage.bytes - maxPartialKilobyte,
+      )
+    : computeTableWriteUnits(write, found, newImage.bytes);
+  if (table === undefined) return { units: tableUnits };
+  const local = computeLsiWriteUnits(table, write, found, newImage);
+  const indexUnits = computeGsiWriteUnits(state, write, found, newImage);
+  const units = tableUnits + local;
+  // This is an upper bound, because only the last of several rapid changes may be replicated.
+  const replicated = isSingleWrite(write)
+    ? tableUnits
+    : computeReplicatedCommitUnits(write, found, newImage);
+  const remoteUnits =
+    replicated === 0
+      ? 0
+      : countOtherBilledRegions(table) * (replicated + local + (indexUnits ?? 0));
   return {
     units,
     ...(indexUnits === undefined ? {} : { indexUnits }),
     ...(local === 0 ? {} : { localIndexUnits: local }),
-    ...(elsewhere === 0 ? {} : { otherRegionUnits: elsewhere }),
+    ...(remoteUnits === 0 ? {} : { otherRegionUnits: remoteUnits }),
   };
 }
 
-/** Other Regions are sent what a transaction has written as single writes. */
-function ofTransaction(write: AnyWrite, found: Found, left: Image): number {
+/** A transaction's writes are replicated to other Regions, and charged there, as single writes. */
+function computeReplicatedCommitUnits(
+  write: AnyWrite,
+  found: CurrentItem,
+  newImage: Image,
+): number {
   const isWritten = write.kind === "commit-part" && write.part.action.kind !== "condition-check";
-  return isWritten ? writeUnits(found.bytes, left.bytes) : 0;
+  return isWritten ? writeUnits(found.bytes, newImage.bytes) : 0;
 }
 
-/** At most this much of a kilobyte is begun and not full. */
-const begun = 1_023;
+/** The largest partial kilobyte, in bytes. The injected bug subtracts it to round sizes down. */
+const maxPartialKilobyte = 1_023;
 
-/** An action of a transaction is paid for, twice, when it is prepared: what follows is free. */
-export function unitsOf(
+/**
+ * Returns the WCU on the table itself. A transaction's action is charged double when it is
+ * prepared, and its commit or cancellation is free.
+ */
+export function computeTableWriteUnits(
   write: AnyWrite,
-  found: Pick<Found, "bytes"> & Partial<Found>,
+  found: Pick<CurrentItem, "bytes"> & Partial<CurrentItem>,
   after: number,
 ): number {
   const { bytes: before } = found;
@@ -59,7 +84,7 @@ export function unitsOf(
       const { action } = write.part;
       if (action.kind === "condition-check") return conditionCheckUnits(before);
       if (action.kind === "change-document") {
-        return transactWriteUnits(before, sizeLeft(action, found.value));
+        return transactWriteUnits(before, computeSizeAfterChange(action, found.value));
       }
       return transactWriteUnits(before, "bytes" in action ? action.bytes : 0);
     }
@@ -74,23 +99,28 @@ export function unitsOf(
 }
 
 /**
- * A failed condition is charged, and so is a cancelled transaction, each action as if it had been
- * carried out. Whether a single write is that meets a transaction is not published: it is not here.
+ * A failed condition is charged. So is a canceled transaction, with each action charged as if it
+ * had run. AWS does not document whether a single write that conflicts with a transaction is
+ * charged; in this model it is not.
  */
-export function unitsOfRefusal(write: AnyWrite, found: Found, reason: Refusal): number | undefined {
+export function computeRejectedWriteUnits(
+  write: AnyWrite,
+  found: CurrentItem,
+  reason: DynamoDbRejectionReason,
+): number | undefined {
   if (write.kind === "prepare-part") {
-    return reason === "unsupported" ? undefined : unitsOf(write, found, 0);
+    return reason === "unsupported" ? undefined : computeTableWriteUnits(write, found, 0);
   }
   if (reason !== "condition-failed") return undefined;
   switch (write.kind) {
     case "put":
     case "update":
-      return refusedWriteUnits(write.kind, found.bytes, write.bytes);
+      return failedConditionWriteUnits(write.kind, found.bytes, write.bytes);
     case "delete":
-      return refusedWriteUnits(write.kind, found.bytes, 0);
+      return failedConditionWriteUnits(write.kind, found.bytes, 0);
     case "change-document": {
       const { kind } = write.change.write;
-      return refusedWriteUnits(kind === "put" ? "put" : "update", found.bytes, write.bytes);
+      return failedConditionWriteUnits(kind === "put" ? "put" : "update", found.bytes, write.bytes);
     }
     default:
       return undefined;

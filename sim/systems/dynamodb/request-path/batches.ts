@@ -1,22 +1,23 @@
 /**
- * Batches (API reference, BatchGetItem and BatchWriteItem): each request of one is admitted and carried out for
- * itself, and what could not be is handed back unprocessed. Only where that is all of it, the batch fails.
+ * Batch operations (API reference, BatchGetItem and BatchWriteItem). Each request in a batch is
+ * admitted and run separately, and those that do not succeed are returned as unprocessed. The batch
+ * fails only if none succeeds.
  *
- * Which reads a full answer leaves out is ours to choose: those that come last from the partitions. They have cost
- * their partitions something, and the customer nothing.
+ * AWS does not specify which reads are left out of a full response. This model leaves out those
+ * that arrive last from the partitions. They consume partition capacity but are not billed.
  */
 
 import type { Batch, Rejected, RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { AnyRequest } from "../messages/own.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { RouterEffects, RouterState } from "./state.ts";
 
-/** What one answer holds at most. */
-const mostBytes = 16_000_000;
-/** What of it may be of one partition. */
-const mostOfPartition = 1_048_576;
+/** Maximum size of a batch response. */
+const maxResponseBytes = 16_000_000;
+/** Maximum bytes from one partition in a batch response. */
+const maxBytesPerPartition = 1_048_576;
 
-/** False: it is the network's copy of one under way. */
+/** Starts tracking a batch. Returns false if it is a network duplicate of one in progress. */
 export function openBatch(state: RouterState, client: Address, batch: Batch): boolean {
   state.batches ??= new Map();
   if (state.batches.has(batch.request)) return false;
@@ -26,51 +27,57 @@ export function openBatch(state: RouterState, client: Address, batch: Batch): bo
   return true;
 }
 
-/** Undefined: it came alone. */
-export const batchOf = (request: AnyRequest): RequestId | undefined =>
+/** Returns the ID of the request's batch, or undefined if it is not in one. */
+export const getBatchId = (request: AnyRequest): RequestId | undefined =>
   "batch" in request ? request.batch : undefined;
 
-/** What becomes of a read that fits into the answer no more. */
-export function withinAnswer(
+/**
+ * Counts a read toward the size limits of the batch response, and rejects it if it does not fit.
+ */
+export function enforceBatchSizeLimit(
   state: RouterState,
   batch: RequestId,
   partition: string,
-  answer: Response,
+  response: Response,
 ): Response {
   const open = state.batches?.get(batch);
-  if (open === undefined || answer.kind !== "done" || answer.itemBytes === undefined) return answer;
-  const { itemBytes, request } = answer;
-  const ofPartition = (open.byPartition.get(partition) ?? 0) + itemBytes;
-  if (open.bytes + itemBytes > mostBytes || ofPartition > mostOfPartition) {
+  if (open === undefined || response.kind !== "done" || response.itemBytes === undefined)
+    return response;
+  const { itemBytes, request } = response;
+  const partitionBytes = (open.byPartition.get(partition) ?? 0) + itemBytes;
+  if (open.bytes + itemBytes > maxResponseBytes || partitionBytes > maxBytesPerPartition) {
     return { kind: "rejected", request, reason: "answer-full" };
   }
   open.bytes += itemBytes;
-  open.byPartition.set(partition, ofPartition);
-  return answer;
+  open.byPartition.set(partition, partitionBytes);
+  return response;
 }
 
-/** The last answer completes the batch. */
-export function answerInBatch(
+/** Records one response, and responds to the client once the batch is complete. */
+export function recordBatchResponse(
   state: RouterState,
   batch: RequestId,
-  answer: Response,
+  response: Response,
   effects: RouterEffects,
 ): void {
   const open = state.batches?.get(batch);
   if (open === undefined) return;
-  open.answers.set(answer.request, answer);
+  open.answers.set(response.request, response);
   if (open.answers.size < open.requests.length) return;
   state.batches?.delete(batch);
   const answers = open.requests.map((request) => open.answers.get(request)!);
-  const left = answers.filter(({ kind }) => kind !== "done").length;
-  if (left === answers.length) {
-    return effects.send(open.client, { ...whyNone(answers), request: batch });
+  const unprocessed = answers.filter(({ kind }) => kind !== "done").length;
+  if (unprocessed === answers.length) {
+    return effects.send(open.client, { ...chooseBatchError(answers), request: batch });
   }
-  if (left > 0) effects.mark("left-unprocessed");
+  if (unprocessed > 0) effects.mark("left-unprocessed");
   const done = { kind: "done", request: batch, value: undefined, answers } as const;
   effects.send(open.client, done, open.bytes);
 }
 
-/** One that may yet take effect speaks for all, else the first. */
-const whyNone = (answers: readonly Response[]): Response =>
+/**
+ * Chooses the error for a batch in which nothing succeeded: one with an unknown outcome if there is
+ * any, otherwise the first.
+ */
+const chooseBatchError = (answers: readonly Response[]): Response =>
   answers.find(({ kind }) => kind === "failed") ?? (answers[0] as Rejected);

@@ -1,12 +1,15 @@
 /**
- * The entries of one table in chunks, so that a change copies one chunk and the list of chunks, not
- * all entries. Nothing here changes what it is given.
+ * Stores a table's partition entries in chunks, so that a change copies only one chunk and the list
+ * of chunks. No function here modifies its arguments.
  */
 
 import type { EntryChunk, PartitionEntry, PartitionRange } from "./partition-entry.ts";
 
-/** Some chunks, whose entries are `entries`, and which of those overlap a range. */
-export interface Place {
+/**
+ * The chunks [`firstChunk`, `endChunk`), their `entries`, and the entries [`first`, `end`) that
+ * overlap a key range.
+ */
+export interface OverlapLocation {
   readonly firstChunk: number;
   readonly endChunk: number;
   readonly entries: readonly PartitionEntry[];
@@ -14,22 +17,32 @@ export interface Place {
   readonly end: number;
 }
 
-/** 128 entries and the 80 to 160 chunks of 10,000 partitions cost about the same to copy. */
-const mostEntries = 128;
+/**
+ * With 10,000 partitions, a chunk of 128 entries and the list of 80 to 160 chunks cost about the
+ * same to copy.
+ */
+const maxEntriesPerChunk = 128;
 
-/** Chunks of the entries, which are in order, as even as can be. */
-export function chunked(entries: readonly PartitionEntry[]): EntryChunk[] {
-  const parts = Math.ceil(entries.length / mostEntries);
+/** Divides sorted entries into chunks of nearly equal size. */
+export function splitIntoChunks(entries: readonly PartitionEntry[]): EntryChunk[] {
+  const parts = Math.ceil(entries.length / maxEntriesPerChunk);
   return Array.from({ length: parts }, (_, part) => {
     const start = Math.floor((part * entries.length) / parts);
     const end = Math.floor(((part + 1) * entries.length) / parts);
-    const own = entries.slice(start, end);
-    return { from: own[0]!.range.from, starts: own.map(({ range }) => range.from), entries: own };
+    const chunkEntries = entries.slice(start, end);
+    return {
+      from: chunkEntries[0]!.range.from,
+      starts: chunkEntries.map(({ range }) => range.from),
+      entries: chunkEntries,
+    };
   });
 }
 
-/** Index of the last of `items`, in order, that begins at or before `key`; -1 when none does. */
-export function startingAtOrBefore<Item>(
+/**
+ * Returns the index of the last of the sorted `items` that starts at or before `key`, or -1 if
+ * there is none.
+ */
+export function findFloorIndex<Item>(
   items: readonly Item[],
   key: string,
   from: (item: Item) => string,
@@ -43,36 +56,43 @@ export function startingAtOrBefore<Item>(
   return low - 1;
 }
 
-/** Where entries that overlap `range` are, or where they would be. */
-export function overlapping(chunks: readonly EntryChunk[], range: PartitionRange): Place {
+/** Locates the entries that overlap `range`, or the position where they would be inserted. */
+export function locateOverlap(
+  chunks: readonly EntryChunk[],
+  range: PartitionRange,
+): OverlapLocation {
   const firstChunk = Math.max(
     0,
-    startingAtOrBefore(chunks, range.from, ({ from }) => from),
+    findFloorIndex(chunks, range.from, ({ from }) => from),
   );
   let endChunk = firstChunk;
   while (endChunk < chunks.length && beginsBefore(chunks[endChunk]!.from, range.to)) endChunk += 1;
-  // A range below all entries belongs before the first one, in its chunk.
+  // A range below all entries belongs at the start of the first chunk.
   endChunk = Math.min(Math.max(endChunk, firstChunk + 1), chunks.length);
-  const entries = entriesBetween(chunks, firstChunk, endChunk);
-  const before = startingAtOrBefore(entries, range.from, (entry) => entry.range.from);
+  const entries = collectEntries(chunks, firstChunk, endChunk);
+  const before = findFloorIndex(entries, range.from, (entry) => entry.range.from);
   const first = before >= 0 && reachesInto(entries[before]!, range.from) ? before : before + 1;
   let end = first;
   while (end < entries.length && beginsBefore(entries[end]!.range.from, range.to)) end += 1;
   return { firstChunk, endChunk, entries, first, end };
 }
 
-/** The chunks with `laid` in the place of the overlapping entries; other chunks are shared. */
-export function spliced(
+/** Replaces the overlapping entries with `replacements`. Untouched chunks are shared. */
+export function spliceChunks(
   chunks: readonly EntryChunk[],
-  { firstChunk, endChunk, entries, first, end }: Place,
-  laid: readonly PartitionEntry[],
+  { firstChunk, endChunk, entries, first, end }: OverlapLocation,
+  replacements: readonly PartitionEntry[],
 ): EntryChunk[] {
-  const touched = chunked([...entries.slice(0, first), ...laid, ...entries.slice(end)]);
+  const touched = splitIntoChunks([
+    ...entries.slice(0, first),
+    ...replacements,
+    ...entries.slice(end),
+  ]);
   return [...chunks.slice(0, firstChunk), ...touched, ...chunks.slice(endChunk)];
 }
 
-/** Mostly there is one chunk, whose entries need not be copied. */
-function entriesBetween(
+/** Avoids a copy in the common case of a single chunk. */
+function collectEntries(
   chunks: readonly EntryChunk[],
   first: number,
   end: number,

@@ -1,73 +1,82 @@
 /**
- * Whom the router believes to lead a partition. Routes name a leader, replicas correct the belief,
- * and silence refutes it.
+ * The router's best guess of each partition's leader. A hint starts from the route, is corrected by
+ * replicas, and is dropped if the replica is unresponsive.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
-import type { Route } from "../messages/path.ts";
-import { doorOf } from "../tables.ts";
+import type { Route } from "../messages/routing.ts";
+import { getHostAddress } from "../tables.ts";
 import type { LeaderHint, RouterEffects, RouterState } from "./state.ts";
 
-/** The belief about a route's partition, made or brought up to the route's version if need be. */
-export function leaderHintOf(state: RouterState, route: Route): LeaderHint {
+/**
+ * Returns the hint for a route's partition, creating it or updating it to the route's version if
+ * needed.
+ */
+export function getLeaderHint(state: RouterState, route: Route): LeaderHint {
   const { id, version, members, leader } = route;
   const known = state.beliefs.get(id);
   if (known === undefined) {
-    const belief: LeaderHint = {
+    const hint: LeaderHint = {
       leader: leader ?? members[0]!,
       version,
       since: state.voices,
       heardBefore: state.started,
     };
-    state.beliefs.set(id, belief);
-    return belief;
+    state.beliefs.set(id, hint);
+    return hint;
   }
   if (version > known.version) {
     known.version = version;
     const mayStay = leader === undefined && members.includes(known.leader);
-    if (!mayStay) believeIn(state, known, leader ?? members[0]!);
+    if (!mayStay) setLeaderHint(state, known, leader ?? members[0]!);
   }
   return known;
 }
 
-export function believeIn(state: RouterState, belief: LeaderHint, leader: Address): void {
-  belief.heardBefore = lastHeard(state, belief);
-  belief.leader = leader;
-  belief.since = state.voices;
+export function setLeaderHint(state: RouterState, hint: LeaderHint, leader: Address): void {
+  hint.heardBefore = getLeaderLastHeard(state, hint);
+  hint.leader = leader;
+  hint.since = state.voices;
 }
 
-/** When the one believed to lead last answered anything: it may be alive and yet not write. */
-export function lastHeard(state: RouterState, belief: LeaderHint): LocalTime {
-  const heard = state.heard.get(doorOf(belief.leader));
-  return heard !== undefined && heard.voice > belief.since ? heard.at : belief.heardBefore;
+/**
+ * Returns when the presumed leader's node last responded to anything. It may be alive but unable to
+ * write.
+ */
+export function getLeaderLastHeard(state: RouterState, hint: LeaderHint): LocalTime {
+  const heard = state.heard.get(getHostAddress(hint.leader));
+  return heard !== undefined && heard.voice > hint.since ? heard.at : hint.heardBefore;
 }
 
-/** Something came from a storage node: it is alive. */
+/** Records that a message came from a storage node, which shows that the node is alive. */
 export function noteLastHeard(state: RouterState, from: Address, at: LocalTime): void {
   state.voices += 1;
-  state.heard.set(doorOf(from), { at, voice: state.voices });
+  state.heard.set(getHostAddress(from), { at, voice: state.voices });
 }
 
-export const isSilent = (state: RouterState, belief: LeaderHint, at: LocalTime): boolean =>
-  at >= after(lastHeard(state, belief), state.setup.config.routerPatience);
+export const isSilent = (state: RouterState, hint: LeaderHint, at: LocalTime): boolean =>
+  at >= after(getLeaderLastHeard(state, hint), state.setup.config.routerPatience);
 
 export function nextMember({ members }: Route, member: Address): Address {
   return members[(members.indexOf(member) + 1) % members.length]!;
 }
 
-/** The leader for its share of eventual reads, the others for equal parts of the rest. */
+/**
+ * Picks a replica for an eventually consistent read. The leader gets its configured share, and the
+ * others split the rest equally.
+ */
 export function pickReplica(
   state: RouterState,
   { members }: Route,
   { leader }: LeaderHint,
   effects: RouterEffects,
 ): Address {
-  const parts = 1 << 20;
-  const drawn = effects.pick(parts) / parts;
+  const resolution = 1 << 20;
+  const roll = effects.pick(resolution) / resolution;
   const share = state.setup.config.eventualReadsAtLeader;
   const others = members.length - 1;
-  if (drawn < share || others === 0) return leader;
-  const chosen = Math.floor(((drawn - share) / (1 - share)) * others);
+  if (roll < share || others === 0) return leader;
+  const chosen = Math.floor(((roll - share) / (1 - share)) * others);
   return members[chosen < members.indexOf(leader) ? chosen : chosen + 1]!;
 }

@@ -3,14 +3,14 @@ import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
-import { alone, get, marks, put, sent } from "./alone.test-helper.ts";
 import { loadBalancer } from "./load-balancer.ts";
+import { createRoleHarness, get, marks, put, sent } from "./role-harness.ts";
 
 const near = ["router-a-1", "router-a-2"] as Address[];
 const far = ["router-b-1"] as Address[];
 
 const balancer = (routers: readonly Address[] = near) =>
-  alone(loadBalancer, { config: configure(), near: routers, far });
+  createRoleHarness(loadBalancer, { config: configure(), near: routers, far });
 
 const done = (request: number) =>
   ({ kind: "done", request: request as RequestId, value: 1, version: 1, units: 1 }) as const;
@@ -20,13 +20,13 @@ type Balancer = ReturnType<typeof balancer>;
 const routerOf = (one: Balancer, request: number, at = 0): Address | undefined =>
   sent(one.tell("client", get(request), at), "get")[0]?.to;
 
-test("requests go to the routers of the zone in turn, and none to another zone's", (t) => {
+test("requests are distributed round-robin over the routers of the same zone only", (t) => {
   const one = balancer();
   const routers = [1, 2, 3, 4].map((request) => routerOf(one, request));
   t.deepEqual(routers, [...near, ...near]);
 });
 
-test("an answer goes back to the client that asked, once", (t) => {
+test("a response is relayed to its client exactly once", (t) => {
   const one = balancer();
   const router = routerOf(one, 1)!;
   t.deepEqual(sent(one.tell(router, done(1)), "done"), [
@@ -35,7 +35,7 @@ test("an answer goes back to the client that asked, once", (t) => {
   t.deepEqual(one.tell(router, done(1)), []);
 });
 
-test("a request is passed on with the size that it has", (t) => {
+test("a request is forwarded with its size", (t) => {
   const asked = balancer().tell("client", put(1));
   t.deepEqual(
     asked.map((effect) => (effect.kind === "send" ? effect.bytes : undefined)),
@@ -43,13 +43,13 @@ test("a request is passed on with the size that it has", (t) => {
   );
 });
 
-test("a copy of a request under way does not go to a second router", (t) => {
+test("a duplicate of a pending request does not go to a second router", (t) => {
   const one = balancer();
   routerOf(one, 1);
   t.is(routerOf(one, 1), undefined);
 });
 
-test("a router that answers nothing is passed over for a while, then tried again", (t) => {
+test("an unresponsive router is skipped for a while and then tried again", (t) => {
   const one = balancer();
   const silent = routerOf(one, 1)!;
   t.deepEqual(marks(one.fire("sweep", ms(1_100))), []);
@@ -60,7 +60,7 @@ test("a router that answers nothing is passed over for a while, then tried again
   t.true(afterwards.includes(silent));
 });
 
-test("a router that lets one request go unanswered but answers others is not silent", (t) => {
+test("a router that misses one request but responds to others is not skipped", (t) => {
   const one = balancer(["router-a-1"] as Address[]);
   routerOf(one, 1);
   routerOf(one, 2, ms(10));
@@ -69,7 +69,7 @@ test("a router that lets one request go unanswered but answers others is not sil
   t.is(one.state.pending.size, 0, "the client has given up by then");
 });
 
-test("with no router left in its zone the other zones' serve, and an answer ends the silence", (t) => {
+test("other zones' routers are used if none in the zone is available, and a response makes a router available again", (t) => {
   const one = balancer(["router-a-1"] as Address[]);
   routerOf(one, 1);
   one.fire("sweep", ms(1_200));
@@ -78,7 +78,7 @@ test("with no router left in its zone the other zones' serve, and an answer ends
   t.is(routerOf(one, 3, ms(1_500)), "router-a-1" as Address);
 });
 
-test("a message takes ten microseconds, there and back", (t) => {
+test("the balancer takes ten microseconds per message in each direction", (t) => {
   const setup = { config: configure(), near, far };
   t.is(loadBalancer.serviceTime?.(get(1), setup), ms(0.01));
   t.is(loadBalancer.serviceTime?.(done(1), setup), ms(0.01));

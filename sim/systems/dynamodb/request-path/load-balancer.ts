@@ -1,11 +1,10 @@
 /**
- * A load balancer of one zone: brings the requests of clients to routers of its zone in turn, and
- * the answers back. It knows nothing of keys.
+ * The load balancer of one zone. It distributes client requests round-robin over the zone's routers
+ * and relays the responses, without looking at keys.
  *
- * It judges a router by its silence: one that answers nothing while something has long waited for
- * it is passed over for a while, then tried again. While no router of the zone is left, those of
- * the other zones serve. What waited for a silent router is not sent again: the client's time-out
- * and its retries are there for that.
+ * A router that has sent nothing during a request's entire timeout is skipped for a while and then
+ * tried again. If no router in the zone is available, routers in other zones are used. The balancer
+ * does not resend requests; it relies on the client's timeout and retries.
  */
 
 import type { Batch, RequestId, Response } from "../../../client/operation.ts";
@@ -13,20 +12,20 @@ import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
-import type { AnyRequest, AnyTransaction } from "../messages/own.ts";
+import type { AnyRequest, AnyTransaction } from "../messages/internal-requests.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { isDuplicateWrite, type RecentWrites } from "./duplicate-writes.ts";
-import { bytesOf, isBatch, isRequest, isResponse, isTransaction } from "./requests.ts";
+import { computeMessageBytes, isBatch, isRequest, isResponse, isTransaction } from "./requests.ts";
 
 export interface BalancerSetup {
   readonly config: Config;
-  /** Routers of its zone. */
+  /** Routers in the same zone. */
   readonly near: readonly Address[];
-  /** Routers of the other zones. */
+  /** Routers in the other zones. */
   readonly far: readonly Address[];
 }
 
-interface Passed {
+interface ForwardedRequest {
   readonly client: Address;
   readonly router: Address;
   readonly sent: LocalTime;
@@ -34,11 +33,11 @@ interface Passed {
 
 export interface BalancerState {
   readonly setup: BalancerSetup;
-  /** Requests passed on and not answered, in the order in which they came. */
-  pending: Map<RequestId, Passed>;
-  /** When each router last answered anything. */
+  /** Forwarded requests that have no response yet, in arrival order. */
+  pending: Map<RequestId, ForwardedRequest>;
+  /** When each router last sent a response. */
   heard: Map<Address, LocalTime>;
-  /** Until when a silent router is passed over. */
+  /** The time until which each unresponsive router is skipped. */
   resting: Map<Address, LocalTime>;
   turn: number;
   sweeping: boolean;
@@ -62,7 +61,7 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
   }),
 
   handle(state, event, effects) {
-    if (event.kind === "timer") return sweep(state, event.at, effects);
+    if (event.kind === "timer") return sweepTimeouts(state, event.at, effects);
     if (event.kind !== "message") return;
     const { message, from, at } = event;
     if (isDuplicateWrite(state, message)) return;
@@ -80,22 +79,26 @@ function onRequest(
   at: LocalTime,
   effects: BalancerEffects,
 ): void {
-  // A copy that the network made: another router would take it for a request of its own.
+  // Drop network duplicates, because a second router would treat one as a new request.
   if (state.pending.has(request.request)) return;
-  const router = nextRouter(state, at);
+  const router = pickRouter(state, at);
   state.pending.set(request.request, { client, router, sent: at });
-  effects.send(router, request, bytesOf(request));
-  watch(state, effects);
+  effects.send(router, request, computeMessageBytes(request));
+  scheduleSweep(state, effects);
 }
 
-/** In turn: of the own zone, or else of the others; if all are silent, one of them all the same. */
-function nextRouter(state: BalancerState, at: LocalTime): Address {
+/**
+ * Picks a router round-robin, preferring this zone. If all routers are unresponsive, it picks one
+ * anyway.
+ */
+function pickRouter(state: BalancerState, at: LocalTime): Address {
   const { near, far } = state.setup;
-  const awake = (router: Address): boolean => (state.resting.get(router) ?? at) <= at;
-  const choices = [near.filter(awake), far.filter(awake), near, far].find(
+  const isAvailable = (router: Address): boolean => (state.resting.get(router) ?? at) <= at;
+  const choices = [near.filter(isAvailable), far.filter(isAvailable), near, far].find(
     (routers) => routers.length > 0,
   );
-  if (choices === undefined) throw new RangeError("expected a router to balance, got none");
+  if (choices === undefined)
+    throw new RangeError("the load balancer needs at least one router, but has none");
   const turn = state.turn;
   state.turn += 1;
   return choices[turn % choices.length]!;
@@ -110,14 +113,14 @@ function onResponse(
 ): void {
   state.heard.set(router, at);
   state.resting.delete(router);
-  const passed = state.pending.get(response.request);
-  if (passed === undefined) return;
+  const forwarded = state.pending.get(response.request);
+  if (forwarded === undefined) return;
   state.pending.delete(response.request);
-  effects.send(passed.client, response, bytesOf(response));
+  effects.send(forwarded.client, response, computeMessageBytes(response));
 }
 
-/** Forgets what has waited too long, and passes over routers that were silent all the while. */
-function sweep(state: BalancerState, at: LocalTime, effects: BalancerEffects): void {
+/** Drops timed-out requests and skips the routers that were silent for the whole timeout. */
+function sweepTimeouts(state: BalancerState, at: LocalTime, effects: BalancerEffects): void {
   state.sweeping = false;
   const { balancerPatience, balancerRest } = state.setup.config;
   for (const [request, { router, sent }] of [...state.pending]) {
@@ -128,10 +131,10 @@ function sweep(state: BalancerState, at: LocalTime, effects: BalancerEffects): v
     effects.mark("router-silent");
     state.resting.set(router, after(at, balancerRest));
   }
-  if (state.pending.size > 0) watch(state, effects);
+  if (state.pending.size > 0) scheduleSweep(state, effects);
 }
 
-function watch(state: BalancerState, effects: BalancerEffects): void {
+function scheduleSweep(state: BalancerState, effects: BalancerEffects): void {
   if (state.sweeping) return;
   state.sweeping = true;
   const interval = Math.ceil(state.setup.config.balancerPatience / 4) as Duration;

@@ -5,17 +5,21 @@ import { ms } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { Bug } from "../bugs.ts";
 import { configure } from "../config.ts";
-import type { LookUp, Route } from "../messages/path.ts";
-import { alone, halves, mapOf, marks, routeTo, sent } from "./alone.test-helper.ts";
+import type { LookUp, Route } from "../messages/routing.ts";
 import { metadataServer } from "./metadata-service.ts";
+import { createRoleHarness, halves, mapOf, marks, routeTo, sent } from "./role-harness.ts";
 
 const peers = ["metadata-b", "metadata-c"] as Address[];
 
 const server = (bugs: readonly Bug[] = []) =>
-  alone(metadataServer, { config: configure({ bugs }), routes: mapOf(halves), peers });
+  createRoleHarness(metadataServer, { config: configure({ bugs }), routes: mapOf(halves), peers });
 
 const restarted = () =>
-  alone(metadataServer, { config: configure(), routes: mapOf(halves), peers }, { restarted: true });
+  createRoleHarness(
+    metadataServer,
+    { config: configure(), routes: mapOf(halves), peers },
+    { restarted: true },
+  );
 
 const lookUp = (wanted: LookUp["wanted"], table = "t"): LookUp => {
   const [request, key] = [9 as RequestId, itemKey("key-0")];
@@ -28,13 +32,13 @@ const versionOf = (one: ReturnType<typeof server>): number | undefined =>
 const changed = (version: number) =>
   ({ kind: "route-changed", route: routeTo("p1", [0, 0.5], { version }) }) as const;
 
-test("a look-up is answered with the partition that owns the key", (t) => {
+test("a lookup returns the partition that owns the key", (t) => {
   const [answer] = sent(server().tell("router", lookUp("route")), "routes-found");
   t.is(answer?.to, "router" as Address);
   t.deepEqual(answer?.message.routes, [halves[0]!]);
 });
 
-test("a look-up of the table is answered with all of it; of one that does not exist, with nothing", (t) => {
+test("a table lookup returns all routes, or none for an unknown table", (t) => {
   const routes = (asked: LookUp): readonly Route[] | undefined =>
     sent(server().tell("router", asked), "routes-found")[0]?.message.routes;
   t.deepEqual(routes(lookUp("table")), halves);
@@ -42,13 +46,13 @@ test("a look-up of the table is answered with all of it; of one that does not ex
   t.deepEqual(routes(lookUp("route", "none")), []);
 });
 
-test("a look-up takes the server's time, and nothing else does", (t) => {
+test("only lookups consume service time", (t) => {
   const setup = { config: configure(), routes: mapOf(halves), peers };
   t.is(metadataServer.serviceTime?.(lookUp("route"), setup), ms(0.3));
   t.is(metadataServer.serviceTime?.(changed(2), setup), ms(0));
 });
 
-test("the newer version wins whatever the order", (t) => {
+test("the newer version wins regardless of arrival order", (t) => {
   for (const order of [
     [2, 3, 4],
     [4, 3, 2],
@@ -61,7 +65,7 @@ test("the newer version wins whatever the order", (t) => {
   }
 });
 
-test("a server that takes older versions too ends with whatever came last", (t) => {
+test("a buggy server that accepts older versions keeps whichever arrived last", (t) => {
   const one = server(["metadata-takes-older-version"]);
   for (const version of [4, 2]) one.tell("storage-a", changed(version));
   t.is(versionOf(one), 2);
@@ -85,7 +89,7 @@ test("a change reaches every metadata server", (t) => {
   t.is(versionOf(other), 2);
 });
 
-test("what a server has not confirmed it is told again, until it does", (t) => {
+test("a change is resent until the server acknowledges it", (t) => {
   const one = server();
   one.tell("storage-a", changed(2));
   one.fire("pass-p1", ms(50));
@@ -100,7 +104,7 @@ test("what a server has not confirmed it is told again, until it does", (t) => {
   t.deepEqual(one.fire("repeat", ms(2_050)), [], "nothing is left to tell");
 });
 
-test("a confirmation of an older change does not stand for the newer one", (t) => {
+test("an acknowledgment of an older change does not count for a newer one", (t) => {
   const one = server();
   one.tell("storage-a", changed(2));
   one.tell("storage-a", changed(3));
@@ -111,7 +115,7 @@ test("a confirmation of an older change does not stand for the newer one", (t) =
   t.is(sent(one.fire("repeat", ms(1_050)), "pass-route").length, 2);
 });
 
-test("a change that is known already is not passed on once more", (t) => {
+test("a change that is already known is not forwarded again", (t) => {
   const one = server();
   one.tell("metadata-b", { kind: "pass-route", route: changed(2).route });
   const asked = one.tell("storage-a", changed(2));
@@ -119,20 +123,20 @@ test("a change that is known already is not passed on once more", (t) => {
   t.is(sent(asked, "route-passed").length, 1, "and its node need not say it again");
 });
 
-test("half of the changes are passed on within 50 ms, and one in a hundred takes over 500", (t) => {
+test("changes are forwarded with a median delay of 50 ms and a p99 of 500 ms", (t) => {
   const boundsOf = (drawn: number): readonly [number, number] => {
     const setup = { config: configure(), routes: mapOf(halves), peers };
-    const one = alone(metadataServer, setup, { pick: () => drawn });
+    const one = createRoleHarness(metadataServer, setup, { pick: () => drawn });
     const [timer] = one.tell("storage-a", changed(2));
     return timer?.kind === "set-timer" ? [timer.min, timer.max] : [0, 0];
   };
   const [usual, slow] = [boundsOf(50), boundsOf(1)];
   t.deepEqual(usual, [ms(25), ms(75)]);
-  // Two in a hundred are drawn evenly from here: the middle is the p99.
+  // The slowest 2% are drawn uniformly from this range, so its midpoint is the p99.
   t.is((slow[0] + slow[1]) / 2, ms(500));
 });
 
-test("a server whose memory is lost answers nobody until another has told it the map", (t) => {
+test("a restarted server serves no lookups until it has the map from a peer", (t) => {
   const one = restarted();
   t.deepEqual(
     sent(one.started, "ask-routes").map(({ to }) => to),
@@ -146,7 +150,7 @@ test("a server whose memory is lost answers nobody until another has told it the
   t.is(versionOf(one), 7);
 });
 
-test("a server that asks all others in vain begins with the first map, so that one answers at all", (t) => {
+test("a server that gets no map from any peer falls back to the initial map, so that lookups are still served", (t) => {
   const one = restarted();
   t.deepEqual(
     sent(one.fire("ask", ms(1_000)), "ask-routes").map(({ to }) => to),

@@ -1,31 +1,37 @@
 /**
- * A server of the metadata service, MemDS (ATC '22, §6.6): the whole partition map in memory. It
- * answers look-ups; storage nodes, which decide about membership, tell one server of a change, and
- * that one passes it on to all others. Versions make the order of arrival irrelevant: everywhere
- * the newest counts.
+ * A server of the metadata service, MemDS (ATC '22, §6.6). It keeps the whole partition map in
+ * memory and serves lookups. Storage nodes, which are the authority on membership, report each
+ * change to one server, which forwards it to all the others. The highest version wins, so arrival
+ * order does not matter.
  *
- * Ours, for the paper is silent: a server that comes back after a crash, its memory lost, answers
- * no look-up before another one has told it the map, or until it has asked all of them in vain.
+ * The paper does not describe recovery. In this model, a server that restarts with empty memory
+ * serves no lookups until it has received the map from a peer or has tried all peers without
+ * success.
  */
 
 import type { Address, Role } from "../../../kernel/role.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { describe } from "../describe.ts";
-import type { LookUp, Route } from "../messages/path.ts";
+import type { LookUp, Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { askForTables } from "../table-life/following.ts";
+import { requestTablesAfterRestart } from "../table-life/table-tracker.ts";
 import {
   type MetadataEffects,
   type MetadataSetup,
   type MetadataState,
+  mergeRoute,
   onTableSteps,
-  takeRoute,
 } from "./metadata-state.ts";
 import { emptyPartitionMap } from "./partition-map.ts";
-import { onConfirmed, passOn, repeat, sendOn } from "./pass-routes.ts";
-import { routeOf, routesOf } from "./route-cache.ts";
+import { findRouteForKey, listTableRoutes } from "./route-cache.ts";
+import {
+  onRouteAcknowledged,
+  resendRouteChanges,
+  scheduleRoutePropagation,
+  sendRouteChange,
+} from "./route-propagation.ts";
 
-/** A route on the wire: two keys, three addresses and a version, roughly. */
+/** Approximate size of a route on the network: two keys, three addresses and a version. */
 const routeBytes = 200;
 
 export const metadataServer: Role<MetadataState, DynamoMessage, never, MetadataSetup> = {
@@ -44,8 +50,8 @@ export const metadataServer: Role<MetadataState, DynamoMessage, never, MetadataS
       ready: !isEmpty,
       asked: 0,
     };
-    askForTables(setup.control, restarted, effects);
-    if (isEmpty) askNext(state, effects);
+    requestTablesAfterRestart(setup.control, restarted, effects);
+    if (isEmpty) requestMapFromNextPeer(state, effects);
     return state;
   },
 
@@ -70,40 +76,43 @@ function onMessage(
       return onRouteChanged(state, from, message.route, effects);
     case "pass-route": {
       const { id: partition, version } = message.route;
-      takeRoute(state, message.route);
+      mergeRoute(state, message.route);
       return effects.send(from, { kind: "route-passed", partition, version });
     }
     case "route-passed":
-      return onConfirmed(state, from, message);
+      return onRouteAcknowledged(state, from, message);
     case "ask-routes":
       return onAskRoutes(state, from, effects);
     case "all-routes":
       return onAllRoutes(state, message.routes, effects);
     default:
-      throw new RangeError(`a metadata server cannot be sent a ${message.kind}`);
+      throw new RangeError(`a metadata server received an unexpected "${message.kind}" message`);
   }
 }
 
-/** The node tells it again until all servers have it: one that crashes may forget what it heard. */
+/**
+ * Acknowledges a change only once all servers have it, because this one could crash and lose it.
+ * Until then the node keeps resending.
+ */
 function onRouteChanged(
   state: MetadataState,
   from: Address,
   route: Route,
   effects: MetadataEffects,
 ): void {
-  if (takeRoute(state, route)) passOn(state, route, effects);
+  if (mergeRoute(state, route)) scheduleRoutePropagation(state, route, effects);
   const { id: partition, version } = route;
   if (state.passing.has(partition)) return;
   effects.send(from, { kind: "route-passed", partition, version });
 }
 
 function onTimer(state: MetadataState, timer: string, effects: MetadataEffects): void {
-  if (timer === "repeat") return repeat(state, effects);
-  if (timer === "ask") return askNext(state, effects);
-  sendOn(state, timer.slice("pass-".length), effects);
+  if (timer === "repeat") return resendRouteChanges(state, effects);
+  if (timer === "ask") return requestMapFromNextPeer(state, effects);
+  sendRouteChange(state, timer.slice("pass-".length), effects);
 }
 
-/** A server without a map is silent: routers ask another one. */
+/** A server that has no map does not respond, so the router tries another server. */
 function onLookUp(
   state: MetadataState,
   from: Address,
@@ -111,9 +120,9 @@ function onLookUp(
   effects: MetadataEffects,
 ): void {
   if (!state.ready) return effects.mark("metadata-not-ready");
-  const one = routeOf(state.routes, table, key);
+  const match = findRouteForKey(state.routes, table, key);
   const routes =
-    wanted === "table" ? routesOf(state.routes, table) : one === undefined ? [] : [one];
+    wanted === "table" ? listTableRoutes(state.routes, table) : match === undefined ? [] : [match];
   const bytes = routes.length * routeBytes;
   effects.send(from, { kind: "routes-found", request, key, routes }, bytes);
 }
@@ -121,7 +130,7 @@ function onLookUp(
 function onAskRoutes(state: MetadataState, from: Address, effects: MetadataEffects): void {
   if (!state.ready) return;
   const { routes: map } = state;
-  const routes = [...map.tables.keys()].flatMap((table) => routesOf(map, table));
+  const routes = [...map.tables.keys()].flatMap((table) => listTableRoutes(map, table));
   effects.send(from, { kind: "all-routes", routes }, routes.length * routeBytes);
 }
 
@@ -130,21 +139,21 @@ function onAllRoutes(
   routes: readonly Route[],
   effects: MetadataEffects,
 ): void {
-  for (const route of routes) takeRoute(state, route);
+  for (const route of routes) mergeRoute(state, route);
   if (state.ready) return;
   state.ready = true;
   effects.cancelTimer("ask");
   effects.mark("metadata-caught-up");
 }
 
-/** One after the other; when all have been asked, the map of the beginning must do. */
-function askNext(state: MetadataState, effects: MetadataEffects): void {
+/** Requests the map from one peer at a time. If none responds, falls back to the initial map. */
+function requestMapFromNextPeer(state: MetadataState, effects: MetadataEffects): void {
   if (state.ready) return;
   const { peers, routes, config } = state.setup;
   const next = peers[state.asked];
   if (next === undefined) {
     for (const table of routes.tables.keys()) {
-      for (const route of routesOf(routes, table)) takeRoute(state, route);
+      for (const route of listTableRoutes(routes, table)) mergeRoute(state, route);
     }
     state.ready = true;
     return effects.mark("metadata-starts-over");

@@ -1,76 +1,78 @@
-/** What a metadata server knows while it runs. All of it is memory: a crash empties it. */
+/** The state of a metadata server. It is only in memory and is lost in a crash. */
 
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { Config } from "../config.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import type { TableSteps } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { type FollowedTables, followTables } from "../table-life/following.ts";
-import { entriesOfTable, type PartitionMap, withEntries, withTable } from "./partition-map.ts";
+import { applyTableSteps, type TrackedTables } from "../table-life/table-tracker.ts";
+import { listTableEntries, type PartitionMap, withEntries, withTable } from "./partition-map.ts";
 
 export interface MetadataSetup {
   readonly config: Config;
-  /** The map when the run begins. */
+  /** The partition map at the start of the run. */
   readonly routes: PartitionMap;
   /** The other metadata servers. */
   readonly peers: readonly Address[];
-  /** The control plane, where tables may be created, changed and deleted. */
+  /** The control plane, if tables can be created, updated and deleted during the run. */
   readonly control?: Address;
 }
 
-/** A change that not all others have confirmed. */
-export interface Passing {
+/** A route change that some peers have not acknowledged. */
+export interface PendingRouteChange {
   readonly route: Route;
   waiting: Address[];
-  /** Sent to them at least once. */
+  /** True once the change has been sent at least once. */
   sent: boolean;
 }
 
 export interface MetadataState {
   readonly setup: MetadataSetup;
-  /** A snapshot: a change makes a new one. */
+  /** An immutable snapshot. Each change creates a new one. */
   routes: PartitionMap;
-  /** By partition: only its newest change is passed on. */
-  passing: Map<string, Passing>;
+  /** Unacknowledged changes by partition. Only the newest change of each is forwarded. */
+  passing: Map<string, PendingRouteChange>;
   repeating: boolean;
-  /** Whether it has a map to answer from. */
+  /** True if the server has a map and can serve lookups. */
   ready: boolean;
-  /** Absent: they are as in the setup. */
-  tables?: FollowedTables;
-  /** How many of the others it has asked for theirs. */
+  /** The current table definitions. Absent if they have not changed since the setup. */
+  tables?: TrackedTables;
+  /** The number of peers from which it has requested the map. */
   asked: number;
 }
 
 export type MetadataEffects = Effects<DynamoMessage, never>;
 
-/** Partitions of new tables are in the map at once, those of deleted ones no more. */
+/** Adds the partitions of new tables to the map and removes those of deleted tables. */
 export function onTableSteps(
   state: MetadataState,
   from: Address,
   message: TableSteps,
   effects: MetadataEffects,
 ): void {
-  const followed = followTables(state.tables, new Map(), message, from, effects);
+  const followed = applyTableSteps(state.tables, new Map(), message, from, effects);
   if (followed === undefined) return;
   const { have, specs, fresh } = followed;
   state.tables = { have, specs };
   for (const { table, spec, routes } of fresh) {
     if (spec === undefined) state.routes = withTable(state.routes, table, []);
-    for (const route of routes) takeRoute(state, route);
+    for (const route of routes) mergeRoute(state, route);
   }
 }
 
-/** Takes the route as far as it is newer than what is known; says whether anything was. */
-export function takeRoute(state: MetadataState, route: Route): boolean {
+/** Merges in the route wherever it is newer than the map. Returns true if the map changed. */
+export function mergeRoute(state: MetadataState, route: Route): boolean {
   const { table } = route;
   const before = state.routes;
-  const careless = state.setup.config.bugs.includes("metadata-takes-older-version");
-  state.routes = careless ? overwritten(before, route) : withEntries(before, table, [route]);
+  const ignoresVersions = state.setup.config.bugs.includes("metadata-takes-older-version");
+  state.routes = ignoresVersions
+    ? overwriteRoute(before, route)
+    : withEntries(before, table, [route]);
   return state.routes !== before;
 }
 
-/** The mistake: whatever came last counts. */
-function overwritten(map: PartitionMap, route: Route): PartitionMap {
-  const others = entriesOfTable(map, route.table).filter(({ id }) => id !== route.id);
+/** Injected bug: the last route to arrive wins, regardless of its version. */
+function overwriteRoute(map: PartitionMap, route: Route): PartitionMap {
+  const others = listTableEntries(map, route.table).filter(({ id }) => id !== route.id);
   return withEntries(withTable(map, route.table, others), route.table, [route]);
 }

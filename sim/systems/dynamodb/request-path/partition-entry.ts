@@ -1,26 +1,26 @@
-/** What a partition map is made of: plain data that nobody changes. */
+/** The immutable data types of a partition map. */
 
-/** Keys `from` ≤ key < `to`, by code units; undefined: to the end. */
+/** Keys with `from` ≤ key < `to`, compared by code unit. An undefined `to` means no upper bound. */
 export interface PartitionRange {
   readonly from: string;
   readonly to: string | undefined;
 }
 
-/** One partition as of `version`; neither it nor what is in it is ever changed. */
+/** One partition at a given `version`. The entry and its contents are immutable. */
 export interface PartitionEntry {
   readonly id: string;
   readonly range: PartitionRange;
-  /** Grows with each change of members, leader or range, and from parent to child. */
+  /** Increases with each change of members, leader or range, and from parent to child. */
   readonly version: number;
   readonly members: readonly string[];
   readonly leader: string | undefined;
 }
 
-/** Entries next to each other in the order of their ranges, at least one. */
+/** One or more consecutive entries, sorted by range. */
 export interface EntryChunk {
-  /** Where its first entry begins. */
+  /** The start key of the first entry. */
   readonly from: string;
-  /** Where each begins: a search looks at these texts and at no entry. */
+  /** The start key of each entry, so that a search does not have to touch the entries. */
   readonly starts: readonly string[];
   readonly entries: readonly PartitionEntry[];
 }

@@ -4,11 +4,11 @@ import { enableMapSet, Immer } from "immer";
 import type { PartitionEntry } from "./partition-entry.ts";
 import {
   coversAll,
+  describeCoverageGap,
   emptyPartitionMap,
-  entriesOfTable,
-  floor,
+  findPartitionEntry,
+  listTableEntries,
   type PartitionMap,
-  whyNotCovered,
   withEntries,
   withTable,
 } from "./partition-map.ts";
@@ -28,7 +28,7 @@ const entryOf = (
 
 const keyOf = (number: number) => String(number).padStart(6, "0");
 
-/** Partitions of ten keys each. */
+/** Creates partitions of ten keys each. */
 const evenTable = (count: number): PartitionEntry[] =>
   Array.from({ length: count }, (_, index) =>
     entryOf(
@@ -40,33 +40,33 @@ const evenTable = (count: number): PartitionEntry[] =>
 
 const chunksOf = (map: PartitionMap) => map.tables.get("orders") ?? [];
 
-test("floor finds the partition whose range holds the key", (t) => {
+test("findPartitionEntry returns the partition whose range contains the key", (t) => {
   const map = withTable(emptyPartitionMap, "orders", evenTable(10_000));
   for (let number = 0; number < 100_000; number += 7) {
-    t.is(floor(map, "orders", keyOf(number))?.id, `p${Math.floor(number / 10)}`);
+    t.is(findPartitionEntry(map, "orders", keyOf(number))?.id, `p${Math.floor(number / 10)}`);
   }
-  t.is(floor(map, "orders", "")?.id, "p0");
-  t.is(floor(map, "orders", "zzz")?.id, "p9999");
-  t.is(floor(map, "baskets", "zzz"), undefined);
+  t.is(findPartitionEntry(map, "orders", "")?.id, "p0");
+  t.is(findPartitionEntry(map, "orders", "zzz")?.id, "p9999");
+  t.is(findPartitionEntry(map, "baskets", "zzz"), undefined);
   t.true(coversAll(map, "orders"));
 });
 
-test("a change in 10,000 partitions copies a few hundred references, and the old map stays", (t) => {
+test("a change in 10,000 partitions copies only a few hundred references and leaves the old map intact", (t) => {
   const map = withTable(emptyPartitionMap, "orders", evenTable(10_000));
   const text = JSON.stringify(chunksOf(map));
   const newer = entryOf("p4711", keyOf(47_110), keyOf(47_120), 2);
   const changed = withEntries(map, "orders", [newer]);
-  t.is(floor(changed, "orders", keyOf(47_115)), newer);
-  t.is(floor(map, "orders", keyOf(47_115))?.version, 1);
+  t.is(findPartitionEntry(changed, "orders", keyOf(47_115)), newer);
+  t.is(findPartitionEntry(map, "orders", keyOf(47_115))?.version, 1);
   t.is(JSON.stringify(chunksOf(map)), text);
   const own = chunksOf(changed).filter((chunk) => !chunksOf(map).includes(chunk));
   t.is(own.length, 1);
   t.true(own[0]!.entries.length + chunksOf(changed).length < 300);
-  const shared = own[0]!.entries.filter((entry) => entriesOfTable(map, "orders").includes(entry));
+  const shared = own[0]!.entries.filter((entry) => listTableEntries(map, "orders").includes(entry));
   t.is(shared.length, own[0]!.entries.length - 1);
 });
 
-test("tables do not share entries, and a change of one leaves the others the same object", (t) => {
+test("tables are independent, and changing one does not copy the others", (t) => {
   const both = withTable(
     withTable(emptyPartitionMap, "orders", evenTable(3)),
     "baskets",
@@ -74,23 +74,23 @@ test("tables do not share entries, and a change of one leaves the others the sam
   );
   const changed = withEntries(both, "baskets", [entryOf("p0", "", keyOf(10), 2)]);
   t.is(changed.tables.get("orders"), both.tables.get("orders"));
-  t.is(floor(both, "orders", keyOf(25))?.id, "p2");
-  t.is(floor(both, "baskets", keyOf(25))?.id, "p1");
+  t.is(findPartitionEntry(both, "orders", keyOf(25))?.id, "p2");
+  t.is(findPartitionEntry(both, "baskets", keyOf(25))?.id, "p1");
 });
 
-test("a split replaces one entry by two", (t) => {
+test("a split replaces one entry with two", (t) => {
   const map = withTable(emptyPartitionMap, "orders", evenTable(3));
   const left = entryOf("p1-left", keyOf(10), keyOf(13), 2);
   const right = entryOf("p1-right", keyOf(13), keyOf(20), 2);
   const split = withEntries(map, "orders", [left, right]);
   t.deepEqual(
-    entriesOfTable(split, "orders").map(({ id }) => id),
+    listTableEntries(split, "orders").map(({ id }) => id),
     ["p0", "p1-left", "p1-right", "p2"],
   );
   t.true(coversAll(split, "orders"));
 });
 
-test("an older entry, or one told twice, leaves the very same map", (t) => {
+test("an older or duplicate entry returns the same map object", (t) => {
   const map = withTable(emptyPartitionMap, "orders", [
     entryOf("left", "", "m", 5),
     entryOf("right", "m", undefined, 5),
@@ -99,10 +99,10 @@ test("an older entry, or one told twice, leaves the very same map", (t) => {
   t.is(withEntries(map, "orders", [entryOf("left", "", "m", 5)]), map);
 });
 
-test("a part that is heard of before its split takes its keys, and the rest stays covered", (t) => {
+test("a child that arrives before the rest of its split takes over its keys, and the other keys stay covered", (t) => {
   const map = withTable(emptyPartitionMap, "orders", [entryOf("whole", "", undefined, 1)]);
   const early = withEntries(map, "orders", [entryOf("right", "m", undefined, 3)]);
-  t.deepEqual(entriesOfTable(early, "orders"), [
+  t.deepEqual(listTableEntries(early, "orders"), [
     entryOf("whole", "", "m", 1),
     entryOf("right", "m", undefined, 3),
   ]);
@@ -110,25 +110,25 @@ test("a part that is heard of before its split takes its keys, and the rest stay
     entryOf("left", "", "m", 2),
     entryOf("right", "m", undefined, 2),
   ]);
-  t.deepEqual(entriesOfTable(split, "orders"), [
+  t.deepEqual(listTableEntries(split, "orders"), [
     entryOf("left", "", "m", 2),
     entryOf("right", "m", undefined, 3),
   ]);
 });
 
-test("a map may begin empty, and says which keys it does not know", (t) => {
+test("a map can start empty and reports which keys it does not cover", (t) => {
   t.false(coversAll(emptyPartitionMap, "orders"));
   const one = withEntries(emptyPartitionMap, "orders", [entryOf("p", "b", "c")]);
-  t.is(floor(one, "orders", "a"), undefined);
-  t.is(floor(one, "orders", "b")?.id, "p");
-  t.is(floor(one, "orders", "c"), undefined);
-  t.is(whyNotCovered(one, "orders"), 'expected p to begin at "", got "b"');
+  t.is(findPartitionEntry(one, "orders", "a"), undefined);
+  t.is(findPartitionEntry(one, "orders", "b")?.id, "p");
+  t.is(findPartitionEntry(one, "orders", "c"), undefined);
+  t.is(describeCoverageGap(one, "orders"), 'expected p to begin at "", got "b"');
   const two = withEntries(one, "orders", [entryOf("first", "", "b")]);
-  t.is(whyNotCovered(two, "orders"), 'no entry holds keys from "c" on');
+  t.is(describeCoverageGap(two, "orders"), 'no entry holds keys from "c" on');
   t.true(coversAll(withEntries(two, "orders", [entryOf("last", "c", undefined)]), "orders"));
 });
 
-test("a table of entries that overlap, or that have no keys, is refused", (t) => {
+test("entries that overlap or have an empty range are rejected", (t) => {
   const table = (...entries: PartitionEntry[]) => withTable(emptyPartitionMap, "orders", entries);
   t.throws(() => table(entryOf("p", "", "n"), entryOf("q", "m", undefined)), {
     message: 'table orders: p ends at "n", after q begins at "m"',
@@ -142,16 +142,16 @@ test("a table of entries that overlap, or that have no keys, is refused", (t) =>
   });
 });
 
-test("as part of a state held by immer, a change shares as much as without it", (t) => {
+test("structural sharing is preserved inside an immer state", (t) => {
   enableMapSet();
   const before = { map: withTable(emptyPartitionMap, "orders", evenTable(2_000)) };
   const after = new Immer({ autoFreeze: false }).produce(before, (draft) => {
     const state: { map: PartitionMap } = draft;
-    const found = floor(state.map, "orders", keyOf(999))!;
+    const found = findPartitionEntry(state.map, "orders", keyOf(999))!;
     state.map = withEntries(state.map, "orders", [{ ...found, version: 2, leader: "b" }]);
   });
-  t.is(floor(after.map, "orders", keyOf(999))?.leader, "b");
-  t.is(floor(before.map, "orders", keyOf(999))?.leader, "a");
+  t.is(findPartitionEntry(after.map, "orders", keyOf(999))?.leader, "b");
+  t.is(findPartitionEntry(before.map, "orders", keyOf(999))?.leader, "a");
   const own = chunksOf(after.map).filter((chunk) => !chunksOf(before.map).includes(chunk));
   t.is(own.length, 1);
 });
@@ -178,11 +178,11 @@ testProp(
       const holding = entries.filter(
         ({ range }) => key >= range.from && (range.to === undefined || key < range.to),
       );
-      t.is(floor(map, "orders", key)?.id, holding.at(-1)?.id);
+      t.is(findPartitionEntry(map, "orders", key)?.id, holding.at(-1)?.id);
     }
     t.deepEqual(
-      entriesOfTable(map, "orders"),
-      entriesOfTable(withEntries(emptyPartitionMap, "orders", entries), "orders"),
+      listTableEntries(map, "orders"),
+      listTableEntries(withEntries(emptyPartitionMap, "orders", entries), "orders"),
     );
   },
 );
@@ -209,9 +209,9 @@ testProp(
       }[kind as "split" | "move" | "late"];
       map = withEntries(map, "orders", changes);
       if (kind !== "late") plain.splice(index, 1, ...changes);
-      t.is(floor(map, "orders", range.from), plain[index]);
+      t.is(findPartitionEntry(map, "orders", range.from), plain[index]);
     }
-    t.deepEqual(entriesOfTable(map, "orders"), plain);
+    t.deepEqual(listTableEntries(map, "orders"), plain);
     t.true(coversAll(map, "orders"));
     t.true(chunksOf(map).every(({ entries }) => entries.length > 0 && entries.length <= 128));
     t.true(chunksOf(map).every(({ from, entries }) => from === entries[0]?.range.from));

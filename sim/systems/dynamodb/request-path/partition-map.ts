@@ -1,30 +1,32 @@
 /**
- * Which partition holds a key: the map that storage nodes, the metadata service and the caches of
- * request routers have versions of (Elhemali et al., ATC '22, §6.6).
+ * The map from keys to partitions. Storage nodes, the metadata service and router caches each hold
+ * a version of it (Elhemali et al., ATC '22, §6.6).
  *
- * A map is a snapshot that nobody changes. A change makes a new one, which shares with the old one
- * all but the touched chunk and the list of chunks: some 200 references for 10,000 partitions. So
- * thousands of routers may hold maps at the price of one, and a message may carry one.
+ * A map is an immutable snapshot. A change creates a new map that shares everything with the old
+ * one except the affected chunk and the list of chunks, about 200 references for 10,000 partitions.
+ * Thousands of routers can therefore share the memory of one map, and a message can carry one.
  *
- * For every key the entry of the highest version counts. Entries may therefore arrive in any order,
- * late or twice: as partitions split and never merge, and each part begins with a higher version
- * than the whole had, all who heard the same have the same map. An entry that is newer in a part of
- * its range only is kept for that part. A map may have holes: a cache that knows little has many.
+ * For each key, the entry with the highest version wins, so entries can arrive in any order, late
+ * or twice. Partitions split but never merge, and each half starts with a higher version than its
+ * parent, so any two maps that received the same entries are equal. An entry that is newer for only
+ * part of its range is kept for that part. A map can have gaps, as in a mostly empty cache.
  */
 
 import { assert, InvariantViolation } from "../../../kernel/assert.ts";
-import { chunked, overlapping, spliced, startingAtOrBefore } from "./entry-chunks.ts";
-import { overlay } from "./overlay-entry.ts";
+import { findFloorIndex, locateOverlap, spliceChunks, splitIntoChunks } from "./entry-chunks.ts";
+import { overlayEntry } from "./overlay-entry.ts";
 import type { EntryChunk, PartitionEntry } from "./partition-entry.ts";
 
 export interface PartitionMap {
-  /** By table: chunks in the order of their ranges. */
+  /** Each table's chunks, sorted by range. */
   readonly tables: ReadonlyMap<string, readonly EntryChunk[]>;
 }
 
 export const emptyPartitionMap: PartitionMap = { tables: new Map() };
 
-/** The map with all entries of a table, which need not be in order, in the place of any it had. */
+/**
+ * Returns a map in which the table's entries are replaced by `entries`, which need not be sorted.
+ */
 export function withTable(
   map: PartitionMap,
   table: string,
@@ -33,14 +35,14 @@ export function withTable(
   const ordered = [...entries].sort((left, right) =>
     left.range.from < right.range.from ? -1 : left.range.from > right.range.from ? 1 : 0,
   );
-  const wrong = whyOverlapping(ordered);
-  assert(wrong === undefined, `table ${table}: ${wrong}`);
-  return withChunks(map, table, chunked(ordered));
+  const problem = describeOverlap(ordered);
+  assert(problem === undefined, `table ${table}: ${problem}`);
+  return withChunks(map, table, splitIntoChunks(ordered));
 }
 
 /**
- * The map with these entries of a table as far as they are newer than what it has; the very same
- * map when none is. A split is one change of two entries.
+ * Merges entries into a table wherever they are newer. Returns the same map object if none is
+ * newer. A split is a single change with two entries.
  */
 export function withEntries(
   map: PartitionMap,
@@ -52,66 +54,78 @@ export function withEntries(
   return chunks === before ? map : withChunks(map, table, chunks);
 }
 
-/** The entry whose range holds `key`, in O(log n); undefined when the map has none. */
-export function floor(map: PartitionMap, table: string, key: string): PartitionEntry | undefined {
+/** Returns the entry whose range contains `key`, or undefined if there is none. Takes O(log n). */
+export function findPartitionEntry(
+  map: PartitionMap,
+  table: string,
+  key: string,
+): PartitionEntry | undefined {
   const chunks = map.tables.get(table);
-  const entry = chunks === undefined ? undefined : entryAt(chunks, key);
+  const entry = chunks === undefined ? undefined : findFloorEntry(chunks, key);
   if (entry === undefined) return undefined;
   return entry.range.to === undefined || key < entry.range.to ? entry : undefined;
 }
 
-/** The last entry that begins at or before `key`. */
-function entryAt(chunks: readonly EntryChunk[], key: string): PartitionEntry | undefined {
-  const chunk = chunks[startingAtOrBefore(chunks, key, (each) => each.from)];
-  return chunk?.entries[startingAtOrBefore(chunk.starts, key, (start) => start)];
+/** Returns the last entry that starts at or before `key`. */
+function findFloorEntry(chunks: readonly EntryChunk[], key: string): PartitionEntry | undefined {
+  const chunk = chunks[findFloorIndex(chunks, key, (each) => each.from)];
+  return chunk?.entries[findFloorIndex(chunk.starts, key, (start) => start)];
 }
 
-/** All entries of a table in the order of their ranges. */
-export const entriesOfTable = (map: PartitionMap, table: string): PartitionEntry[] =>
+/** Returns all entries of a table, sorted by range. */
+export const listTableEntries = (map: PartitionMap, table: string): PartitionEntry[] =>
   (map.tables.get(table) ?? []).flatMap(({ entries }) => entries);
 
-/** Whether every key of the table, from "" to the end, is in exactly one entry. */
+/** True if every key of the table is in exactly one entry. */
 export const coversAll = (map: PartitionMap, table: string): boolean =>
-  whyNotCovered(map, table) === undefined;
+  describeCoverageGap(map, table) === undefined;
 
-/** Which keys are in no entry or in two, in a sentence; undefined when `coversAll`. */
-export function whyNotCovered(map: PartitionMap, table: string): string | undefined {
+/**
+ * Describes the first gap or overlap in the table's entries. Returns undefined if there is none.
+ */
+export function describeCoverageGap(map: PartitionMap, table: string): string | undefined {
   let reached: string | undefined = "";
-  for (const { id, range } of entriesOfTable(map, table)) {
+  for (const { id, range } of listTableEntries(map, table)) {
     if (range.from !== reached) {
-      return `expected ${id} to begin at ${said(reached)}, got ${said(range.from)}`;
+      return `expected partition ${id} to start at ${formatKey(reached)}, but it starts at ${formatKey(range.from)}`;
     }
     reached = range.to;
   }
-  return reached === undefined ? undefined : `no entry holds keys from ${said(reached)} on`;
+  return reached === undefined
+    ? undefined
+    : `no partition covers the keys from ${formatKey(reached)} onward`;
 }
 
 function withEntry(chunks: readonly EntryChunk[], entry: PartitionEntry): readonly EntryChunk[] {
   const { from, to } = entry.range;
-  // Most of what is learnt is known: a router that looks up what it has is told so every time.
-  if (entryAt(chunks, from) === entry) return chunks;
+  // Fast path: most entries are already known, because routers look up routes that they have
+  // cached.
+  if (findFloorEntry(chunks, from) === entry) return chunks;
   if (to !== undefined && from >= to) {
-    throw new InvariantViolation(`${entry.id} has no keys: ${said(from)} to ${said(to)}`);
+    throw new InvariantViolation(
+      `partition ${entry.id} has an empty key range: ${formatKey(from)} to ${formatKey(to)}`,
+    );
   }
-  const place = overlapping(chunks, entry.range);
-  const there = place.entries.slice(place.first, place.end);
-  const laid = overlay(there, entry);
-  return laid === undefined ? chunks : spliced(chunks, place, laid);
+  const location = locateOverlap(chunks, entry.range);
+  const existing = location.entries.slice(location.first, location.end);
+  const merged = overlayEntry(existing, entry);
+  return merged === undefined ? chunks : spliceChunks(chunks, location, merged);
 }
 
 function withChunks(map: PartitionMap, table: string, chunks: readonly EntryChunk[]): PartitionMap {
   return { tables: new Map(map.tables).set(table, chunks) };
 }
 
-function whyOverlapping(ordered: readonly PartitionEntry[]): string | undefined {
+function describeOverlap(ordered: readonly PartitionEntry[]): string | undefined {
   for (const [index, { id, range }] of ordered.entries()) {
-    if (range.to !== undefined && range.to <= range.from) return `${id} has no keys`;
+    if (range.to !== undefined && range.to <= range.from)
+      return `partition ${id} has an empty key range`;
     const next = ordered[index + 1];
     if (next === undefined || (range.to !== undefined && range.to <= next.range.from)) continue;
-    return `${id} ends at ${said(range.to)}, after ${next.id} begins at ${said(next.range.from)}`;
+    return `partitions overlap: ${id} ends at ${formatKey(range.to)}, but ${next.id} starts at ${formatKey(next.range.from)}`;
   }
   return undefined;
 }
 
-const said = (key: string | undefined): string =>
+const formatKey = (key: string | undefined): string =>
   key === undefined ? "the end" : JSON.stringify(key);

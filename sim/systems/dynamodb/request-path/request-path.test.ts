@@ -1,8 +1,8 @@
-/** The request path as a whole, run by the kernel in check mode, with storage nodes that only answer. */
+/** Tests the whole request path under the kernel in check mode, with stub storage nodes. */
 
 import test from "ava";
 import { crash } from "../../../faults/crash.ts";
-import { faultOf } from "../../../faults/schedule.ts";
+import { createFault } from "../../../faults/schedule.ts";
 import { constant } from "../../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../../kernel/role.ts";
 import { createSimulation, type Simulation } from "../../../kernel/simulation.ts";
@@ -10,17 +10,17 @@ import { at, type Duration, ms, seconds } from "../../../kernel/time.ts";
 import { place } from "../../../kernel/topology.ts";
 import { type Config, configure } from "../config.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { get, halves, mapOf, routeTo } from "./alone.test-helper.ts";
 import { loadBalancer } from "./load-balancer.ts";
 import { metadataServer } from "./metadata-service.ts";
 import { requestRouter } from "./request-router.ts";
+import { get, halves, mapOf, routeTo } from "./role-harness.ts";
 
 interface NodeSetup {
-  /** Whether it tells every router that its partition has moved to the other node. */
+  /** If true, the node tells every router that its partition has moved to the other node. */
   readonly moved: boolean;
 }
 
-/** Answers every request at once, or says where the partition went. */
+/** Responds to every request immediately, or reports where the partition has moved. */
 const node: Role<object, DynamoMessage, never, NodeSetup> = {
   name: "node",
   start(_self, { moved }, _disk, _at, effects) {
@@ -46,7 +46,7 @@ interface ClientSetup {
   readonly every: Duration;
 }
 
-/** Reads one key after the other, and counts what comes back. */
+/** Reads keys in sequence and counts the responses. */
 const reader: Role<
   { asked: number; done: number; every: Duration },
   DynamoMessage,
@@ -77,7 +77,7 @@ interface Options {
 const names = (kind: string): Address[] =>
   [0, 1, 2].map((number) => `${kind}-${number}` as Address);
 
-/** Three routers and three metadata servers, 1,000 requests a second. */
+/** Builds three routers and three metadata servers, with 1,000 requests per second. */
 function build({
   config: changes = {},
   cold = false,
@@ -107,7 +107,7 @@ function build({
     machines: placements.map(({ machine }) => ({ name: machine, zone: "a" })),
     network: { withinZone: constant(ms(0.1)), acrossZones: constant(ms(0.4)) },
     placements,
-    faults: crashed === undefined ? [] : [faultOf(crash({ machine: crashed, ...whole }))],
+    faults: crashed === undefined ? [] : [createFault(crash({ machine: crashed, ...whole }))],
     mode: "check",
   });
 }
@@ -119,7 +119,7 @@ function run(options: Options): { asked: number; done: number; mark: (name: stri
   return { asked, done, mark: (name) => simulation.marks.get(name) ?? 0 };
 }
 
-test("metadata load is the same with cold caches as with warm ones, one look-up a request", (t) => {
+test("metadata load is one lookup per request with both cold and warm caches", (t) => {
   const [warm, cold] = [run({}), run({ cold: true })];
   t.is(warm.mark("metadata-lookup"), warm.mark("cache-hit"));
   t.is(cold.mark("metadata-lookup") - cold.mark("look-up-hedged"), warm.mark("metadata-lookup"));
@@ -127,28 +127,28 @@ test("metadata load is the same with cold caches as with warm ones, one look-up 
   t.true(cold.done >= cold.asked - 3, "all but what is on its way");
 });
 
-test("refreshing on a miss only, a warm cache asks for one request in four hundred", (t) => {
+test("with refresh on miss, a warm cache makes one lookup per 400 requests", (t) => {
   const warm = run({ config: { routeRefresh: "on-miss" } });
   const share = warm.mark("metadata-lookup") / warm.asked;
   t.true(share > 0 && share < 0.01, `${share}`);
 });
 
-test("a moved partition costs each router one second hop at most", (t) => {
+test("a moved partition costs each router at most one extra hop", (t) => {
   const moved = run({ moved: true });
   t.true(moved.mark("second-hop") <= 3);
   t.is(moved.mark("stale-route"), moved.mark("second-hop"));
   t.true(moved.done >= moved.asked - 3);
 });
 
-test("a crashed router costs what it was asked, and the balancer finds out", (t) => {
+test("a router crash loses only the requests sent to it until the balancer detects it", (t) => {
   const crashed = run({ crashed: "router-1", config: { balancerPatience: ms(20) } });
   t.is(crashed.mark("router-silent"), 1);
-  // A third of the requests of 20 to 25 ms.
+  // One third of the requests sent during 20 to 25 ms.
   const lost = crashed.asked - crashed.done;
   t.true(lost >= 5 && lost <= 12, `${lost}`);
 });
 
-test("a crashed metadata server delays nobody whose route is cached, and learns the map again", (t) => {
+test("a metadata server crash does not delay requests with cached routes, and the server recovers the map", (t) => {
   const crashed = run({ crashed: "metadata-0" });
   t.true(crashed.done >= crashed.asked - 3);
   t.is(crashed.mark("metadata-caught-up"), 1);

@@ -4,14 +4,28 @@ import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import { type Config, configure } from "../config.ts";
-import { alone, get, halves, mapOf, marks, put, routeTo, sent } from "./alone.test-helper.ts";
 import { requestRouter } from "./request-router.ts";
-import { soleRoute } from "./route-cache.ts";
+import {
+  createRoleHarness,
+  get,
+  halves,
+  mapOf,
+  marks,
+  put,
+  routeTo,
+  sent,
+} from "./role-harness.ts";
+import { createSingleRouteMap } from "./route-cache.ts";
 
 const metadata = ["metadata-a", "metadata-b", "metadata-c"] as Address[];
 
 const router = (changes: Partial<Config> = {}, routes = halves, cold = false) =>
-  alone(requestRouter, { config: configure(changes), routes: mapOf(routes), metadata, cold });
+  createRoleHarness(requestRouter, {
+    config: configure(changes),
+    routes: mapOf(routes),
+    metadata,
+    cold,
+  });
 
 const done = (request: number) =>
   ({ kind: "done", request: request as RequestId, value: 1, version: 1, units: 1 }) as const;
@@ -19,7 +33,7 @@ const done = (request: number) =>
 const found = (request: number, routes: typeof halves, key = "key-0") =>
   ({ kind: "routes-found", request: request as RequestId, key: itemKey(key), routes }) as const;
 
-test("a request goes to the node of the leader of the partition that owns its key", (t) => {
+test("a request goes to the node that hosts the leader of the key's partition", (t) => {
   const asked = router().tell("client", put(1, "key-1"));
   t.deepEqual(sent(asked, "forward"), [
     {
@@ -35,7 +49,7 @@ test("a request goes to the node of the leader of the partition that owns its ke
   ]);
 });
 
-test("a hit refreshes too", (t) => {
+test("a cache hit also refreshes the route", (t) => {
   const asked = router().tell("client", get(1));
   t.deepEqual(marks(asked), ["cache-hit", "metadata-lookup"]);
   t.is(sent(asked, "forward").length, 1, "it does not wait");
@@ -43,7 +57,7 @@ test("a hit refreshes too", (t) => {
   t.is(lookUp?.message.key, itemKey("key-0"));
 });
 
-test("an empty cache sends no more look-ups than a full one", (t) => {
+test("an empty cache sends no more lookups than a full one", (t) => {
   const lookUpsOf = (cold: boolean): number => {
     const one = router({}, halves, cold);
     const requests = Array.from({ length: 20 }, (_, index) => get(index, `key-${index}`));
@@ -53,22 +67,25 @@ test("an empty cache sends no more look-ups than a full one", (t) => {
   t.is(lookUpsOf(true), 20);
 });
 
-test("refreshing on a miss only, a full cache asks nobody and an empty one for the table", (t) => {
+test("with refresh on miss, a full cache sends no lookups and an empty one fetches the whole table", (t) => {
   const changes = { routeRefresh: "on-miss", routeExpiry: 0 } as const;
   t.deepEqual(sent(router(changes).tell("client", get(1)), "look-up"), []);
   const [lookUp] = sent(router(changes, halves, true).tell("client", get(1)), "look-up");
   t.is(lookUp?.message.wanted, "table");
 });
 
-test("one hit in four hundred finds its route expired, where hits do not refresh", (t) => {
+test("with refresh on miss, one hit in 400 finds its route expired", (t) => {
   const setup = { config: configure({ routeRefresh: "on-miss" }), routes: mapOf(halves), metadata };
   const asked = (drawn: number) =>
-    alone(requestRouter, setup, { pick: (count) => Math.min(drawn, count - 1) }).tell("c", get(1));
+    createRoleHarness(requestRouter, setup, { pick: (count) => Math.min(drawn, count - 1) }).tell(
+      "c",
+      get(1),
+    );
   t.deepEqual(marks(asked(2_621)), ["cache-miss", "metadata-lookup"]);
   t.deepEqual(marks(asked(2_622)), ["cache-hit"]);
 });
 
-test("a request that finds the cache empty waits for its look-up", (t) => {
+test("a request that misses the cache waits for its lookup", (t) => {
   const cold = router({}, halves, true);
   const asked = cold.tell("client", get(1));
   t.deepEqual(marks(asked), ["cache-miss", "metadata-lookup"]);
@@ -84,11 +101,11 @@ test("a request that finds the cache empty waits for its look-up", (t) => {
 
 test("a crash empties the cache", (t) => {
   const setup = { config: configure(), routes: mapOf(halves), metadata };
-  const again = alone(requestRouter, setup, { restarted: true });
+  const again = createRoleHarness(requestRouter, setup, { restarted: true });
   t.deepEqual(marks(again.tell("client", get(1))), ["cache-miss", "metadata-lookup"]);
 });
 
-test("a slow metadata server is not waited for: another one is asked, and again ever later", (t) => {
+test("a lookup at a slow metadata server is hedged to others with increasing delays", (t) => {
   const cold = router({}, halves, true);
   const [first] = sent(cold.tell("client", get(1)), "look-up");
   const later = [5, 10, 15, 20, 25, 30, 35].map((at) =>
@@ -101,7 +118,7 @@ test("a slow metadata server is not waited for: another one is asked, and again 
   t.not(later[0]![0]!.to, first!.to);
 });
 
-test("nobody answers look-ups: the request is refused, for certain", (t) => {
+test("a request is definitely rejected if no server responds to its lookup", (t) => {
   const cold = router({}, halves, true);
   cold.tell("client", get(1));
   const refused = sent(cold.fire("hedge", ms(900)), "rejected");
@@ -111,14 +128,14 @@ test("nobody answers look-ups: the request is refused, for certain", (t) => {
   );
 });
 
-test("a table that the metadata service does not know does not exist", (t) => {
+test("a table unknown to the metadata service is treated as nonexistent", (t) => {
   const cold = router({}, halves, true);
   cold.tell("client", get(1));
   const asked = cold.tell("metadata-a", found(1, []));
   t.is(sent(asked, "rejected")[0]?.message.reason, "unsupported");
 });
 
-test("a cache holds no more routes than it may, and forgets the one learnt first", (t) => {
+test("a full cache evicts its oldest route", (t) => {
   const small = router({ routesCached: 1 }, halves);
   t.deepEqual(marks(small.tell("client", get(1, "key-0"))).slice(0, 1), ["cache-hit"]);
   t.deepEqual(marks(small.tell("client", get(2, "key-1"))).slice(0, 1), ["cache-miss"]);
@@ -128,7 +145,7 @@ test("a cache holds no more routes than it may, and forgets the one learnt first
   t.deepEqual(marks(small.tell("client", get(3, "key-0"))).slice(0, 1), ["cache-miss"]);
 });
 
-test("a route that was forgotten while its refresh was on the way is learnt again", (t) => {
+test("a route evicted during its refresh is cached again", (t) => {
   const small = router({ routesCached: 1 }, halves);
   t.deepEqual(marks(small.tell("client", get(1, "key-0"))).slice(0, 1), ["cache-hit"]);
   small.tell("client", get(2, "key-1"));
@@ -137,10 +154,10 @@ test("a route that was forgotten while its refresh was on the way is learnt agai
   t.deepEqual(marks(small.tell("client", get(3, "key-0"))).slice(0, 1), ["cache-hit"]);
 });
 
-test("without a name for its table the key goes as it is, and nobody is asked for routes", (t) => {
+test("a request without a table name keeps its key unchanged and causes no lookups", (t) => {
   const members = ["storage-a", "storage-b", "storage-c"] as Address[];
-  const routes = soleRoute(members, members[1]);
-  const sole = alone(requestRouter, { config: configure(), routes, metadata: [] });
+  const routes = createSingleRouteMap(members, members[1]);
+  const sole = createRoleHarness(requestRouter, { config: configure(), routes, metadata: [] });
   const { table, ...request } = put(1);
   t.is(table, "t");
   const asked = sole.tell("client", request);
@@ -150,12 +167,15 @@ test("without a name for its table the key goes as it is, and nobody is asked fo
   t.deepEqual(marks(asked), []);
 });
 
-test("an eventually consistent read may go to any replica, a strong one to the leader alone", (t) => {
+test("an eventually consistent read can go to any replica, and a strongly consistent read only to the leader", (t) => {
   const parts = 1 << 20;
   const nodeOf = (drawn: number, consistency: "eventual" | "strong") => {
     const setup = { config: configure(), routes: mapOf(halves), metadata };
     const pick = (count: number): number => (count === parts ? Math.floor(drawn * parts) : 0);
-    const asked = alone(requestRouter, setup, { pick }).tell("c", { ...get(1), consistency });
+    const asked = createRoleHarness(requestRouter, setup, { pick }).tell("c", {
+      ...get(1),
+      consistency,
+    });
     return sent(asked, "forward")[0]?.to;
   };
   const draws = [0.1, 0.5, 0.9];
@@ -166,7 +186,7 @@ test("an eventually consistent read may go to any replica, a strong one to the l
   t.deepEqual(new Set(draws.map((drawn) => nodeOf(drawn, "strong"))), new Set(["storage-a"]));
 });
 
-test("what one partition's silence says of its leader is not said of the others'", (t) => {
+test("a timeout on one partition does not change the leader hints of others", (t) => {
   const warm = router();
   warm.tell("client", get(1, "key-0"), 1);
   warm.tell("client", get(2, "key-1"), 1);
@@ -178,7 +198,7 @@ test("what one partition's silence says of its leader is not said of the others'
   t.is(next("key-1", 4), "storage-b" as Address, "as before");
 });
 
-test("a newer route names the leader; the same one again does not undo what replicas said", (t) => {
+test("a newer route sets the leader hint, but the same route again does not override hints from replicas", (t) => {
   const warm = router();
   warm.tell("client", put(1));
   const leader = "p1@storage-c" as Address;
@@ -194,13 +214,19 @@ test("a newer route names the leader; the same one again does not undo what repl
   );
 });
 
-test("a request for which there are no tokens waits until they come, or for 200 ms", (t) => {
+test("a request waits for tokens until they arrive or 200 ms have passed", (t) => {
   const tables = new Map([
     ["t", { name: "t", capacity: { mode: "provisioned", read: 5, write: 5 } } as const],
   ]);
   const config = configure({ tokenCredit: 0 });
   const admission = ["gac-1" as Address];
-  const one = alone(requestRouter, { config, routes: mapOf(halves), metadata, admission, tables });
+  const one = createRoleHarness(requestRouter, {
+    config,
+    routes: mapOf(halves),
+    metadata,
+    admission,
+    tables,
+  });
   t.deepEqual(marks(one.tell("client", put(1))), ["waits-for-tokens"]);
   t.deepEqual(one.tell("client", put(1)), [], "the network's copy of it");
   const limit = { mode: "provisioned", limit: "provisioned" } as const;

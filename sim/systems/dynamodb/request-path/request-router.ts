@@ -1,17 +1,16 @@
 /**
- * A request router: takes requests from clients and brings them to the replica that may answer
- * (ATC '22, §3), by its copy of the partition map (§6.6). Which code answers which event: read
- * this first.
+ * A request router accepts client requests and forwards each to a replica that can serve it (ATC
+ * '22, §3), using its cached partition map (§6.6). This file dispatches events to their handlers
+ * and is the best place to start reading.
  *
- * In a system of one replication group the map has one route, nobody to ask for another, and keys
- * go as they are.
+ * In a system with a single replication group, the map has one route, there is no metadata service,
+ * and keys are forwarded unchanged.
  */
 
 import type { Batch } from "../../../client/operation.ts";
 import type { Address, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
-import type { Decided } from "../admission/awaiting-tokens.ts";
-import { demandOf, isPaid } from "../admission/demand.ts";
+import { computeDemand, isPaid } from "../admission/demand.ts";
 import {
   admitAtRouter,
   onTokens,
@@ -19,73 +18,75 @@ import {
   routerAdmission,
   stopWaiting,
 } from "../admission/router-admission.ts";
+import type { AdmissionDecision } from "../admission/token-wait-queue.ts";
 import { describe } from "../describe.ts";
 import type { Throttle } from "../errors.ts";
-import type { AnyRequest } from "../messages/own.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { askForTables } from "../table-life/following.ts";
-import { holdsAll, indexTable, isGlobal, type TableSpec } from "../tables.ts";
-import { onNotLeader, onResponse } from "./answers.ts";
-import { awaitTokens, noLongerWaiting, watchTokens } from "./awaiting-tokens.ts";
-import { batchOf, openBatch } from "./batches.ts";
-import { answerClient } from "./conclude.ts";
+import { requestTablesAfterRestart } from "../table-life/table-tracker.ts";
+import { indexTable, isGlobal, projectsAllAttributes, type TableSpec } from "../tables.ts";
+import { getBatchId, openBatch } from "./batches.ts";
 import { isDuplicateWrite } from "./duplicate-writes.ts";
 import { noteLastHeard } from "./leader-hints.ts";
-import { hedge } from "./looking-up.ts";
-import { cursorOf, walkOf } from "./paging.ts";
+import { createPageWalk, getRoutingCursor } from "./pagination.ts";
 import { emptyPartitionMap } from "./partition-map.ts";
-import { onTransaction, onTransactionAnswer, sweepTransactions } from "./passing-transactions.ts";
-import { retry, sweep } from "./patience.ts";
+import { onNotLeader, onResponse } from "./replica-responses.ts";
+import { respondToClient } from "./request-completion.ts";
 import {
+  getStoredKey,
   isBatch,
   isPageRequest,
-  isPart,
   isRequest,
   isResponse,
   isTransaction,
-  storedKey,
+  isTransactionPart,
 } from "./requests.ts";
-import { filledCache } from "./route-cache.ts";
-import { onRoutesFound, onWrongPartition, route } from "./routing.ts";
+import { retryHeldRequests, sweepTimedOutRequests } from "./retries-and-timeouts.ts";
+import { createFilledCache } from "./route-cache.ts";
+import { hedgeLookups } from "./route-lookup.ts";
+import { onRoutesFound, onWrongPartition, routeRequest } from "./routing.ts";
 import {
-  type Pending,
+  getRouterTables,
+  type RoutedRequest,
   type RouterEffects,
   type RouterSetup,
   type RouterState,
-  tablesOf,
   withTables,
 } from "./state.ts";
 import { onTableSteps } from "./tables.ts";
-import { faultOf, refuseFaulty } from "./validation.ts";
+import { awaitTokens, takeDecidedRequests, watchTokens } from "./token-wait-queue.ts";
+import { onTransaction, onTransactionResponse, sweepTransactions } from "./transaction-routing.ts";
+import { findValidationFailure, rejectInvalidRequest } from "./validation.ts";
 
 export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup> = {
   name: "request-router",
   describe,
   serviceTime(message, { config }) {
     if (isTransaction(message)) return config.routerService;
-    // Authorised once, and routed one by one.
+    // A batch is authorized once, and its requests are routed individually.
     if (isBatch(message)) {
       const { routerService, coordinatorService } = config;
       return (routerService + (message.requests.length - 1) * coordinatorService) as Duration;
     }
     if (!isRequest(message)) return 0 as Duration;
-    return isPart(message) ? config.coordinatorService : config.routerService;
+    return isTransactionPart(message) ? config.coordinatorService : config.routerService;
   },
 
   start(_self, setup, { restarted }, at, effects) {
-    askForTables(setup.control, restarted, effects);
+    requestTablesAfterRestart(setup.control, restarted, effects);
     const isCold = setup.metadata.length > 0 && (setup.cold === true || restarted);
     return {
       setup,
       started: at,
-      ...filledCache(isCold ? emptyPartitionMap : setup.routes, setup.config.routesCached),
+      ...createFilledCache(isCold ? emptyPartitionMap : setup.routes, setup.config.routesCached),
       beliefs: new Map(),
       heard: new Map(),
       voices: 0,
       admission: routerAdmission(setup.config, setup.admission ?? [], setup.tables ?? noTables, at),
       pending: new Map(),
       steps: new Map(),
-      // A router that comes back must not use a number twice; nobody forwards once a microsecond.
+      // Start at the clock value so that numbers are not reused after a restart. A router forwards
+      // less than one request per microsecond.
       turn: Math.max(0, at),
       sweeping: false,
       retrying: false,
@@ -104,17 +105,17 @@ export const requestRouter: Role<RouterState, DynamoMessage, never, RouterSetup>
 function onTimer(state: RouterState, timer: string, at: LocalTime, effects: RouterEffects): void {
   switch (timer) {
     case "sweep":
-      return sweep(state, at, effects);
+      return sweepTimedOutRequests(state, at, effects);
     case "retry":
-      return retry(state, at, effects);
+      return retryHeldRequests(state, at, effects);
     case "transactions":
       return sweepTransactions(state, at, effects);
     case "hedge":
-      return hedge(state, at, effects);
+      return hedgeLookups(state, at, effects);
     case "tokens":
-      return onNoTokens(state, at, effects);
+      return onTokenTimeout(state, at, effects);
     default:
-      throw new RangeError(`a request router has no timer called ${timer}`);
+      throw new RangeError(`unknown request router timer "${timer}"`);
   }
 }
 
@@ -130,10 +131,15 @@ function onMessage(
   if (isTransaction(message)) return onTransaction(state, from, message, at, effects);
   if (isBatch(message)) return onBatch(state, from, message, at, effects);
   if (isResponse(message) && state.transactions?.has(message.request)) {
-    return onTransactionAnswer(state, from, message, effects);
+    return onTransactionResponse(state, from, message, effects);
   }
   if (message.kind === "tokens") {
-    return goOn(state, onTokens(state.admission, message, at, effects), at, effects);
+    return resumeDecidedRequests(
+      state,
+      onTokens(state.admission, message, at, effects),
+      at,
+      effects,
+    );
   }
   if (message.kind === "ask-consumed") {
     return effects.send(from, reportConsumed(state.admission, message));
@@ -155,56 +161,66 @@ function onBatch(
   at: LocalTime,
   effects: RouterEffects,
 ): void {
-  const fault = faultOf(batch, tablesOf(state), at);
-  if (fault !== undefined) return refuseFaulty(client, batch, fault, effects);
+  const error = findValidationFailure(batch, getRouterTables(state), at);
+  if (error !== undefined) return rejectInvalidRequest(client, batch, error, effects);
   if (!openBatch(state, client, batch)) return;
   for (const request of batch.requests) onRequest(state, client, request, at, effects);
 }
 
-/** Admission may answer in place of the replicas (ATC '22, §4.2). */
+/**
+ * Validates and routes a request. Admission control may throttle it before it reaches a replica
+ * (ATC '22, §4.2).
+ */
 function onRequest(
   state: RouterState,
   client: Address,
-  asked: AnyRequest,
+  received: AnyRequest,
   at: LocalTime,
   effects: RouterEffects,
 ): void {
-  // A copy that the network made of a request already under way.
-  if (state.pending.has(asked.request) || state.waiting?.has(asked.request)) return;
-  // Those of a batch have been looked at with it.
-  const fault = batchOf(asked) === undefined ? faultOf(asked, tablesOf(state), at) : undefined;
-  if (fault !== undefined) return refuseFaulty(client, asked, fault, effects);
-  const request = byIndex(withTables(state), asked, at);
+  // Ignore a network duplicate of a request in progress.
+  if (state.pending.has(received.request) || state.waiting?.has(received.request)) return;
+  // Requests in a batch were validated with the batch.
+  const error =
+    getBatchId(received) === undefined
+      ? findValidationFailure(received, getRouterTables(state), at)
+      : undefined;
+  if (error !== undefined) return rejectInvalidRequest(client, received, error, effects);
+  const request = resolveIndexRequest(withTables(state), received, at);
   if (request === undefined) {
-    const answer = { kind: "rejected", request: asked.request, reason: "unsupported" } as const;
-    return answerClient(state, client, asked, answer, effects);
+    const response = {
+      kind: "rejected",
+      request: received.request,
+      reason: "unsupported",
+    } as const;
+    return respondToClient(state, client, received, response, effects);
   }
-  const demand = demandOf(request);
+  const demand = computeDemand(request);
   const { admission } = state;
   const throttle = isPaid(demand)
     ? undefined
     : admitAtRouter(admission, demand, at, effects, request.request);
   if (throttle === "waits") awaitTokens(state, client, request, effects);
-  else onDecided(state, client, request, throttle, at, effects);
+  else onAdmissionDecided(state, client, request, throttle, at, effects);
 }
 
-function onNoTokens(state: RouterState, at: LocalTime, effects: RouterEffects): void {
-  goOn(state, stopWaiting(state.admission, at, effects), at, effects);
+function onTokenTimeout(state: RouterState, at: LocalTime, effects: RouterEffects): void {
+  resumeDecidedRequests(state, stopWaiting(state.admission, at, effects), at, effects);
   watchTokens(state, effects);
 }
 
-function goOn(
+function resumeDecidedRequests(
   state: RouterState,
-  decided: readonly Decided[],
+  decided: readonly AdmissionDecision[],
   at: LocalTime,
   effects: RouterEffects,
 ): void {
-  for (const { client, request, throttle } of noLongerWaiting(state, decided)) {
-    onDecided(state, client, request, throttle, at, effects);
+  for (const { client, request, throttle } of takeDecidedRequests(state, decided)) {
+    onAdmissionDecided(state, client, request, throttle, at, effects);
   }
 }
 
-function onDecided(
+function onAdmissionDecided(
   state: RouterState,
   client: Address,
   request: AnyRequest,
@@ -214,22 +230,23 @@ function onDecided(
 ): void {
   if (throttle !== undefined) {
     effects.mark("throttled-by-table");
-    const answer = { kind: "rejected", request: request.request, reason: "throttled" } as const;
-    return answerClient(state, client, request, { throttle, ...answer }, effects);
+    const response = { kind: "rejected", request: request.request, reason: "throttled" } as const;
+    return respondToClient(state, client, request, { throttle, ...response }, effects);
   }
-  const pending = pendingOf(client, request, at);
+  const pending = createPendingRequest(client, request, at);
   state.pending.set(request.request, pending);
-  route(state, pending, at, effects);
+  routeRequest(state, pending, at, effects);
 }
 
-function pendingOf(client: Address, request: AnyRequest, at: LocalTime): Pending {
-  const key = storedKey(request);
-  const walk = walkOf(request);
+function createPendingRequest(client: Address, request: AnyRequest, at: LocalTime): RoutedRequest {
+  const key = getStoredKey(request);
+  const walk = createPageWalk(request);
   return {
     client,
     request,
     key,
-    cursor: walk !== undefined && isPageRequest(request) ? cursorOf(request, walk.rest) : key,
+    cursor:
+      walk !== undefined && isPageRequest(request) ? getRoutingCursor(request, walk.rest) : key,
     walk,
     arrived: at,
     stage: "looking",
@@ -247,13 +264,17 @@ function pendingOf(client: Address, request: AnyRequest, at: LocalTime): Pending
   };
 }
 
-/** Queries and scans by an index: a global one is a table of its own, a local one is in the table. */
+/**
+ * Routes queries and scans on an index. A GSI is stored as a separate table, and an LSI is stored
+ * in its base table.
+ */
 
 /**
- * The request as the routers' map knows where to bring it. Undefined: there is no such index, or it
- * is a global one, which gives no strong reads and nothing but what it holds (developer guide, GSI).
+ * Rewrites a GSI request to target the index's table. Returns undefined if the index does not
+ * exist, or if the request asks a GSI for a strongly consistent read or for unprojected attributes
+ * (developer guide, GSI).
  */
-export function byIndex(
+export function resolveIndexRequest(
   { tables }: Pick<RouterSetup, "tables">,
   request: AnyRequest,
   at: LocalTime,
@@ -264,8 +285,8 @@ export function byIndex(
   const spec = indexes.findLast(({ name, called = name }) => called === index);
   if (spec === undefined) return undefined;
   if (!isGlobal(spec)) return request;
-  const isGone = spec.until !== undefined && at >= spec.until;
-  const lacks = page.fetches === true && !holdsAll(spec);
-  if (isGone || lacks || page.consistency === "strong") return undefined;
+  const isIndexDeleted = spec.until !== undefined && at >= spec.until;
+  const needsUnprojected = page.fetches === true && !projectsAllAttributes(spec);
+  if (isIndexDeleted || needsUnprojected || page.consistency === "strong") return undefined;
   return { ...page, table: indexTable(page.table ?? "", spec.name) };
 }

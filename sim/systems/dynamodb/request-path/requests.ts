@@ -1,4 +1,4 @@
-/** What the request path must know of a request before it can route it. */
+/** Classifies requests and computes the keys, ranges and sizes needed to route them. */
 
 import type {
   Batch,
@@ -10,10 +10,14 @@ import type {
   TransactAction,
 } from "../../../client/operation.ts";
 import { type KeyRange, pointAt, wholeRange } from "../../../parts/key-range.ts";
-import { boundsOf, itemKey } from "../../../parts/primary-key.ts";
-import { sortRange } from "../../../parts/sort-range.ts";
-import type { AnyRequest, AnyTransaction, OwnRequest } from "../messages/own.ts";
-import type { PartAction, TransactionPart, WriteTogether } from "../messages/transactions.ts";
+import { computeQueryBounds, itemKey } from "../../../parts/primary-key.ts";
+import { toSortRange } from "../../../parts/sort-range.ts";
+import type { AnyRequest, AnyTransaction, InternalRequest } from "../messages/internal-requests.ts";
+import type {
+  PartAction,
+  SinglePartitionWrite,
+  TransactionPart,
+} from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { soleTable } from "../tables.ts";
 
@@ -51,18 +55,22 @@ export const isBatch = (message: DynamoMessage): message is Batch =>
 export const isPageRequest = (request: AnyRequest): request is PageRequest =>
   request.kind === "query" || request.kind === "scan";
 
-/** May be answered twice without harm, so it may be asked twice. */
+/** True for reads, which are idempotent and can be retried safely. */
 export const isRead = (request: AnyRequest): boolean =>
   request.kind === "get" || request.kind === "read-part" || isPageRequest(request);
 
-export const anyReplicaWillDo = (request: AnyRequest): boolean =>
+export const isEventualRead = (request: AnyRequest): boolean =>
   (request.kind === "get" || isPageRequest(request)) && request.consistency === "eventual";
 
-/** What a request or an answer weighs on the wire: the items in it, as far as their size is known. */
-export function bytesOf(message: AnyRequest | AnyTransaction | Batch | Response): number {
+/**
+ * Returns the size of a request or response on the network, counting the items whose size is known.
+ */
+export function computeMessageBytes(
+  message: AnyRequest | AnyTransaction | Batch | Response,
+): number {
   if ("bytes" in message) return message.bytes;
   if (message.kind === "prepare-part") return actionBytes(message.part.action);
-  if (message.kind === "write-together") return bytesTogether(message);
+  if (message.kind === "write-together") return sumActionBytes(message);
   if (message.kind === "transact-write") {
     return message.actions.reduce((sum, action) => sum + actionBytes(action), 0);
   }
@@ -77,26 +85,26 @@ export function bytesOf(message: AnyRequest | AnyTransaction | Batch | Response)
   return message.page.items.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-export const bytesTogether = ({ actions }: WriteTogether): number =>
+export const sumActionBytes = ({ actions }: SinglePartitionWrite): number =>
   actions.reduce((sum, { action }) => sum + actionBytes(action), 0);
 
 const actionBytes = (action: PartAction | ChangeAction | TransactAction | Batched): number =>
   "bytes" in action ? action.bytes : 0;
 
-export const tableOf = ({ table }: AnyRequest): string => table ?? soleTable;
+export const getRequestTable = ({ table }: AnyRequest): string => table ?? soleTable;
 
 /**
- * The key of the B-tree that a replica is handed for the request's: the whole item key; a query's,
- * of the partition key alone; a scan's is empty. A system with one table stores keys as they are.
+ * Returns the B-tree key sent to the replica: the full item key, only the partition key for a
+ * query, or an empty key for a scan. A single-table system stores keys unencoded.
  */
-export function storedKey(request: AnyRequest): string {
+export function getStoredKey(request: AnyRequest): string {
   const { table, key } = request;
-  if (isOwn(request) || table === undefined || request.kind === "scan") return key;
+  if (isInternalRequest(request) || table === undefined || request.kind === "scan") return key;
   return itemKey(key, request.kind === "query" ? undefined : request.sort);
 }
 
-/** Asked by DynamoDB itself, with the key of the B-tree. */
-export function isOwn(request: AnyRequest): request is OwnRequest {
+/** True for DynamoDB's internal requests, which already carry a B-tree key. */
+export function isInternalRequest(request: AnyRequest): request is InternalRequest {
   switch (request.kind) {
     case "index-write":
     case "replicate":
@@ -111,18 +119,24 @@ export function isOwn(request: AnyRequest): request is OwnRequest {
   }
 }
 
-/** Asked by a transaction coordinator. */
-export const isPart = (request: AnyRequest): request is TransactionPart =>
-  isOwn(request) && request.kind !== "index-write" && request.kind !== "replicate";
+/** True for requests from a transaction coordinator. */
+export const isTransactionPart = (request: AnyRequest): request is TransactionPart =>
+  isInternalRequest(request) && request.kind !== "index-write" && request.kind !== "replicate";
 
-/** Which keys a query or scan wants that is not continued; the sole table is never cut up. */
-export function wantedRange(request: PageRequest): KeyRange {
+/**
+ * Returns the full key range of a query or scan, ignoring `startAfter`. A single-table system
+ * always uses the whole range.
+ */
+export function getFullRequestRange(request: PageRequest): KeyRange {
   if (request.kind === "scan") return segmentRange(request);
   if (request.table === undefined) return wholeRange;
-  return boundsOf(request.key, sortRange(request.wanted));
+  return computeQueryBounds(request.key, toSortRange(request.wanted));
 }
 
-/** An even part of the hash space; whole collections are in it. */
+/**
+ * Returns a parallel scan segment: an equal share of the hash space, which never divides an item
+ * collection.
+ */
 function segmentRange({ segment }: Scan): KeyRange {
   if (segment === undefined) return wholeRange;
   const { index, of } = segment;
@@ -130,38 +144,44 @@ function segmentRange({ segment }: Scan): KeyRange {
   return { from, to: index === of - 1 ? undefined : pointAt((index + 1) / of) };
 }
 
-/** What of the range a query or scan has not seen, if it goes on behind `startAfter`. */
-export function remainingRange(request: PageRequest): KeyRange {
-  const range = wantedRange(request);
+/** Returns the part of the range that a query or scan has yet to read after `startAfter`. */
+export function getRemainingRange(request: PageRequest): KeyRange {
+  const range = getFullRequestRange(request);
   const { startAfter } = request;
   if (startAfter === undefined) return range;
   if (isBackwards(request)) return { from: range.from, to: startAfter };
-  return { from: justBehind(startAfter), to: range.to };
+  return { from: getKeyJustAfter(startAfter), to: range.to };
 }
 
 export const isBackwards = (request: PageRequest): boolean =>
   request.kind === "query" && request.backwards;
 
 /**
- * A key before `key`, with no item key between: where to route for what comes last before it, and
- * behind which to go on with `key` itself. Item keys hold no two U+FFFF in a row
- * (`parts/ordered-text.ts`), so none is behind the one made here.
+ * Returns a key just before `key`, with no item key in between. It is used to route to the last
+ * item before `key`, and as a `startAfter` that resumes at `key`. Item keys never contain two
+ * consecutive U+FFFF (`parts/ordered-text.ts`), so none falls between the two.
  */
-export function justBefore(key: string): string {
+export function getKeyJustBefore(key: string): string {
   const last = key.charCodeAt(key.length - 1);
   const head = key.slice(0, -1);
   return last === 0 ? head : `${head}${String.fromCharCode(last - 1)}${boundary}`;
 }
 
-/** The least key behind `key`; of one made by `justBefore`, the one it was made of. */
-export function justBehind(key: string): string {
+/**
+ * Returns the smallest key after `key`. For a result of `getKeyJustBefore`, returns the original
+ * key.
+ */
+export function getKeyJustAfter(key: string): string {
   if (!isBoundary(key)) return `${key}\0`;
   const head = key.slice(0, -boundary.length - 1);
   const last = key.charCodeAt(head.length);
   return `${head}${String.fromCharCode(last + 1)}`;
 }
 
-/** Whether a key was made by `justBefore`: no item, but where a partition begins. */
+/**
+ * True if the key came from `getKeyJustBefore`. Such a key marks a partition boundary instead of an
+ * item.
+ */
 export const isBoundary = (key: string): boolean => key.endsWith(boundary);
 
 const boundary = "\uffff\uffff";

@@ -1,33 +1,39 @@
 /**
- * The router's copy of the partition map (ATC '22, §6.6): a snapshot of bounded size, of which the
- * newest version counts for every key.
+ * The router's cache of the partition map (ATC '22, §6.6). It has a bounded size, and the newest
+ * version wins for each key.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import { wholeRange } from "../../../parts/key-range.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import { soleTable } from "../tables.ts";
 import {
   emptyPartitionMap,
-  entriesOfTable,
-  floor,
+  findPartitionEntry,
+  listTableEntries,
   type PartitionMap,
   withEntries,
   withTable,
 } from "./partition-map.ts";
 import { buggy, type RouterState } from "./state.ts";
 
-/** The route to the partition that holds the key; undefined: the cache has none. */
-export const routeOf = (map: PartitionMap, table: string, key: string): Route | undefined =>
-  // What the maps of this system hold are routes, whole or cut to a part of their range.
-  floor(map, table, key) as Route | undefined;
+/** Returns the route of the partition that holds the key, or undefined if the map has none. */
+export const findRouteForKey = (map: PartitionMap, table: string, key: string): Route | undefined =>
+  // Every entry in this system's maps is a route, possibly restricted to part of its range.
+  findPartitionEntry(map, table, key) as Route | undefined;
 
-/** All routes of a table, in the order of their ranges. */
-export const routesOf = (map: PartitionMap, table: string): readonly Route[] =>
-  entriesOfTable(map, table) as unknown as readonly Route[];
+/** Returns all routes of a table, sorted by range. */
+export const listTableRoutes = (map: PartitionMap, table: string): readonly Route[] =>
+  listTableEntries(map, table) as unknown as readonly Route[];
 
-/** The map of a system of one replication group, whose partition and table have no names. */
-export function soleRoute(members: readonly Address[], leader: Address | undefined): PartitionMap {
+/**
+ * Creates the map for a system with a single replication group, whose partition and table are
+ * unnamed.
+ */
+export function createSingleRouteMap(
+  members: readonly Address[],
+  leader: Address | undefined,
+): PartitionMap {
   const route: Route = {
     table: soleTable,
     id: "",
@@ -39,8 +45,11 @@ export function soleRoute(members: readonly Address[], leader: Address | undefin
   return withTable(emptyPartitionMap, soleTable, [route]);
 }
 
-/** Takes what is newer than what the cache has, and makes room if it becomes too large. */
-export function learn(state: RouterState, routes: readonly Route[]): void {
+/**
+ * Caches the routes that are newer than the cached ones, and evicts the oldest if the cache is too
+ * large.
+ */
+export function cacheRoutes(state: RouterState, routes: readonly Route[]): void {
   for (const route of routes) {
     const { id, table } = route;
     if (buggy(state, "router-keeps-stale-route") && state.cached.has(id)) continue;
@@ -49,10 +58,10 @@ export function learn(state: RouterState, routes: readonly Route[]): void {
     state.routes = routes;
     if (!state.cached.has(id)) state.cached.set(id, table);
   }
-  while (state.cached.size > state.setup.config.routesCached) forgetFirst(state);
+  while (state.cached.size > state.setup.config.routesCached) evictOldest(state);
 }
 
-function forgetFirst(state: RouterState): void {
+function evictOldest(state: RouterState): void {
   const [first] = state.cached;
   if (first === undefined) return;
   const [id, table] = first;
@@ -61,21 +70,21 @@ function forgetFirst(state: RouterState): void {
   state.routes = withTable(
     state.routes,
     table,
-    entriesOfTable(state.routes, table).filter((entry) => entry.id !== id),
+    listTableEntries(state.routes, table).filter((entry) => entry.id !== id),
   );
 }
 
-/** A cache with as much of the map as it may hold, by table and in the order of the keys. */
-export function filledCache(
+/** Creates a cache with up to `capacity` routes from the map, taken by table and in key order. */
+export function createFilledCache(
   map: PartitionMap,
-  most: number,
+  capacity: number,
 ): Pick<RouterState, "routes" | "cached"> {
-  const all = [...map.tables.keys()].flatMap((table) => routesOf(map, table));
-  const cached = new Map(all.slice(0, most).map(({ id, table }) => [id, table]));
-  if (all.length <= most) return { routes: map, cached };
-  const empty = { routes: emptyPartitionMap, cached };
-  for (const route of all.slice(0, most)) {
-    empty.routes = withEntries(empty.routes, route.table, [route]);
+  const all = [...map.tables.keys()].flatMap((table) => listTableRoutes(map, table));
+  const cached = new Map(all.slice(0, capacity).map(({ id, table }) => [id, table]));
+  if (all.length <= capacity) return { routes: map, cached };
+  const partial = { routes: emptyPartitionMap, cached };
+  for (const route of all.slice(0, capacity)) {
+    partial.routes = withEntries(partial.routes, route.table, [route]);
   }
-  return empty;
+  return partial;
 }

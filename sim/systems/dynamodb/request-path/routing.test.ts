@@ -5,14 +5,18 @@ import { ms } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { Bug } from "../bugs.ts";
 import { configure } from "../config.ts";
-import type { Route } from "../messages/path.ts";
-import { alone, halves, mapOf, marks, put, routeTo, sent } from "./alone.test-helper.ts";
+import type { Route } from "../messages/routing.ts";
 import { requestRouter } from "./request-router.ts";
+import { createRoleHarness, halves, mapOf, marks, put, routeTo, sent } from "./role-harness.ts";
 
 const metadata = ["metadata-a", "metadata-b", "metadata-c"] as Address[];
 
 const router = (bugs: readonly Bug[] = []) =>
-  alone(requestRouter, { config: configure({ bugs }), routes: mapOf(halves), metadata });
+  createRoleHarness(requestRouter, {
+    config: configure({ bugs }),
+    routes: mapOf(halves),
+    metadata,
+  });
 
 const wrong = (request: number, newer: readonly Route[]) =>
   ({ kind: "wrong-partition", request: request as RequestId, partition: "p1", newer }) as const;
@@ -31,7 +35,7 @@ const moved = routeTo("p1", [0, 0.5], {
   on: ["storage-d", "storage-e", "storage-f"] as Address[],
 });
 
-test("a stale route is corrected by the node it leads to", (t) => {
+test("the node at the end of a stale route corrects it", (t) => {
   const one = router();
   one.tell("client", put(1));
   const again = one.tell("storage-a", wrong(1, [moved]));
@@ -44,7 +48,7 @@ test("a stale route is corrected by the node it leads to", (t) => {
   t.false(marks(next).includes("second-hop"), "the correction is kept");
 });
 
-test("a split is learnt from the parent's node, and both halves are routed apart", (t) => {
+test("the router learns of a split from the parent's node and routes each half separately", (t) => {
   const one = router();
   one.tell("client", put(1));
   const parts = [
@@ -57,7 +61,7 @@ test("a split is learnt from the parent's node, and both halves are routed apart
   t.is(forward?.to, "storage-c" as Address);
 });
 
-test("a node that knows no better sends the router to the metadata service", (t) => {
+test("a node with no newer route makes the router query the metadata service", (t) => {
   const one = router();
   one.tell("client", put(1));
   const asked = one.tell("storage-a", wrong(1, []));
@@ -68,7 +72,7 @@ test("a node that knows no better sends the router to the metadata service", (t)
   t.deepEqual(marks(again), ["second-hop"]);
 });
 
-test("the metadata service may be as far behind as the router: then it waits, and tries again", (t) => {
+test("if the metadata service is as stale as the router, the router waits and retries", (t) => {
   const one = router();
   one.tell("client", put(1));
   one.tell("storage-a", wrong(1, []));
@@ -81,7 +85,7 @@ test("the metadata service may be as far behind as the router: then it waits, an
   t.is(refused[0]?.message.reason, "no-leader");
 });
 
-test("what an older answer says of a route changes nothing", (t) => {
+test("an older lookup response does not change a route", (t) => {
   const one = router();
   one.tell("client", put(1));
   one.tell("storage-a", wrong(1, [moved]));
@@ -89,7 +93,7 @@ test("what an older answer says of a route changes nothing", (t) => {
   t.is(sent(one.tell("client", put(2)), "forward")[0]?.to, "storage-d" as Address);
 });
 
-test("a late word from a node that was asked before does not disturb the request", (t) => {
+test("a late response from a previously tried node does not affect the request", (t) => {
   const one = router();
   one.tell("client", put(1));
   one.tell("storage-a", wrong(1, [moved]));
@@ -97,7 +101,7 @@ test("a late word from a node that was asked before does not disturb the request
   t.is(one.state.pending.size, 1);
 });
 
-test("a router that keeps stale routes never gets the request through", (t) => {
+test("a buggy router that keeps stale routes never delivers the request", (t) => {
   const one = router(["router-keeps-stale-route"]);
   one.tell("client", put(1));
   t.deepEqual(sent(one.tell("storage-a", wrong(1, [moved])), "forward"), []);

@@ -1,61 +1,72 @@
-/** From a request's key to a replica: by the cache, or else by the metadata service. */
+/**
+ * Routes a request to a replica by its key, using the cache or, on a miss, the metadata service.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { contains } from "../../../parts/key-range.ts";
-import type { Route, RoutesFound, WrongPartition } from "../messages/path.ts";
-import { doorOf } from "../tables.ts";
-import { conclude } from "./conclude.ts";
-import { forwardToPartition, hold } from "./forwarding.ts";
-import { lookUp, refresh } from "./looking-up.ts";
-import { tableOf } from "./requests.ts";
-import { learn, routeOf } from "./route-cache.ts";
+import type { Route, RoutesFound, WrongPartition } from "../messages/routing.ts";
+import { getHostAddress } from "../tables.ts";
+import { forwardToPartition, holdForRetry } from "./replica-forwarder.ts";
+import { completeRequest } from "./request-completion.ts";
+import { getRequestTable } from "./requests.ts";
+import { cacheRoutes, findRouteForKey } from "./route-cache.ts";
+import { lookUpRoute, refreshRoute } from "./route-lookup.ts";
 import {
+  findPendingRequest,
   hasMetadata,
-  type Pending,
-  pendingFor,
+  type RoutedRequest,
   type RouterEffects,
   type RouterState,
 } from "./state.ts";
 
-export const knownRoute = (state: RouterState, { request, cursor }: Pending): Route | undefined =>
-  routeOf(state.routes, tableOf(request), cursor);
-
-/** Sends a request, or its next step, to where the cache says; what the cache lacks is looked up. */
-export function route(
+export const findCachedRoute = (
   state: RouterState,
-  pending: Pending,
+  { request, cursor }: RoutedRequest,
+): Route | undefined => findRouteForKey(state.routes, getRequestTable(request), cursor);
+
+/** Forwards a request, or its next step, using the cached route. Looks up the route on a miss. */
+export function routeRequest(
+  state: RouterState,
+  pending: RoutedRequest,
   at: LocalTime,
   effects: RouterEffects,
 ): void {
-  const known = knownRoute(state, pending);
+  const cachedRoute = findCachedRoute(state, pending);
   if (!hasMetadata(state)) {
-    if (known === undefined) return refuse(state, pending, effects);
-    return forwardToPartition(state, pending, known, at, effects);
+    if (cachedRoute === undefined) return rejectUnknownTable(state, pending, effects);
+    return forwardToPartition(state, pending, cachedRoute, at, effects);
   }
-  if (known === undefined || hasExpired(state, effects)) {
+  if (cachedRoute === undefined || hasExpired(state, effects)) {
     effects.mark("cache-miss");
-    return lookUp(state, pending, at, effects);
+    return lookUpRoute(state, pending, at, effects);
   }
   effects.mark("cache-hit");
-  forwardToPartition(state, pending, known, at, effects);
-  if (state.setup.config.routeRefresh === "on-every-hit") refresh(state, pending, effects);
+  forwardToPartition(state, pending, cachedRoute, at, effects);
+  if (state.setup.config.routeRefresh === "on-every-hit") refreshRoute(state, pending, effects);
 }
 
-/** A share of the uses, whatever the rate: the published figure is a share of hits. */
+/**
+ * Expires a fixed fraction of cache accesses regardless of the request rate, because the published
+ * number is a hit rate.
+ */
 function hasExpired({ setup }: RouterState, effects: RouterEffects): boolean {
   const { routeRefresh, routeExpiry } = setup.config;
-  const parts = 1 << 20;
-  return routeRefresh === "on-miss" && effects.pick(parts) < routeExpiry * parts;
+  const resolution = 1 << 20;
+  return routeRefresh === "on-miss" && effects.pick(resolution) < routeExpiry * resolution;
 }
 
-/** There is no such table. */
-function refuse(state: RouterState, pending: Pending, effects: RouterEffects): void {
+/** Rejects the request because its table does not exist. */
+function rejectUnknownTable(
+  state: RouterState,
+  pending: RoutedRequest,
+  effects: RouterEffects,
+): void {
   const { request } = pending.request;
-  conclude(state, pending, { kind: "rejected", request, reason: "unsupported" }, effects);
+  completeRequest(state, pending, { kind: "rejected", request, reason: "unsupported" }, effects);
 }
 
-/** Whether somebody waits for it or not, what it says is kept. */
+/** Caches the routes from a lookup, and resumes the request if one is waiting for them. */
 export function onRoutesFound(
   state: RouterState,
   { request, key, routes }: RoutesFound,
@@ -63,31 +74,34 @@ export function onRoutesFound(
   effects: RouterEffects,
 ): void {
   const pending = state.pending.get(request);
-  if (!isKnown(state, routes, pending?.route)) learn(state, routes);
+  if (!isAlreadyCached(state, routes, pending?.route)) cacheRoutes(state, routes);
   if (pending?.stage !== "looking" || pending.cursor !== key) return;
-  // A cache too small for the table may have forgotten it already.
+  // A cache that is too small for the table may already have evicted the route.
   const covers = ({ range }: Route): boolean => contains(range, pending.cursor);
-  const found = knownRoute(state, pending) ?? routes.find(covers);
-  if (found === undefined) return refuse(state, pending, effects);
-  if (isSame(found, pending.refused)) return hold(state, pending, effects);
+  const found = findCachedRoute(state, pending) ?? routes.find(covers);
+  if (found === undefined) return rejectUnknownTable(state, pending, effects);
+  if (isSameRoute(found, pending.refused)) return holdForRetry(state, pending, effects);
   forwardToPartition(state, pending, found, at, effects);
 }
 
-/** Mostly it is the route that the request has taken meanwhile: then there is no need to search for it. */
-const isKnown = (
+/**
+ * Fast path: a refresh usually returns the route that the request just used, so no cache search is
+ * needed.
+ */
+const isAlreadyCached = (
   { cached, setup }: RouterState,
   routes: readonly Route[],
-  taken: Route | undefined,
+  usedRoute: Route | undefined,
 ) =>
   routes.length === 1 &&
-  isSame(routes[0]!, taken) &&
+  isSameRoute(routes[0]!, usedRoute) &&
   cached.has(routes[0]!.id) &&
   // A full cache may have evicted the route and then learned an older version.
   cached.size < setup.config.routesCached;
 
 /**
- * The node knows better, or not: with newer routes the request goes on at once, without any the
- * metadata service is asked (ATC '22, §6.6). Nothing was done there, so a write may go on too.
+ * If the node sent newer routes, retries immediately. Otherwise queries the metadata service (ATC
+ * '22, §6.6). The request had no effect, so retrying a write is safe too.
  */
 export function onWrongPartition(
   state: RouterState,
@@ -96,20 +110,20 @@ export function onWrongPartition(
   at: LocalTime,
   effects: RouterEffects,
 ): void {
-  learn(state, newer);
-  const pending = pendingFor(state, request);
+  cacheRoutes(state, newer);
+  const pending = findPendingRequest(state, request);
   if (pending?.target === undefined || pending.stage !== "sent") return;
-  if (doorOf(pending.target) !== doorOf(from)) return;
-  const known = knownRoute(state, pending);
-  if (known !== undefined && !isSame(known, pending.route)) {
+  if (getHostAddress(pending.target) !== getHostAddress(from)) return;
+  const cachedRoute = findCachedRoute(state, pending);
+  if (cachedRoute !== undefined && !isSameRoute(cachedRoute, pending.route)) {
     effects.mark("stale-route");
-    return forwardToPartition(state, pending, known, at, effects);
+    return forwardToPartition(state, pending, cachedRoute, at, effects);
   }
   effects.mark("route-miss");
   pending.refused = pending.route;
-  if (hasMetadata(state)) lookUp(state, pending, at, effects);
-  else hold(state, pending, effects);
+  if (hasMetadata(state)) lookUpRoute(state, pending, at, effects);
+  else holdForRetry(state, pending, effects);
 }
 
-const isSame = (one: Route, other: Route | undefined): boolean =>
+const isSameRoute = (one: Route, other: Route | undefined): boolean =>
   one.id === other?.id && one.version === other.version;

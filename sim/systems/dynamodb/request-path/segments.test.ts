@@ -1,8 +1,8 @@
 import test from "ava";
 import type { RequestId, Scan } from "../../../client/operation.ts";
-import { wholeRange, whyNotCovering } from "../../../parts/key-range.ts";
-import { byIndex } from "./request-router.ts";
-import { wantedRange } from "./requests.ts";
+import { findCoverageError, wholeRange } from "../../../parts/key-range.ts";
+import { resolveIndexRequest } from "./request-router.ts";
+import { getFullRequestRange } from "./requests.ts";
 
 const scan: Scan = {
   kind: "scan",
@@ -14,20 +14,20 @@ const scan: Scan = {
   startAfter: undefined,
 };
 
-test("segments of a scan cover the table, without a gap and each item once", (t) => {
+test("the segments of a parallel scan cover each item exactly once", (t) => {
   for (const length of [1, 2, 3, 7, 1_000]) {
     const parts = Array.from({ length }, (_, index) =>
-      wantedRange({ ...scan, segment: { index, of: length } }),
+      getFullRequestRange({ ...scan, segment: { index, of: length } }),
     );
-    t.is(whyNotCovering(parts, wholeRange), undefined, `${length} segments`);
+    t.is(findCoverageError(parts, wholeRange), undefined, `${length} segments`);
   }
 });
 
-test("a scan by an index goes where its queries go", (t) => {
+test("an index scan is routed like an index query", (t) => {
   const capacity = { mode: "on-demand" } as const;
   const indexes = [{ name: "by-date", key: "date" }, { name: "by-size", kind: "local" } as const];
   const tables = new Map([["orders", { name: "orders", capacity, indexes }]]);
-  const routed = (request: Scan) => byIndex({ tables } as never, request, 0 as never);
+  const routed = (request: Scan) => resolveIndexRequest({ tables } as never, request, 0 as never);
   t.deepEqual(routed({ ...scan, index: "by-date" }), { ...scan, table: "orders/by-date" });
   t.deepEqual(routed({ ...scan, index: "by-size" }), { ...scan, index: "by-size" });
   t.is(routed({ ...scan, index: "by-date", consistency: "strong" }), undefined);

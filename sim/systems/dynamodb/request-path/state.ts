@@ -1,4 +1,4 @@
-/** What a request router knows while it runs. All of it is memory: a crash empties it. */
+/** The state of a request router. It is only in memory and is lost in a crash. */
 
 import type { PageItem, RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
@@ -7,92 +7,108 @@ import type { KeyRange } from "../../../parts/key-range.ts";
 import type { RouterAdmission } from "../admission/router-admission.ts";
 import type { Bug } from "../bugs.ts";
 import type { Config } from "../config.ts";
-import type { AnyRequest } from "../messages/own.ts";
-import type { Route } from "../messages/path.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
+import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import type { FollowedTables } from "../table-life/following.ts";
+import type { TrackedTables } from "../table-life/table-tracker.ts";
 import type { TableSpec } from "../tables.ts";
 import type { RecentWrites } from "./duplicate-writes.ts";
 import type { PartitionMap } from "./partition-map.ts";
 
 export interface RouterSetup {
   readonly config: Config;
-  /** What its cache holds at its first start, unless that is cold. */
+  /** The contents of the cache at first start, unless `cold` is set. */
   readonly routes: PartitionMap;
-  /** Metadata servers. None: the routes it starts with never change, and outlive a crash. */
+  /** Metadata servers. If there are none, the initial routes never change and survive a crash. */
   readonly metadata: readonly Address[];
-  /** Whether already its first start finds the cache empty. Default false. */
+  /** True if the cache is empty even at first start. Defaults to false. */
   readonly cold?: boolean;
-  /** Servers of global admission control. Default: none, and nobody is refused here. */
+  /**
+   * Global admission control servers. Defaults to none, in which case the router never throttles.
+   */
   readonly admission?: readonly Address[];
-  /** Tables by name; those without an entry have no limit of their own. Default: none. */
+  /** Tables by name. A table without an entry has no table-level limit. Defaults to none. */
   readonly tables?: ReadonlyMap<string, TableSpec>;
-  /** The router's own, where a table is strong over several. */
+  /** The router's Region, if a table uses multi-Region strong consistency. */
   readonly region?: string;
-  /** The control plane, where tables may be created, changed and deleted. */
+  /** The control plane, if tables can be created, updated and deleted during the run. */
   readonly control?: Address;
-  /** Transaction coordinators, those of this zone first. Default: none, and transactions are refused. */
+  /**
+   * Transaction coordinators, with those in this zone first. Defaults to none, in which case
+   * transactions are rejected.
+   */
   readonly coordinators?: readonly Address[];
 }
 
-/** Whom a router believes to lead a partition; replicas correct it. */
+/** The router's best guess of a partition's leader, which replicas can correct. */
 export interface LeaderHint {
   leader: Address;
   /** Version of the route that named the leader. */
   version: number;
-  /** `RouterState.voices` when it became the leader. */
+  /** The value of `RouterState.voices` when the hint was set. */
   since: number;
-  /** When whoever was believed to lead before that was last heard. */
+  /** When the previous presumed leader was last heard from. */
   heardBefore: LocalTime;
 }
 
-/** Where a query or scan is. */
+/** The progress of a query or scan. */
 export interface PageWalk {
-  /** What it has not asked for yet, as far as it goes. */
+  /** The key range that has not been requested yet. */
   rest: KeyRange;
-  /** The same in the words of a request. */
+  /** The same position, expressed as a request's `startAfter`. */
   startAfter: string | undefined;
   items: readonly PageItem[];
-  /** Items looked at, whether or not a filter leaves them. */
+  /** The number of items read, including those that a filter removed. */
   read: number;
-  /** Their bytes, by partition. */
+  /** Bytes read from each partition. */
   bytes: readonly number[];
-  /** Units of items that entries of a local index did not suffice for. */
+  /** RCU consumed by fetching attributes that an LSI does not project. */
   fetched: number;
   version: number;
 }
 
-export const bytesRead = ({ bytes }: PageWalk): number =>
+export const sumBytesRead = ({ bytes }: PageWalk): number =>
   bytes.reduce((sum, each) => sum + each, 0);
 
-/** A request on its way. */
-export interface Pending {
+/** A request in progress. */
+export interface RoutedRequest {
   readonly client: Address;
   readonly request: AnyRequest;
-  /** The key that replicas know it by. */
+  /** The B-tree key that is sent to replicas. */
   readonly key: string;
-  /** The key whose partition is asked now: the same, unless the request wants a range. */
+  /**
+   * The key that selects the current partition. It equals `key` unless the request reads a range.
+   */
   cursor: string;
   readonly walk: PageWalk | undefined;
-  /** When it came, or when its present partition's turn came. */
+  /** When the request arrived, or when it moved on to the current partition. */
   arrived: LocalTime;
-  /** At a replica; held, to be sent again a little later; or without a route, which is looked up. */
+  /**
+   * "sent": waiting for a replica. "held": waiting to be retried. "looking": waiting for a route
+   * lookup.
+   */
   stage: "sent" | "held" | "looking";
   route: Route | undefined;
-  /** The replica asked, and when. */
+  /** The replica that the request was last sent to, and when. */
   target: Address | undefined;
   sent: LocalTime;
-  /** Queries and scans: what the replica knows this step of it by. */
+  /** For a query or scan: the request ID of the current step. */
   step: RequestId | undefined;
-  /** How many there have been. */
+  /** The number of steps so far. */
   steps: number;
-  /** Replicas asked so far, in the present partition. */
+  /** The number of replicas tried in the current partition. */
   hops: number;
-  /** Hints followed since it was last held: two replicas may point at one another. */
+  /**
+   * Leader hints followed since the request was last held. This is limited because two replicas can
+   * point at each other.
+   */
   hints: number;
-  /** The route that a storage node refused and that nobody had a newer one for. */
+  /** The route that a storage node rejected without supplying a newer one. */
   refused: Route | undefined;
-  /** While looking: metadata servers asked so far, the last one's number, and when. */
+  /**
+   * During a lookup: the number of metadata servers tried, the index of the last one, and when it
+   * was tried.
+   */
   asks: number;
   asked: number;
   askedAt: LocalTime;
@@ -100,52 +116,55 @@ export interface Pending {
 
 export interface RouterState {
   readonly setup: RouterSetup;
-  /** When it started, on its own clock: nobody has been heard before. */
+  /** The start time on the router's own clock. It is the initial last-heard time for all nodes. */
   readonly started: LocalTime;
-  /** A snapshot: what is learnt makes a new one. */
+  /** An immutable snapshot. Each update creates a new one. */
   routes: PartitionMap;
-  /** Partitions in the cache, the one learnt first at the front, each with its table. */
+  /** Cached partitions, oldest first, each with its table. */
   cached: Map<string, string>;
-  /** By partition, where something has been sent to. */
+  /** Leader hints for the partitions that have been used. */
   beliefs: Map<string, LeaderHint>;
-  /** When each storage node was last heard, and the number of that message. */
+  /** When each storage node was last heard from, and the sequence number of that message. */
   heard: Map<Address, { readonly at: LocalTime; readonly voice: number }>;
-  /** Messages heard from storage nodes. */
+  /** The number of messages received from storage nodes. */
   voices: number;
-  /** What it may still admit of each table. */
+  /** The remaining admission tokens for each table. */
   readonly admission: RouterAdmission;
-  pending: Map<RequestId, Pending>;
-  /** Not admitted yet: they wait for tokens of their tables. Absent: none ever had to. */
-  waiting?: Map<RequestId, Pick<Pending, "client" | "request">>;
-  /** What the steps of queries and scans are part of. */
+  pending: Map<RequestId, RoutedRequest>;
+  /** Requests waiting for their table's tokens. Absent until first used. */
+  waiting?: Map<RequestId, Pick<RoutedRequest, "client" | "request">>;
+  /** Maps the ID of each query or scan step to the ID of its request. */
   steps: Map<RequestId, RequestId>;
-  /** Numbers what it sends to replicas. */
+  /** Sequence number for messages sent to replicas. */
   turn: number;
   sweeping: boolean;
   retrying: boolean;
   hedging: boolean;
-  /** By their own numbers. Absent: none ever came. */
-  batches?: Map<RequestId, BatchUnderWay>;
-  /** Absent: they are as in the setup. */
-  tables?: FollowedTables;
-  /** Passed on to coordinators, in the order in which they came. Absent: none ever was. */
-  transactions?: Map<RequestId, PassedTransaction>;
-  /** Coordinators, and replicas of its own Region, that were silent: until when others are preferred. */
+  /** Batches in progress, by request ID. Absent until first used. */
+  batches?: Map<RequestId, PendingBatch>;
+  /** The current table definitions. Absent if they have not changed since the setup. */
+  tables?: TrackedTables;
+  /** Transactions forwarded to coordinators, in arrival order. Absent until first used. */
+  transactions?: Map<RequestId, ForwardedTransaction>;
+  /**
+   * Unresponsive coordinators and same-Region replicas, each with the time until which it is
+   * avoided.
+   */
   resting?: Map<Address, LocalTime>;
   recentWrites?: RecentWrites;
 }
 
-/** What the client that sent it will be told, all at once. */
-export interface BatchUnderWay {
+/** A batch whose responses are being collected into one response for the client. */
+export interface PendingBatch {
   readonly client: Address;
   readonly requests: readonly RequestId[];
   readonly answers: Map<RequestId, Response>;
-  /** Of the items read: in all, and by partition. */
+  /** Bytes of the items read, in total and by partition. */
   bytes: number;
   readonly byPartition: Map<string, number>;
 }
 
-export interface PassedTransaction {
+export interface ForwardedTransaction {
   readonly client: Address;
   readonly coordinator: Address;
   readonly sent: LocalTime;
@@ -153,11 +172,11 @@ export interface PassedTransaction {
 
 export type RouterEffects = Effects<DynamoMessage, never>;
 
-/** All tables as far as it has heard; undefined: nobody has told it of any. */
-export const tablesOf = ({ tables, setup }: RouterState): RouterSetup["tables"] =>
+/** Returns the table definitions that the router knows, or undefined if it has none. */
+export const getRouterTables = ({ tables, setup }: RouterState): RouterSetup["tables"] =>
   tables?.specs ?? setup.tables;
 
-/** The same beside what only the setup has. */
+/** Returns the current table definitions in the shape of a setup. */
 export const withTables = ({ tables, setup }: RouterState): Pick<RouterSetup, "tables"> =>
   tables === undefined ? setup : { tables: tables.specs };
 
@@ -165,13 +184,19 @@ export const hasMetadata = ({ setup }: RouterState): boolean => setup.metadata.l
 
 export const buggy = ({ setup }: RouterState, bug: Bug): boolean => setup.config.bugs.includes(bug);
 
-/** The request that an answer is about; undefined: it was answered meanwhile, or has gone on. */
-export function pendingFor(state: RouterState, request: RequestId): Pending | undefined {
+/**
+ * Returns the request that a response belongs to, or undefined if it has completed or moved on to
+ * another step.
+ */
+export function findPendingRequest(
+  state: RouterState,
+  request: RequestId,
+): RoutedRequest | undefined {
   const pending = state.pending.get(state.steps.get(request) ?? request);
   return pending?.step === undefined || pending.step === request ? pending : undefined;
 }
 
-export function forget(state: RouterState, { request, step }: Pending): void {
+export function removePendingRequest(state: RouterState, { request, step }: RoutedRequest): void {
   state.pending.delete(request.request);
   if (step !== undefined) state.steps.delete(step);
 }

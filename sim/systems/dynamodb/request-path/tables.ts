@@ -1,10 +1,12 @@
-/** A router learns where the partitions of new tables are, and forgets deleted ones. */
+/**
+ * Updates a router's cache with the partitions of new tables and removes those of deleted tables.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { TableSteps } from "../messages/tables.ts";
-import { followTables } from "../table-life/following.ts";
+import { applyTableSteps } from "../table-life/table-tracker.ts";
 import { withTable } from "./partition-map.ts";
-import { learn } from "./route-cache.ts";
+import { cacheRoutes } from "./route-cache.ts";
 import type { RouterEffects, RouterState } from "./state.ts";
 
 export function onTableSteps(
@@ -13,7 +15,7 @@ export function onTableSteps(
   message: TableSteps,
   effects: RouterEffects,
 ): void {
-  const followed = followTables(
+  const followed = applyTableSteps(
     state.tables,
     state.setup.tables ?? new Map(),
     message,
@@ -26,15 +28,15 @@ export function onTableSteps(
   state.admission.modes = specs;
   for (const { table, spec, routes } of fresh) {
     if (spec === undefined) forgetTable(state, table);
-    else learn(state, routes);
+    else cacheRoutes(state, routes);
   }
 }
 
 function forgetTable(state: RouterState, table: string): void {
   state.routes = withTable(state.routes, table, []);
   state.admission.tables.delete(table);
-  for (const [partition, of] of state.cached) {
-    if (of !== table) continue;
+  for (const [partition, partitionTable] of state.cached) {
+    if (partitionTable !== table) continue;
     state.cached.delete(partition);
     state.beliefs.delete(partition);
   }

@@ -2,11 +2,11 @@ import test from "ava";
 import type { RequestId, TransactAction, Update } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
-import { keyText } from "../documents/key-text.ts";
+import { encodeKeyAttribute } from "../documents/key-text.ts";
 import type { TableSpec } from "../tables.ts";
-import { alone, get, halves, mapOf, put, sent } from "./alone.test-helper.ts";
 import { requestRouter } from "./request-router.ts";
-import { faultOf } from "./validation.ts";
+import { createRoleHarness, get, halves, mapOf, put, sent } from "./role-harness.ts";
+import { findValidationFailure } from "./validation.ts";
 
 const at = (time: number) => time as LocalTime;
 
@@ -17,10 +17,10 @@ const table: TableSpec = {
 };
 const tables = new Map([["t", table]]);
 
-const judge = (request: Parameters<typeof faultOf>[0], when = 0) =>
-  faultOf(request, tables, at(when));
+const judge = (request: Parameters<typeof findValidationFailure>[0], when = 0) =>
+  findValidationFailure(request, tables, at(when));
 
-test("a put of 409,600 bytes is done, one byte more is refused", (t) => {
+test("a put of 409,600 bytes succeeds, and one byte more is rejected", (t) => {
   t.is(judge({ ...put(1), bytes: 409_600 }), undefined);
   t.is(judge({ ...put(1), bytes: 409_601 }), "item-too-large");
 });
@@ -35,18 +35,18 @@ const update = (key: string, bytes: number): Update => ({
   condition: undefined,
 });
 
-test("an update may leave 19 bytes less under a key of one character, and as much under a long one", (t) => {
+test("an update's limit is 19 bytes lower with a one-character key, and the same with a long key", (t) => {
   t.is(judge(update("k", 409_581)), undefined);
   t.is(judge(update("k", 409_582)), "item-too-large");
   t.is(judge(update("k".repeat(20), 409_600)), undefined);
   t.is(judge(update("k".repeat(20), 409_601)), "item-too-large");
 });
 
-test("an update with a condition is not judged before the condition is", (t) => {
+test("the size of a conditional update is not checked before its condition", (t) => {
   t.is(judge({ ...update("k", 500_000), condition: { kind: "exists" } }), undefined);
 });
 
-test("a partition key has at most 2,048 bytes, a sort key 1,024, whatever is asked of the item", (t) => {
+test("every operation limits the partition key to 2,048 bytes and the sort key to 1,024", (t) => {
   for (const ask of [get, put]) {
     t.is(judge(ask(1, "k".repeat(2_048))), undefined);
     t.is(judge(ask(1, "k".repeat(2_049))), "key-too-long");
@@ -56,17 +56,17 @@ test("a partition key has at most 2,048 bytes, a sort key 1,024, whatever is ask
   }
 });
 
-test("keys of documents are judged by the API, as their texts are longer than they are", (t) => {
+test("document keys are validated by the API layer, because their encoded form is longer", (t) => {
   const ofDocuments = new Map([["t", { ...table, documents: true } as const]]);
-  const binary = keyText({ B: Buffer.alloc(2_048).toString("base64") });
-  t.is(faultOf(get(1, binary), ofDocuments, at(0)), undefined);
+  const binary = encodeKeyAttribute({ B: Buffer.alloc(2_048).toString("base64") });
+  t.is(findValidationFailure(get(1, binary), ofDocuments, at(0)), undefined);
   t.is(judge(get(1, binary)), "key-too-long");
   const items = [{ table: "t", key: binary }];
   const request = { kind: "transact-get", request: 1 as RequestId, key: "", items } as const;
-  t.is(faultOf(request, ofDocuments, at(0)), undefined);
+  t.is(findValidationFailure(request, ofDocuments, at(0)), undefined);
 });
 
-test("attributes that an index is keyed by have the limits of keys, while the index is there", (t) => {
+test("index key attributes have the key length limits while the index exists", (t) => {
   const withCity = (length: number) => ({ ...put(1), attributes: { city: "c".repeat(length) } });
   t.is(judge(withCity(2_048)), undefined);
   t.is(judge(withCity(2_049)), "key-too-long");
@@ -75,7 +75,7 @@ test("attributes that an index is keyed by have the limits of keys, while the in
   t.is(judge({ ...put(1), attributes: { other: "o".repeat(9_000) } }), undefined);
 });
 
-test("a transaction with a put that is too large does not begin; what its updates leave is judged later", (t) => {
+test("a transaction with an oversized put is rejected up front, but its updates are checked later", (t) => {
   const write = (action: Partial<TransactAction>) => {
     const plain = { table: "t", key: "k", condition: undefined, bytes: 409_601 };
     const actions = [{ ...plain, ...action } as TransactAction];
@@ -86,8 +86,8 @@ test("a transaction with a put that is too large does not begin; what its update
   t.is(write({ kind: "delete", key: "k".repeat(2_049) }), "key-too-long");
 });
 
-test("who asks for the impossible is told so at once, and no partition hears of it", (t) => {
-  const router = alone(requestRouter, {
+test("an invalid request is rejected immediately and never reaches a partition", (t) => {
+  const router = createRoleHarness(requestRouter, {
     config: configure(),
     routes: mapOf(halves),
     metadata: [],

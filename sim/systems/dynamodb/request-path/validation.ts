@@ -1,7 +1,8 @@
 /**
- * What is refused before anybody looks for the item, with a ValidationException: it costs nothing, and
- * another try would end alike (developer guide, ServiceQuotas). What an update leaves that has a condition,
- * or is a transaction's, is judged later, with the item.
+ * Validation that rejects a request with a ValidationException before any item is accessed. Such a
+ * request consumes no capacity, and a retry would fail the same way (developer guide,
+ * ServiceQuotas). The result size of a conditional or transactional update is checked later, at the
+ * replica.
  */
 
 import type {
@@ -15,81 +16,109 @@ import type {
 } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { isTooLongFor, itemSizeLimit, numberSize, updateSize } from "../../../parts/item-size.ts";
+import { isKeyTooLong, itemSizeLimit, numberSize, updateSize } from "../../../parts/item-size.ts";
 import { utf8Length } from "../../../parts/utf8.ts";
-import { namesIn } from "../index-propagation/index-keys.ts";
-import type { AnyRequest, AnyTransaction, ChangeDocument } from "../messages/own.ts";
+import { listKeyAttributes } from "../index-propagation/index-keys.ts";
+import type { AnyRequest, AnyTransaction, ChangeDocument } from "../messages/internal-requests.ts";
 import { soleTable, type TableSpec } from "../tables.ts";
-import { isBatch, isOwn, isTransaction, storedKey, tableOf } from "./requests.ts";
+import {
+  getRequestTable,
+  getStoredKey,
+  isBatch,
+  isInternalRequest,
+  isTransaction,
+} from "./requests.ts";
 import type { RouterEffects } from "./state.ts";
 
-type Fault = "item-too-large" | "key-too-long" | "too-many-in-batch" | "item-twice-in-batch";
+type ValidationFailure =
+  | "item-too-large"
+  | "key-too-long"
+  | "too-many-in-batch"
+  | "item-twice-in-batch";
 
 type Tables = ReadonlyMap<string, TableSpec> | undefined;
 
-/** Undefined: nothing. What DynamoDB asks of itself has been looked at before. */
-export function faultOf(
+/**
+ * Returns the validation error, or undefined if the request is valid. Internal requests have
+ * already been validated.
+ */
+export function findValidationFailure(
   request: AnyRequest | AnyTransaction | Batch,
   tables: Tables,
   at: LocalTime,
-): Fault | undefined {
-  if (isBatch(request)) return faultInBatch(request, tables, at);
+): ValidationFailure | undefined {
+  if (isBatch(request)) return validateBatch(request, tables, at);
   if (!isTransaction(request)) {
-    return isOwn(request) ? undefined : (keyFault(request, tables, at) ?? sizeFault(request));
+    return isInternalRequest(request)
+      ? undefined
+      : (validateKeys(request, tables, at) ?? validateSize(request));
   }
   if (request.kind === "transact-get") {
     return request.items.some((item) => hasLongKey(item, tables)) ? "key-too-long" : undefined;
   }
   for (const action of request.actions) {
-    const fault =
-      keyFault(action, tables, at) ?? (action.kind === "update" ? undefined : sizeFault(action));
-    if (fault !== undefined) return fault;
+    const failure =
+      validateKeys(action, tables, at) ??
+      (action.kind === "update" ? undefined : validateSize(action));
+    if (failure !== undefined) return failure;
   }
   return undefined;
 }
 
-/** Requests of one batch. */
-const most = { "batch-get": 100, "batch-write": 25 } as const;
+/** Maximum number of requests in one batch. */
+const maxBatchSize = { "batch-get": 100, "batch-write": 25 } as const;
 
-/** One faulty request refuses them all. */
-function faultInBatch({ kind, requests }: Batch, tables: Tables, at: LocalTime): Fault | undefined {
-  if (requests.length > most[kind]) return "too-many-in-batch";
-  const items = new Set(requests.map((each) => `${tableOf(each)}/${storedKey(each)}`));
+/** One invalid request rejects the whole batch. */
+function validateBatch(
+  { kind, requests }: Batch,
+  tables: Tables,
+  at: LocalTime,
+): ValidationFailure | undefined {
+  if (requests.length > maxBatchSize[kind]) return "too-many-in-batch";
+  const items = new Set(requests.map((each) => `${getRequestTable(each)}/${getStoredKey(each)}`));
   if (items.size < requests.length) return "item-twice-in-batch";
   for (const request of requests) {
-    const fault = keyFault(request, tables, at) ?? sizeFault(request);
-    if (fault !== undefined) return fault;
+    const failure = validateKeys(request, tables, at) ?? validateSize(request);
+    if (failure !== undefined) return failure;
   }
   return undefined;
 }
 
-export function refuseFaulty(
+export function rejectInvalidRequest(
   client: Address,
   { request }: { readonly request: RequestId },
-  reason: Fault,
+  reason: ValidationFailure,
   effects: RouterEffects,
 ): void {
   effects.mark(`refused/${reason}`);
   effects.send(client, { kind: "rejected", request, reason });
 }
 
-type Asked = PlainRequest | ChangeDocument | ChangeAction | TransactAction;
+type ItemOperation = PlainRequest | ChangeDocument | ChangeAction | TransactAction;
 
-function keyFault(asked: Asked, tables: Tables, at: LocalTime): Fault | undefined {
-  const isFaulty =
-    hasLongKey(asked, tables) || (asked.kind === "put" && hasLongIndexKey(asked, tables, at));
-  return isFaulty ? "key-too-long" : undefined;
+function validateKeys(
+  operation: ItemOperation,
+  tables: Tables,
+  at: LocalTime,
+): ValidationFailure | undefined {
+  const isInvalid =
+    hasLongKey(operation, tables) ||
+    (operation.kind === "put" && hasLongIndexKey(operation, tables, at));
+  return isInvalid ? "key-too-long" : undefined;
 }
 
-interface Keyed {
+interface KeyedRequest {
   readonly table?: string;
   readonly key: string;
   readonly sort?: SortKey;
 }
 
-/** Keys of documents are texts in their order, some longer than the keys: the API has judged them before. */
-const hasLongKey = ({ table = soleTable, key, sort }: Keyed, tables: Tables): boolean =>
-  (isTooLongFor("partition", key) || isLong("sort", sort)) &&
+/**
+ * Document tables are exempt. Their encoded keys can be longer than the actual keys, which the API
+ * layer has already validated.
+ */
+const hasLongKey = ({ table = soleTable, key, sort }: KeyedRequest, tables: Tables): boolean =>
+  (isKeyTooLong("partition", key) || isLong("sort", sort)) &&
   tables?.get(table)?.documents !== true;
 
 function hasLongIndexKey(
@@ -101,31 +130,32 @@ function hasLongIndexKey(
   const indexes = tables?.get(table)?.indexes ?? [];
   return indexes.some(
     ({ key, sort, from, until }) =>
-      (namesIn(key).some((name) => isLong("partition", attributes[name])) ||
-        namesIn(sort).some((name) => isLong("sort", attributes[name]))) &&
+      (listKeyAttributes(key).some((name) => isLong("partition", attributes[name])) ||
+        listKeyAttributes(sort).some((name) => isLong("sort", attributes[name]))) &&
       (from === undefined || at >= from) &&
       (until === undefined || at < until),
   );
 }
 
 const isLong = (role: "partition" | "sort", value: SortKey | undefined): boolean =>
-  typeof value === "string" && isTooLongFor(role, value);
+  typeof value === "string" && isKeyTooLong(role, value);
 
-function sizeFault(asked: Asked): Fault | undefined {
-  if (asked.kind !== "put" && asked.kind !== "update") return undefined;
-  if (asked.kind === "put") return asked.bytes > itemSizeLimit ? "item-too-large" : undefined;
-  // Where the condition fails, nothing is left that could be too large.
-  if (asked.condition !== undefined) return undefined;
-  return leavesTooMuch(asked, asked) ? "item-too-large" : undefined;
+function validateSize(operation: ItemOperation): ValidationFailure | undefined {
+  if (operation.kind !== "put" && operation.kind !== "update") return undefined;
+  if (operation.kind === "put")
+    return operation.bytes > itemSizeLimit ? "item-too-large" : undefined;
+  // If the condition fails, nothing is written, so the size cannot be checked yet.
+  if (operation.condition !== undefined) return undefined;
+  return exceedsItemSizeLimit(operation, operation) ? "item-too-large" : undefined;
 }
 
-/** Whether an update makes an item larger than 400 KB. */
-export const leavesTooMuch = (
+/** True if an update makes an item larger than 400 KB. */
+export const exceedsItemSizeLimit = (
   { bytes }: { readonly bytes: number },
   { key, sort }: { readonly key: string; readonly sort?: SortKey | undefined },
 ): boolean => updateSize(bytes, keySize(key, sort)) > itemSizeLimit;
 
-/** Names of keys are not modelled: two characters each, as "pk" and "sk". */
+/** Key attribute names are not modeled. Each counts as two characters, like "pk" and "sk". */
 const keySize = (key: string, sort: SortKey | undefined): number =>
   2 + utf8Length(key) + (sort === undefined ? 0 : 2 + sortSize(sort));
 

@@ -3,15 +3,15 @@ import type { Address } from "../../../kernel/role.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { pointAt } from "../../../parts/key-range.ts";
 import { type Config, configure } from "../config.ts";
-import type { Route } from "../messages/path.ts";
-import { alone, marks, routeTo, sent } from "../request-path/alone.test-helper.ts";
+import type { Route } from "../messages/routing.ts";
+import { createRoleHarness, marks, routeTo, sent } from "../request-path/role-harness.ts";
 import type { TableSpec } from "../tables.ts";
 import type { NodeSetup } from "./node-setup.ts";
 import { storageNode } from "./storage-node.ts";
 
 const [self, b, c] = ["self", "storage-b", "storage-c"] as Address[];
 
-/** Two partitions of 100 writes a second each; the first is led from here. */
+/** Two partitions of 100 writes per second each. This node hosts the leader of the first. */
 const table: TableSpec = {
   name: "t",
   capacity: { mode: "provisioned", read: 200, write: 200 },
@@ -30,12 +30,12 @@ function node(changes: Partial<Config> = {}) {
     routes: new Map([first, second].map((route) => [route.id, route])),
     tables: new Map([[table.name, table]]),
   };
-  return alone(storageNode as never, setup);
+  return createRoleHarness(storageNode as never, setup);
 }
 
 type Node = ReturnType<typeof node>;
 
-/** So many writes to the first partition, one after the other in half a second. */
+/** Sends `count` writes to the first partition over half a second. */
 function write(state: Node, count: number): void {
   for (let turn = 1; turn <= count; turn += 1) {
     const request = { request: turn as never, key: "k", table: "t" };
@@ -64,7 +64,7 @@ const raised = (partitions: number) =>
     rates: { version: 1, read: 200, write: 400, partitions },
   }) as const;
 
-test("under adaptive capacity a node reports what was consumed and refused, and then is silent", (t) => {
+test("with adaptive capacity, a node reports consumed and throttled capacity and stops when idle", (t) => {
   const state = node();
   write(state, 180);
   const [told] = sent(state.fire("capacity", seconds(30)), "capacity-report");
@@ -76,7 +76,7 @@ test("under adaptive capacity a node reports what was consumed and refused, and 
   t.deepEqual(sent(state.fire("capacity", seconds(90)), "capacity-report"), []);
 });
 
-test("a boosted partition admits what it is allocated, one that is not here changes nothing", (t) => {
+test("a boosted partition admits its allocation, and an allocation for a partition on another node is ignored", (t) => {
   const boosted = node();
   const allocations = [first.id, "elsewhere"].map((partition) => ({
     partition,
@@ -92,14 +92,14 @@ test("a boosted partition admits what it is allocated, one that is not here chan
   );
 });
 
-test("where nobody boosts, nobody reports", (t) => {
+test("no reports are sent without adaptive capacity", (t) => {
   const timers = (state: Node) =>
     state.started.flatMap((effect) => (effect.kind === "set-timer" ? [effect.timer] : []));
   t.true(timers(node()).includes("capacity"));
   t.false(timers(node({ admission: "gac" })).includes("capacity"));
 });
 
-test("partitions led here that are too few for a raised table ask to be split in the middle", (t) => {
+test("a throughput increase that needs more partitions makes the node request midpoint splits for those it leads", (t) => {
   const state = node({ admission: "gac" });
   t.deepEqual(sent(state.fire("split-watch", seconds(10)), "split-wanted"), []);
   t.deepEqual(marks(state.tell("control-plane", raised(4))), ["table-rates-taken"]);
@@ -125,7 +125,7 @@ test("partitions led here that are too few for a raised table ask to be split in
   );
 });
 
-test("a table that has partitions enough asks for no split", (t) => {
+test("no split is requested for a table that has enough partitions", (t) => {
   const state = node({ admission: "gac" });
   state.tell("control-plane", raised(2));
   t.deepEqual(sent(state.fire("split-watch", seconds(10)), "split-wanted"), []);

@@ -1,22 +1,32 @@
 /**
- * What a storage node has to do with the capacity of whole tables: it reports what its partitions
- * consume and refuse, where adaptive capacity is at work (ATC '22, §4.1.2), and follows changes of
- * what was bought (§4).
+ * A storage node's part in managing table capacity. With adaptive capacity, it reports what its
+ * partitions consume and throttle (ATC '22, §4.1.2). It also applies changes to provisioned
+ * throughput (§4).
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { contains, type KeyRange, pointAt, shareOf } from "../../../parts/key-range.ts";
+import {
+  computeHashSpaceFraction,
+  contains,
+  type KeyRange,
+  pointAt,
+} from "../../../parts/key-range.ts";
 import { capacityReport, onCapacitySet } from "../admission/adaptive-capacity.ts";
-import { partsOf } from "../admission/allocation.ts";
-import { takeRates } from "../admission/division.ts";
+import { computeShareDivisor } from "../admission/allocation.ts";
+import { applyRatesChange } from "../admission/division.ts";
 import type { CapacitySet, RatesChanged } from "../admission/messages.ts";
-import type { Route } from "../messages/path.ts";
-import { doorOf } from "../tables.ts";
-import { hosts, type NodeEffects, type NodeState, routeOf } from "./node-state.ts";
+import type { Route } from "../messages/routing.ts";
+import { getHostAddress } from "../tables.ts";
+import {
+  getPartitionRoute,
+  hostsPartition,
+  type NodeEffects,
+  type NodeState,
+} from "./node-state.ts";
 
-/** Sets the timer for the next report; where nobody boosts, nobody reports. */
-export function armCapacityReports({ setup }: NodeState, effects: NodeEffects): void {
+/** Schedules the next capacity report. Reports are only sent if adaptive capacity is enabled. */
+export function scheduleCapacityReport({ setup }: NodeState, effects: NodeEffects): void {
   const { control, config } = setup;
   if (control === undefined || config.admission !== "adaptive") return;
   effects.setTimer("capacity", config.adaptiveInterval, config.adaptiveInterval);
@@ -24,18 +34,18 @@ export function armCapacityReports({ setup }: NodeState, effects: NodeEffects): 
 
 export function onCapacityTimer(state: NodeState, at: LocalTime, effects: NodeEffects): void {
   const { control } = state.setup;
-  const nodesOf = (partition: string): readonly Address[] =>
-    routeOf(state, partition)?.members.map(doorOf) ?? [];
-  const report = capacityReport(state.admission, nodesOf, at);
-  // Silence is a node with nothing to do.
+  const listNodes = (partition: string): readonly Address[] =>
+    getPartitionRoute(state, partition)?.members.map(getHostAddress) ?? [];
+  const report = capacityReport(state.admission, listNodes, at);
+  // An idle node sends no report.
   if (control !== undefined && report.partitions.length > 0) effects.send(control, report);
-  armCapacityReports(state, effects);
+  scheduleCapacityReport(state, effects);
 }
 
 export function onAllocations(state: NodeState, message: CapacitySet, at: LocalTime): void {
-  const tableOf = (partition: string): string | undefined =>
-    hosts(state, partition) ? routeOf(state, partition)?.table : undefined;
-  onCapacitySet(state.admission, tableOf, message, at);
+  const findHostedTable = (partition: string): string | undefined =>
+    hostsPartition(state, partition) ? getPartitionRoute(state, partition)?.table : undefined;
+  onCapacitySet(state.admission, findHostedTable, message, at);
 }
 
 export function onRatesChanged(
@@ -44,22 +54,25 @@ export function onRatesChanged(
   at: LocalTime,
   effects: NodeEffects,
 ): void {
-  if (takeRates(state.admission, message, at)) effects.mark("table-rates-taken");
+  if (applyRatesChange(state.admission, message, at)) effects.mark("table-rates-taken");
 }
 
-/** Partitions led here that are too few for what their table was raised to ask to be split (§4). */
-export function wantSplitsForThroughput(
+/**
+ * Requests a split of each partition led from this node that is too large a share of its table for
+ * the increased throughput (§4).
+ */
+export function requestThroughputSplits(
   state: NodeState,
   control: Address,
   effects: NodeEffects,
 ): void {
   if (state.admission.rates.size === 0 || !state.setup.config.splitting) return;
-  for (const route of ledHere(state)) {
+  for (const route of listLocallyLedRoutes(state)) {
     const rates = state.admission.rates.get(route.table);
     const spec = state.admission.tables.get(route.table);
     if (rates === undefined || spec === undefined || route.leader === undefined) continue;
-    if (partsOf(spec, route.id, route.splits ?? 0) >= rates.partitions) continue;
-    const at = middleOf(route.range);
+    if (computeShareDivisor(spec, route.id, route.splits ?? 0) >= rates.partitions) continue;
+    const at = findHashMidpoint(route.range);
     if (at === undefined) {
       effects.mark("split-refused-no-two-keys");
       continue;
@@ -70,9 +83,9 @@ export function wantSplitsForThroughput(
   }
 }
 
-function* ledHere(state: NodeState): Iterable<Route> {
+function* listLocallyLedRoutes(state: NodeState): Iterable<Route> {
   for (const id of state.setup.routes.keys()) {
-    const route = routeOf(state, id);
+    const route = getPartitionRoute(state, id);
     if (route !== undefined && isLedHere(state, route)) yield route;
   }
   for (const [id, route] of state.routes) {
@@ -81,11 +94,14 @@ function* ledHere(state: NodeState): Iterable<Route> {
 }
 
 const isLedHere = ({ self }: NodeState, { leader }: Route): boolean =>
-  leader !== undefined && doorOf(leader) === self;
+  leader !== undefined && getHostAddress(leader) === self;
 
-/** The middle of the hash space that is covered; undefined: it is one hash, or less. */
-function middleOf(range: KeyRange): string | undefined {
-  const before = shareOf({ from: "", to: range.from });
-  const middle = pointAt(before + shareOf(range) / 2);
+/**
+ * Returns the midpoint of the range in the hash space, or undefined if the range covers at most one
+ * hash value.
+ */
+function findHashMidpoint(range: KeyRange): string | undefined {
+  const before = computeHashSpaceFraction({ from: "", to: range.from });
+  const middle = pointAt(before + computeHashSpaceFraction(range) / 2);
   return middle > range.from && contains(range, middle) ? middle : undefined;
 }

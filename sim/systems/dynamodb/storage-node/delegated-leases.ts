@@ -1,53 +1,69 @@
 /**
- * What the groups here have left to their nodes: leaders, which followers' nodes renew their lease;
- * followers, whose beats stand for their leader. At the beginning of a run all groups have; only
- * what differs from that is kept, so that an idle group costs nothing.
+ * Tracks the leases that groups have delegated to this node. For each local leader, it tracks which
+ * followers' nodes renew the lease. For each local follower, it tracks which node's heartbeats
+ * represent the leader. All groups start out delegated, and only differences from that are stored,
+ * so an idle group costs nothing.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/quorum.ts";
-import type { Covered, Follow, Uncover, Unfollow } from "../messages/nodes.ts";
-import type { NodeLease, Route } from "../messages/path.ts";
-import { doorOf } from "../tables.ts";
-import { type DelegatedLease, type NodeEffects, type NodeState, peerOf } from "./node-state.ts";
-import { placeOf, replicaHere } from "./places.ts";
+import type { Follow, FollowerCovered, Uncover, Unfollow } from "../messages/nodes.ts";
+import type { NodeLease, Route } from "../messages/routing.ts";
+import { getHostAddress } from "../tables.ts";
+import {
+  type DelegatedLease,
+  getOrCreatePeer,
+  type NodeEffects,
+  type NodeState,
+} from "./node-state.ts";
+import { getLocalPlacement, getLocalReplicaAddress } from "./replica-addresses.ts";
 
-/** The lease that this node holds for the group's leader here; undefined: none. */
-export function leaseFor(state: NodeState, partition: string): NodeLease | undefined {
+/** Returns the lease that this node holds for the partition's local leader, if any. */
+export function getNodeLease(state: NodeState, partition: string): NodeLease | undefined {
   const changed = state.covers.get(partition);
-  const isAtFirst = changed === undefined && state.life === 0 && !state.covers.has(partition);
-  const cover = isAtFirst ? placeOf(state, partition).leads : changed;
-  if (cover === undefined) return undefined;
+  const isInitial = changed === undefined && state.life === 0 && !state.covers.has(partition);
+  const delegation = isInitial ? getLocalPlacement(state, partition).leads : changed;
+  if (delegation === undefined) return undefined;
   const granted: LocalTime[] = [];
-  for (const node of cover.peers) {
-    const asked = state.peers.get(node)?.granted;
-    // At the beginning all grants count.
-    const since = changed === undefined ? asked : changed.since.get(node);
-    if (asked !== undefined && since !== undefined && asked >= since) granted.push(asked);
+  for (const node of delegation.peers) {
+    const requestedAt = state.peers.get(node)?.granted;
+    // In the initial state, all grants count.
+    const since = changed === undefined ? requestedAt : changed.since.get(node);
+    if (requestedAt !== undefined && since !== undefined && requestedAt >= since)
+      granted.push(requestedAt);
   }
-  const asked = nthLatest(granted, majority(cover.peers.length + 1) - 1);
+  const asked = findNthLatest(granted, majority(delegation.peers.length + 1) - 1);
   if (asked === undefined) return undefined;
   const { leaderLease, clockBound } = state.setup.config;
-  return { ballot: cover.ballot, end: after(asked, (leaderLease - clockBound) as Duration) };
+  return { ballot: delegation.ballot, end: after(asked, (leaderLease - clockBound) as Duration) };
 }
 
-/** The first of them is the latest; undefined: there are fewer. Mostly there are two. */
-function nthLatest(times: readonly LocalTime[], count: number): LocalTime | undefined {
+/**
+ * Returns the `count`th latest time (1 is the latest), or undefined if there are fewer. There are
+ * usually two times.
+ */
+function findNthLatest(times: readonly LocalTime[], count: number): LocalTime | undefined {
   if (times.length < count) return undefined;
   if (count === 1) return Math.max(...times) as LocalTime;
   return times.toSorted((left, right) => right - left)[count - 1];
 }
 
-function delegatedLeaseOf(state: NodeState, partition: string): DelegatedLease | undefined {
+function getDelegatedLease(state: NodeState, partition: string): DelegatedLease | undefined {
   const changed = state.covers.get(partition);
   if (changed !== undefined || state.covers.has(partition)) return changed;
-  return state.life === 0 ? firstDelegatedLease(state, partition) : undefined;
+  return state.life === 0 ? createInitialDelegatedLease(state, partition) : undefined;
 }
 
-/** The group's first leader leads by its first ballot, and all its followers are covered. */
-function firstDelegatedLease(state: NodeState, partition: string): DelegatedLease | undefined {
-  const { leads } = placeOf(state, partition);
+/**
+ * The initial delegation: the first leader holds the first ballot, and all its followers are
+ * covered.
+ */
+function createInitialDelegatedLease(
+  state: NodeState,
+  partition: string,
+): DelegatedLease | undefined {
+  const { leads } = getLocalPlacement(state, partition);
   if (leads === undefined) return undefined;
   const { ballot, peers } = leads;
   const since = new Map<Address, LocalTime>();
@@ -55,33 +71,34 @@ function firstDelegatedLease(state: NodeState, partition: string): DelegatedLeas
   return { ballot, peers, since };
 }
 
-/** A cover that may be changed. */
-function ownDelegatedLease(state: NodeState, partition: string): DelegatedLease | undefined {
-  const cover = delegatedLeaseOf(state, partition);
-  if (cover !== undefined && !state.covers.has(partition)) state.covers.set(partition, cover);
-  return cover;
+/** Returns the delegation, storing it in `covers` so that it can be modified. */
+function getMutableDelegatedLease(state: NodeState, partition: string): DelegatedLease | undefined {
+  const delegation = getDelegatedLease(state, partition);
+  if (delegation !== undefined && !state.covers.has(partition))
+    state.covers.set(partition, delegation);
+  return delegation;
 }
 
 export function onCovered(
   state: NodeState,
-  { partition, ballot, by, peers }: Covered,
+  { partition, ballot, by, peers }: FollowerCovered,
   at: LocalTime,
 ): void {
-  const known = ownDelegatedLease(state, partition);
+  const known = getMutableDelegatedLease(state, partition);
   const since = new Map<Address, LocalTime>();
   if (known?.ballot === ballot) {
     for (const [node, from] of known.since) if (peers.includes(node)) since.set(node, from);
   }
-  // A grant asked for earlier was given without this group.
+  // A grant requested before this time does not include this group.
   if (!since.has(by)) since.set(by, at);
   state.covers.set(partition, { ballot, peers, since });
-  peerOf(state, by, at);
+  getOrCreatePeer(state, by, at);
 }
 
 /** A follower's agreement can be overtaken by its own withdrawal. The leader must then ask again. */
 export function dropIfWithdrawn(
   state: NodeState,
-  { partition, by, sent }: Covered,
+  { partition, by, sent }: FollowerCovered,
   effects: NodeEffects,
 ): void {
   const { withdrawn, restarted } = state.peers.get(by) ?? {};
@@ -95,76 +112,90 @@ export function onUncover(state: NodeState, { partition }: Uncover): void {
   state.covers.set(partition, undefined);
 }
 
-/** The node `by` no longer grants for this group: its leader must look after that follower. */
+/**
+ * Node `by` no longer grants the lease for this group, so the leader must send that follower its
+ * own heartbeats.
+ */
 export function loseDelegatedLease(
   state: NodeState,
   partition: string,
   by: Address,
   effects: NodeEffects,
 ): void {
-  if (ownDelegatedLease(state, partition)?.since.delete(by) !== true) return;
-  effects.send(replicaHere(state, partition), { kind: "uncovered", by });
+  if (getMutableDelegatedLease(state, partition)?.since.delete(by) !== true) return;
+  effects.send(getLocalReplicaAddress(state, partition), { kind: "uncovered", by });
 }
 
-/** The node `by` grants nothing any more: it is silent, or has been started again. */
-export function forgetFollower(state: NodeState, by: Address, effects: NodeEffects): void {
+/** Drops all grants from node `by`, because it is unresponsive or has restarted. */
+export function dropGrantsFromNode(state: NodeState, by: Address, effects: NodeEffects): void {
   const peer = state.peers.get(by);
   if (peer !== undefined) peer.granted = undefined;
-  for (const partition of coveredFrom(state)) loseDelegatedLease(state, partition, by, effects);
+  for (const partition of listCoveredPartitions(state))
+    loseDelegatedLease(state, partition, by, effects);
 }
 
-/** All groups covered here, in a fixed order. */
-function coveredFrom(state: NodeState): string[] {
+/** Returns all partitions with a delegated lease on this node, in a deterministic order. */
+function listCoveredPartitions(state: NodeState): string[] {
   const found = [...state.covers.keys()];
   if (state.life > 0) return found;
   for (const route of state.setup.routes.values()) {
-    const here = route.leader === replicaHere(state, route.id);
-    if (here && !state.covers.has(route.id)) found.push(route.id);
+    const isLocalLeader = route.leader === getLocalReplicaAddress(state, route.id);
+    if (isLocalLeader && !state.covers.has(route.id)) found.push(route.id);
   }
   return found;
 }
 
 export function onFollow(state: NodeState, { partition, leader }: Follow, at: LocalTime): void {
   state.follows.set(partition, leader);
-  peerOf(state, leader, at).takenBack.delete(partition);
+  getOrCreatePeer(state, leader, at).takenBack.delete(partition);
 }
 
 export function onUnfollow(state: NodeState, { partition }: Unfollow, at: LocalTime): void {
-  const leader = followed(state, partition);
+  const leader = getLeaderNode(state, partition);
   state.follows.set(partition, undefined);
   if (leader === undefined) return;
-  const peer = peerOf(state, leader, at);
+  const peer = getOrCreatePeer(state, leader, at);
   peer.takenBack.set(partition, peer.replies + 1);
 }
 
-/** Node of the leader that the replica here follows by beats. */
-function followed(state: NodeState, partition: string): Address | undefined {
+/** Returns the node whose heartbeats represent the leader of the local follower. */
+function getLeaderNode(state: NodeState, partition: string): Address | undefined {
   if (state.follows.has(partition)) return state.follows.get(partition);
   const route = state.setup.routes.get(partition);
-  return state.life === 0 && route !== undefined ? followedAtFirst(state, route) : undefined;
+  return state.life === 0 && route !== undefined ? getInitialLeaderNode(state, route) : undefined;
 }
 
-function followedAtFirst(state: NodeState, { id, members, leader }: Route): Address | undefined {
-  const self = replicaHere(state, id);
+function getInitialLeaderNode(
+  state: NodeState,
+  { id, members, leader }: Route,
+): Address | undefined {
+  const self = getLocalReplicaAddress(state, id);
   return leader === undefined || leader === self || !members.includes(self)
     ? undefined
-    : doorOf(leader);
+    : getHostAddress(leader);
 }
 
-/** No sign of life: every group that is led from there must see for itself. */
-export function giveUpLeader(
+/**
+ * The leader's node is unresponsive, so every group led from it must resume its own failure
+ * detection.
+ */
+export function reportLeaderNodeSilent(
   state: NodeState,
   leader: Address,
   { heard, until }: { readonly heard: LocalTime; readonly until: LocalTime },
   effects: NodeEffects,
 ): void {
-  const peer = peerOf(state, leader, heard);
+  const peer = getOrCreatePeer(state, leader, heard);
   const partitions = new Set([...state.follows.keys()]);
   if (state.life === 0) for (const id of state.setup.routes.keys()) partitions.add(id);
   for (const partition of partitions) {
-    if (followed(state, partition) !== leader) continue;
+    if (getLeaderNode(state, partition) !== leader) continue;
     state.follows.set(partition, undefined);
     peer.takenBack.set(partition, peer.replies + 1);
-    effects.send(replicaHere(state, partition), { kind: "leader-node-silent", heard, until });
+    effects.send(getLocalReplicaAddress(state, partition), {
+      kind: "leader-node-silent",
+      heard,
+      until,
+    });
   }
 }

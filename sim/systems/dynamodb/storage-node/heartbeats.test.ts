@@ -1,11 +1,11 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { ballotOf } from "../../../parts/ballot.ts";
+import { createBallot } from "../../../parts/ballot.ts";
 import { configure } from "../config.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { alone, routeTo, sent } from "../request-path/alone.test-helper.ts";
+import { createRoleHarness, routeTo, sent } from "../request-path/role-harness.ts";
 import type { NodeSetup } from "./node-setup.ts";
 import { storageNode } from "./storage-node.ts";
 
@@ -13,8 +13,10 @@ const [b, c] = ["storage-b", "storage-c"] as Address[];
 const lease = configure().leaderLease - configure().clockBound;
 const detection = configure().detection;
 
-/** A node "self" in a zone of its own; p is led here, q from storage-b. */
-function setupOf(): NodeSetup {
+/**
+ * Node "self" is in its own zone. It hosts the leader of p, and storage-b hosts the leader of q.
+ */
+function createSetup(): NodeSetup {
   const self = "self" as Address;
   const on = [self, b!, c!];
   const routes: readonly Route[] = [
@@ -31,7 +33,8 @@ function setupOf(): NodeSetup {
   };
 }
 
-const node = (restarted = false) => alone(storageNode as never, setupOf(), { restarted });
+const node = (restarted = false) =>
+  createRoleHarness(storageNode as never, createSetup(), { restarted });
 type Node = ReturnType<typeof node>;
 
 const request = 7 as never;
@@ -46,30 +49,30 @@ const ask = (turn: number): DynamoMessage => ({
 const reply = (asked: number, number: number, takenBack: string[] = [], life = 0) =>
   ({ kind: "beat-reply", asked: asked as LocalTime, life, number, takenBack }) as const;
 
-/** The lease that the node gives its replica with a request at that time. */
+/** Returns the lease that the node attaches to a request at this time. */
 function leaseAt(of: Node, turn: number, at: number) {
   const [forward] = sent(of.tell("router-a", ask(turn), at), "forward");
   return forward?.message.lease;
 }
 
-test("one granted beat renews the lease of a group led here, counted from when it was asked for", (t) => {
+test("one heartbeat reply renews a local leader's lease, counted from when the heartbeat was sent", (t) => {
   const self = node();
   t.is(leaseAt(self, 1, 0), undefined);
   self.tell("storage-b", reply(250_000, 1), 251_000);
   t.deepEqual(leaseAt(self, 2, 252_000), {
-    ballot: ballotOf(1, 0),
+    ballot: createBallot(1, 0),
     end: (250_000 + lease) as LocalTime,
   });
 });
 
-test("an older grant that comes late takes nothing back", (t) => {
+test("a delayed older grant does not shorten the lease", (t) => {
   const self = node();
   self.tell("storage-b", reply(500_000, 2), 501_000);
   self.tell("storage-b", reply(250_000, 1), 502_000);
   t.is(leaseAt(self, 1, 503_000)?.end, (500_000 + lease) as LocalTime);
 });
 
-test("a reply that takes a group back does not renew its lease, and its leader is told", (t) => {
+test("a reply that revokes a group does not renew its lease, and the leader is notified", (t) => {
   const self = node();
   const asked = self.tell("storage-b", reply(250_000, 1, ["p"]), 251_000);
   t.deepEqual(
@@ -77,16 +80,16 @@ test("a reply that takes a group back does not renew its lease, and its leader i
     [["p@self", b]],
   );
   t.is(leaseAt(self, 1, 252_000), undefined);
-  // The other follower's node alone makes a majority with the leader.
+  // The other follower's node and the leader still form a majority.
   self.tell("storage-c", reply(250_000, 1), 253_000);
   t.is(leaseAt(self, 2, 254_000)?.end, (250_000 + lease) as LocalTime);
 });
 
-test("grants asked for before a follower agreed do not count for its group", (t) => {
+test("grants requested before a follower delegated do not count for its group", (t) => {
   const self = node();
   self.tell("storage-b", reply(250_000, 1, ["p"]), 251_000);
   self.tell("storage-b", reply(500_000, 2), 501_000);
-  const ballot = ballotOf(1, 0);
+  const ballot = createBallot(1, 0);
   const peers = [b!, c!];
   self.tell("p@self", { kind: "covered", partition: "p", ballot, by: b!, peers }, 502_000);
   t.is(leaseAt(self, 1, 503_000), undefined);
@@ -94,7 +97,7 @@ test("grants asked for before a follower agreed do not count for its group", (t)
   t.is(leaseAt(self, 2, 752_000)?.end, (750_000 + lease) as LocalTime);
 });
 
-test("a follower's node that has been started again has granted nothing", (t) => {
+test("a restart of a follower's node cancels its grants", (t) => {
   const self = node();
   self.tell("storage-b", reply(250_000, 1), 251_000);
   const asked = self.tell("storage-b", reply(500_000, 1, [], 400_000), 501_000);
@@ -105,13 +108,13 @@ test("a follower's node that has been started again has granted nothing", (t) =>
   t.is(leaseAt(self, 1, 502_000), undefined);
 });
 
-test("a node that has been started again holds no lease for anybody, and leads nothing", (t) => {
+test("a restarted node holds no leases and hosts no leaders", (t) => {
   const self = node(true);
   self.tell("storage-b", reply(250_000, 1), 251_000);
   t.is(leaseAt(self, 1, 252_000), undefined);
 });
 
-test("a silent node is given up once, with the time until which its leaders may serve", (t) => {
+test("an unresponsive node is reported once, with the time until which its leaders may still serve", (t) => {
   const self = node();
   self.tell("storage-b", { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 }, 100_000);
   t.deepEqual(sent(self.fire("beat", 100_000 + detection), "leader-node-silent"), []);
@@ -123,7 +126,7 @@ test("a silent node is given up once, with the time until which its leaders may 
   t.deepEqual(sent(self.fire("beat", 200_000 + detection), "leader-node-silent"), []);
 });
 
-test("what a follower has taken back is said in every reply until the other has heard it", (t) => {
+test("a revocation is repeated in every reply until the peer acknowledges it", (t) => {
   const self = node();
   const beat = (heard: number) =>
     ({ kind: "beat", asked: 0 as LocalTime, life: 0, heard }) as const;
@@ -145,7 +148,7 @@ test("an agreement that arrives after its withdrawal or a restart does not renew
       {
         kind: "covered",
         partition: "p",
-        ballot: ballotOf(1, 0),
+        ballot: createBallot(1, 0),
         by: b!,
         peers: [b!, c!],
         sent: 200_000 as LocalTime,
@@ -157,7 +160,7 @@ test("an agreement that arrives after its withdrawal or a restart does not renew
   }
 });
 
-test("a reply number from another life of the node does not confirm a withdrawal", (t) => {
+test("a reply number from another incarnation of the node does not confirm a withdrawal", (t) => {
   const self = node();
   self.tell("q@self", { kind: "unfollow", partition: "q" }, 1_000);
   const heartbeat = {
@@ -172,7 +175,7 @@ test("a reply number from another life of the node does not confirm a withdrawal
   ]);
 });
 
-test("a node withdraws its grant for a replica that it has given up", (t) => {
+test("a node withdraws its grant for a replica that it has discarded", (t) => {
   const self = node();
   self.tell("q@self", { kind: "give-up", partition: "q" }, 1_000);
   const heartbeat = { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 } as const;

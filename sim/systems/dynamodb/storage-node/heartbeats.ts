@@ -1,16 +1,21 @@
 /**
- * Beats: one message between two storage nodes, at regular intervals, in place of the heartbeats
- * of all groups that one leads and the other follows (`replication-group/delegation.ts`). A reply
- * grants the lease to all of these groups, but for those it names.
+ * Node heartbeats. One periodic message between two storage nodes replaces the heartbeats of all
+ * groups with the leader on one node and a follower on the other
+ * (`replication-group/delegation.ts`). A reply grants the lease to all of these groups except those
+ * that it lists.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, between, type LocalTime } from "../../../kernel/time.ts";
 import type { Heartbeat, HeartbeatReply } from "../messages/nodes.ts";
-import { forgetFollower, giveUpLeader, loseDelegatedLease } from "./delegated-leases.ts";
-import { type NodeEffects, type NodeState, type Peer, peerOf } from "./node-state.ts";
+import {
+  dropGrantsFromNode,
+  loseDelegatedLease,
+  reportLeaderNodeSilent,
+} from "./delegated-leases.ts";
+import { getOrCreatePeer, type NodeEffects, type NodeState, type Peer } from "./node-state.ts";
 
-/** Beats to all, and looks for nodes that have fallen silent. */
+/** Sends a heartbeat to every peer and detects unresponsive ones. */
 export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeEffects): void {
   const { heartbeat, detection, leaderLease } = state.setup.config;
   for (const [node, peer] of state.peers) {
@@ -23,20 +28,20 @@ export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeE
     });
     if (!peer.deaf && between(peer.answered, at) > detection) {
       peer.deaf = true;
-      forgetFollower(state, node, effects);
+      dropGrantsFromNode(state, node, effects);
     }
     if (peer.silent || between(peer.beat, at) <= detection) continue;
     effects.mark("node-silent");
     peer.silent = true;
     const until = after(peer.beat, leaderLease);
-    giveUpLeader(state, node, { heard: peer.beat, until }, effects);
+    reportLeaderNodeSilent(state, node, { heard: peer.beat, until }, effects);
   }
   effects.setTimer("beat", heartbeat, heartbeat);
 }
 
-const nothing: readonly string[] = [];
+const noPartitions: readonly string[] = [];
 
-/** Another node is alive, and asks for the lease of the groups that it leads. */
+/** Handles a peer's heartbeat, which requests the lease for the groups that the peer leads. */
 export function onHeartbeat(
   state: NodeState,
   from: Address,
@@ -44,27 +49,30 @@ export function onHeartbeat(
   at: LocalTime,
   effects: NodeEffects,
 ): void {
-  const peer = peerOf(state, from, at);
+  const peer = getOrCreatePeer(state, from, at);
   if (life < peer.beatLife) return;
   if (life > peer.beatLife) {
-    // It has been started again: whoever led there does so no more.
+    // The peer has restarted, so its replicas are no longer leaders.
     const until = after(peer.beat, state.setup.config.leaderLease);
-    giveUpLeader(state, from, { heard: peer.beat, until }, effects);
+    reportLeaderNodeSilent(state, from, { heard: peer.beat, until }, effects);
     peer.beatLife = life;
   }
-  const { takenBack: taken } = peer;
-  if (taken.size > 0 && heardLife === state.life) {
-    for (const [partition, number] of taken) if (number <= heard) taken.delete(partition);
+  const { takenBack: revoked } = peer;
+  if (revoked.size > 0 && heardLife === state.life) {
+    for (const [partition, number] of revoked) if (number <= heard) revoked.delete(partition);
   }
   peer.beat = at;
   peer.silent = false;
   peer.replies += 1;
-  const takenBack = taken.size === 0 ? nothing : [...taken.keys()];
+  const takenBack = revoked.size === 0 ? noPartitions : [...revoked.keys()];
   const number = peer.replies;
   effects.send(from, { kind: "beat-reply", asked, life: state.life, number, takenBack });
 }
 
-/** Another node has granted the lease asked for at `asked`, but for what it took back. */
+/**
+ * Handles a peer's reply, which grants the lease requested at `asked` for all groups except those
+ * in `takenBack`.
+ */
 export function onHeartbeatReply(
   state: NodeState,
   from: Address,
@@ -72,11 +80,11 @@ export function onHeartbeatReply(
   at: LocalTime,
   effects: NodeEffects,
 ): void {
-  const peer = peerOf(state, from, at);
+  const peer = getOrCreatePeer(state, from, at);
   if (reply.life < peer.life) return;
   if (reply.life > peer.life) {
     peer.restarted = at;
-    startAnew(state, from, peer, reply.life, effects);
+    onPeerRestarted(state, from, peer, reply.life, effects);
   }
   if (!state.setup.config.bugs.includes("beats-renew-what-was-taken-back")) {
     for (const partition of reply.takenBack) {
@@ -91,8 +99,8 @@ export function onHeartbeatReply(
   peer.deaf = false;
 }
 
-/** The other node has been started again, and has forgotten what its replicas agreed to. */
-function startAnew(
+/** The peer has restarted and has forgotten its replicas' delegations. */
+function onPeerRestarted(
   state: NodeState,
   from: Address,
   peer: Peer,
@@ -101,5 +109,5 @@ function startAnew(
 ): void {
   peer.life = life;
   peer.heard = 0;
-  forgetFollower(state, from, effects);
+  dropGrantsFromNode(state, from, effects);
 }

@@ -1,13 +1,13 @@
 /**
- * The keys with most of the traffic, found with a fixed number of counters.
+ * Finds the keys with the most traffic using a fixed number of counters.
  *
  * Source: A. Metwally, D. Agrawal, A. El Abbadi, "Efficient computation of frequent and top-k
- * elements in data streams", ICDT 2005 ("space-saving"). A key without a counter takes the smallest
- * one and inherits its count as its possible error. So every key with more than total / counters
- * has a counter, and `count - error` ≤ true count ≤ `count`.
+ * elements in data streams", ICDT 2005 (Space-Saving). A key without a counter takes over the
+ * smallest counter and inherits its count as the possible error. Every key with a weight above
+ * total / counters therefore has a counter, and `count - error` ≤ true count ≤ `count`.
  *
- * Weights are whole numbers. A pass over all counters finds a key or the smallest of them: for the
- * few that are needed this is as quick as the paper's sorted list, and flat arrays are cheap to copy.
+ * Weights are integers. Lookups scan all counters. With so few counters, this is as fast as the
+ * paper's sorted list, and flat arrays are cheap to copy.
  */
 
 export interface HeavyHitters {
@@ -15,11 +15,11 @@ export interface HeavyHitters {
   readonly keys: string[];
   readonly counts: number[];
   readonly errors: number[];
-  /** Weight of all accesses. */
+  /** Total weight of all accesses. */
   total: number;
 }
 
-export const heavyHitters = (counters: number): HeavyHitters => ({
+export const createHeavyHitters = (counters: number): HeavyHitters => ({
   counters,
   keys: [],
   counts: [],
@@ -27,12 +27,12 @@ export const heavyHitters = (counters: number): HeavyHitters => ({
   total: 0,
 });
 
-export function count(hitters: HeavyHitters, key: string, weight: number): void {
+export function countAccess(hitters: HeavyHitters, key: string, weight: number): void {
   const { keys, counts, errors, counters } = hitters;
   hitters.total += weight;
-  const known = keys.indexOf(key);
-  if (known >= 0) {
-    counts[known] = (counts[known] ?? 0) + weight;
+  const existingIndex = keys.indexOf(key);
+  if (existingIndex >= 0) {
+    counts[existingIndex] = (counts[existingIndex] ?? 0) + weight;
   } else if (keys.length < counters) {
     keys.push(key);
     counts.push(weight);
@@ -46,19 +46,22 @@ export function count(hitters: HeavyHitters, key: string, weight: number): void 
   }
 }
 
-/** Counts the past for half: what comes now weighs more than what was. */
-export function halve(hitters: HeavyHitters): void {
+/** Halves all counts, so that recent accesses outweigh older ones. */
+export function halveCounts(hitters: HeavyHitters): void {
   const { counts, errors } = hitters;
   hitters.total = Math.floor(hitters.total / 2);
   for (let index = 0; index < counts.length; index += 1) {
     counts[index] = Math.floor((counts[index] ?? 0) / 2);
-    // Rounded up, so that what is certain stays certain.
+    // Round the error up so that the lower bound stays valid.
     errors[index] = Math.ceil((errors[index] ?? 0) / 2);
   }
 }
 
-/** The key that certainly has the most weight, and how much; undefined when nothing was counted. */
-export function hottest(
+/**
+ * Returns the key with the highest guaranteed weight, and that weight. Returns undefined if nothing
+ * has been counted.
+ */
+export function findHottestKey(
   hitters: HeavyHitters,
 ): { readonly key: string; readonly weight: number } | undefined {
   let best: { key: string; weight: number } | undefined;
@@ -71,12 +74,12 @@ export function hottest(
 
 function indexOfSmallest(counts: readonly number[]): number {
   let smallest = 0;
-  let least = Number.POSITIVE_INFINITY;
+  let minCount = Number.POSITIVE_INFINITY;
   for (let index = 0; index < counts.length; index += 1) {
     const value = counts[index] ?? 0;
-    if (value >= least) continue;
+    if (value >= minCount) continue;
     smallest = index;
-    least = value;
+    minCount = value;
   }
   return smallest;
 }

@@ -1,12 +1,12 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { longestRise } from "./longest-rise.ts";
+import { measureLongestIncreasingRun } from "./longest-rise.ts";
 
-test("a key seen again and again is no rise", (t) => {
-  t.is(longestRise([]), 0);
-  t.is(longestRise(["a", "a", "a"]), 1);
-  t.is(longestRise(["c", "b", "a"]), 1);
-  t.is(longestRise(["b", "a", "b", "c", "c"]), 3);
+test("a repeated key does not form an increasing sequence", (t) => {
+  t.is(measureLongestIncreasingRun([]), 0);
+  t.is(measureLongestIncreasingRun(["a", "a", "a"]), 1);
+  t.is(measureLongestIncreasingRun(["c", "b", "a"]), 1);
+  t.is(measureLongestIncreasingRun(["b", "a", "b", "c", "c"]), 3);
 });
 
 testProp(
@@ -21,6 +21,6 @@ testProp(
       }
       return best;
     };
-    t.is(longestRise(keys), longest("", 0));
+    t.is(measureLongestIncreasingRun(keys), longest("", 0));
   },
 );

@@ -1,10 +1,10 @@
 /**
- * Length of the longest strictly rising subsequence: how many of `keys` could be one front that
- * moves up in key order, whatever else is in between. O(n log n), by patience sorting. Of n keys in
- * random order about 2√n do.
+ * Returns the length of the longest strictly increasing subsequence of `keys`, which measures how
+ * sequential the accesses are. Uses patience sorting and takes O(n log n). For n keys in random
+ * order, the result is about 2√n.
  */
-export function longestRise(keys: readonly string[]): number {
-  // At index k, the smallest key that ends a rise of k + 1 keys.
+export function measureLongestIncreasingRun(keys: readonly string[]): number {
+  // `ends[k]` is the smallest key that ends an increasing subsequence of length k + 1.
   const ends: string[] = [];
   for (const key of keys) {
     let [low, high] = [0, ends.length];

@@ -1,27 +1,30 @@
 import type { Address } from "../../../kernel/role.ts";
 import type { Config } from "../config.ts";
-import type { Derived } from "../derived.ts";
-import type { Route } from "../messages/path.ts";
+import type { DerivedDataSetup } from "../derived.ts";
+import type { Route } from "../messages/routing.ts";
 import type { TableSpec } from "../tables.ts";
 
-/** What an operator's configuration says of one storage node. */
+/** The static configuration of a storage node. */
 export interface NodeSetup {
   readonly config: Config;
-  /** Storage nodes of the other zones: those that a group led here has its followers on. */
+  /** Storage nodes in the other zones, which host the followers of groups led from this node. */
   readonly peers: readonly Address[];
-  /** Metadata servers, to be told of changed routes. */
+  /** Metadata servers to notify of route changes. */
   readonly metadata: readonly Address[];
-  /** The control plane; absent: there is none. */
+  /** The control plane, if there is one. */
   readonly control: Address | undefined;
-  /** Where logs are archived; absent: nowhere. */
+  /** The log archive, if there is one. */
   readonly archive?: Address;
-  /** Where everything is when the run begins, by partition: one map, shared by all nodes. */
+  /** The initial route of each partition. All nodes share this map. */
   readonly routes: ReadonlyMap<string, Route>;
   readonly tables: ReadonlyMap<string, TableSpec>;
-  /** What follows the logs of tables, by table; those without an entry have nothing that does. */
-  readonly derived?: ReadonlyMap<string, Derived>;
-  /** Where tables may be created, changed and deleted: who helps with what is derived from them. */
-  readonly helpers?: Pick<Derived, "routers" | "streams">;
-  /** Recovery managers, the nearest first; absent: there are no transactions. */
+  /** The log consumers (indexes and stream) of each table that has any. */
+  readonly derived?: ReadonlyMap<string, DerivedDataSetup>;
+  /**
+   * If tables can be created, updated and deleted during the run: the routers and stream servers
+   * for their indexes and streams.
+   */
+  readonly helpers?: Pick<DerivedDataSetup, "routers" | "streams">;
+  /** Recovery managers, nearest first. Absent if transactions are disabled. */
   readonly transactions?: readonly Address[];
 }

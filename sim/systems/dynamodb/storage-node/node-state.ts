@@ -1,4 +1,4 @@
-/** What a storage node knows: plain data. */
+/** The state of a storage node, as plain data. */
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
@@ -7,48 +7,51 @@ import type { Ballot } from "../../../parts/ballot.ts";
 import { emptyWindow, type ReplayWindow } from "../../../parts/replay-window.ts";
 import { type NodeAdmission, nodeAdmission } from "../admission/node-admission.ts";
 import type { PartitionDemand } from "../admission/partition-admission.ts";
-import type { Route } from "../messages/path.ts";
 import type { NodeRecord } from "../messages/records.ts";
+import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import type { FollowedTables } from "../table-life/following.ts";
+import type { TrackedTables } from "../table-life/table-tracker.ts";
 import type { NodeSetup } from "./node-setup.ts";
-import { placeOf } from "./places.ts";
+import { getLocalPlacement } from "./replica-addresses.ts";
 
-/** A request that a replica here has been asked. */
-export interface Asked {
+/** A request that has been forwarded to a local replica. */
+export interface AdmittedRequest {
   readonly router: Address;
   readonly partition: string;
   readonly key: string;
-  /** What it has been charged for. */
+  /** The capacity that was charged when the request was admitted. */
   readonly demand: PartitionDemand;
 }
 
-/** For a group led here: which followers' nodes renew its lease by beats. */
+/** For a local leader: the followers' nodes that renew its lease through node heartbeats. */
 export interface DelegatedLease {
   readonly ballot: Ballot;
   /** Nodes of all followers. */
   readonly peers: readonly Address[];
-  /** Grants asked for from then on count for this group. */
+  /** For each node, the time from which its grants count for this group. */
   readonly since: Map<Address, LocalTime>;
 }
 
-/** Another storage node, as leaders' node and as followers' node. */
+/** State for another storage node, which may host both leaders and followers of local replicas. */
 export interface Peer {
-  /** Newest lease that it granted: when this node had asked for it. */
+  /** When this node requested the newest lease that the peer has granted. */
   granted: LocalTime | undefined;
   answered: LocalTime;
-  /** Highest of its replies heard, in the life of its that replied last. */
+  /** The highest reply number received from the peer's latest incarnation (`life`). */
   heard: number;
   life: number;
-  /** Its last beat, and which life of its it was from. */
+  /** When the peer's last heartbeat arrived, and which incarnation sent it. */
   beat: LocalTime;
   beatLife: number;
   replies: number;
-  /** Groups whose followers here have taken their word back, with the first reply that says so. */
+  /**
+   * Groups whose local followers have revoked their delegation, each with the number of the first
+   * reply that reports it.
+   */
   takenBack: Map<string, number>;
-  /** It has been found silent, and the groups that it led have been told. */
+  /** True if the peer's heartbeats have stopped and the local followers have been notified. */
   silent: boolean;
-  /** It has not answered, and the leaders that it covered have been told. */
+  /** True if the peer has stopped replying and the local leaders have been notified. */
   deaf: boolean;
   /** By partition: when a reply last withdrew its grant. */
   withdrawn?: Map<string, LocalTime>;
@@ -59,35 +62,41 @@ export interface Peer {
 export interface NodeState {
   readonly self: Address;
   readonly setup: NodeSetup;
-  /** 0 for a node that has run since the beginning; grows with every start. */
+  /** The incarnation number. It is 0 until the first restart and increases with each one. */
   readonly life: number;
-  /** Who may use how much of this node. */
+  /** Admission control state for this node. */
   readonly admission: NodeAdmission;
   turn: number;
   seen: ReplayWindow;
-  asked: Map<RequestId, Asked>;
-  /** Routes newer than the setup's. */
+  asked: Map<RequestId, AdmittedRequest>;
+  /** Routes that are newer than those in the setup. */
   routes: Map<string, Route>;
-  /** Changes that not all metadata servers have, as far as this node knows. */
+  /** Route changes that the metadata service has not yet acknowledged. */
   untold: Map<string, Route>;
-  /** Replicas that came (true) or went (false) since the beginning. */
+  /** Replicas added (true) or removed (false) since the start of the run. */
   hosting: Map<string, boolean>;
-  /** Replicas given up, while that is not yet written down. */
+  /** Discarded replicas whose removal has not been persisted yet. */
   giving: Set<string>;
   peers: Map<Address, Peer>;
-  /** What differs from the beginning: undefined where a group is not led from here any more. */
+  /**
+   * Delegated leases that differ from the initial state. The value is undefined if the group's
+   * leader is no longer on this node.
+   */
   covers: Map<string, DelegatedLease | undefined>;
-  /** Node of the leader that a group's follower here follows by beats; undefined: it does not. */
+  /**
+   * For each local follower, the node whose heartbeats represent its leader, or undefined if it has
+   * not delegated.
+   */
   follows: Map<string, Address | undefined>;
-  /** Absent: they are as in the setup. */
-  tables?: FollowedTables;
-  /** Tables that were changed, each with the number of the last step that did. */
+  /** The current table definitions. Absent if they have not changed since the setup. */
+  tables?: TrackedTables;
+  /** Tables that have changed, each with the number of the last step that changed it. */
   changed?: Map<string, number>;
 }
 
 export type NodeEffects = Effects<DynamoMessage, NodeRecord>;
 
-export const freshNode = (
+export const createNodeState = (
   self: Address,
   setup: NodeSetup,
   restarted: boolean,
@@ -97,7 +106,8 @@ export const freshNode = (
   setup,
   life: restarted ? Math.max(1, at) : 0,
   admission: nodeAdmission(setup.config, setup.tables, at),
-  // A node that comes back must not use a number twice; nobody forwards once a microsecond.
+  // Start at the clock value so that numbers are not reused after a restart. A node forwards less
+  // than one request per microsecond.
   turn: Math.max(0, at),
   seen: emptyWindow(),
   asked: new Map(),
@@ -105,12 +115,12 @@ export const freshNode = (
   untold: new Map(),
   hosting: new Map(),
   giving: new Set(),
-  peers: new Map(setup.peers.map((peer) => [peer, freshPeer(at)])),
+  peers: new Map(setup.peers.map((peer) => [peer, createPeer(at)])),
   covers: new Map(),
   follows: new Map(),
 });
 
-const freshPeer = (at: LocalTime): Peer => ({
+const createPeer = (at: LocalTime): Peer => ({
   granted: undefined,
   answered: at,
   heard: 0,
@@ -123,21 +133,21 @@ const freshPeer = (at: LocalTime): Peer => ({
   deaf: false,
 });
 
-export const routeOf = (state: NodeState, partition: string): Route | undefined =>
+export const getPartitionRoute = (state: NodeState, partition: string): Route | undefined =>
   state.routes.get(partition) ?? state.setup.routes.get(partition);
 
-/** Whether a replica of this partition lives here. */
-export function hosts(state: NodeState, partition: string): boolean {
+/** True if this node hosts a replica of the partition. */
+export function hostsPartition(state: NodeState, partition: string): boolean {
   const changed = state.hosting.get(partition);
   if (changed !== undefined) return changed;
-  return placeOf(state, partition).isFirst;
+  return getLocalPlacement(state, partition).isFirst;
 }
 
-/** Another node, known from the setup or met since. */
-export function peerOf(state: NodeState, node: Address, at: LocalTime): Peer {
+/** Returns the state for a peer node, creating it on first contact. */
+export function getOrCreatePeer(state: NodeState, node: Address, at: LocalTime): Peer {
   let peer = state.peers.get(node);
   if (peer === undefined) {
-    peer = freshPeer(at);
+    peer = createPeer(at);
     state.peers.set(node, peer);
   }
   return peer;

@@ -1,22 +1,31 @@
-/** Requests on their way to a replica that lives here, and their answers on the way back. */
+/** Forwards requests to local replicas and relays their responses to the routers. */
 
 import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { admitOnce } from "../../../parts/replay-window.ts";
-import { costOf, demandOf, isPaid } from "../admission/demand.ts";
+import { computeActualUnits, computeDemand, isPaid } from "../admission/demand.ts";
 import { admit, observe, type PartitionDemand, settle } from "../admission/partition-admission.ts";
 import type { NotLeader, OutOfRange } from "../messages/group.ts";
-import type { AnyRequest } from "../messages/own.ts";
-import type { Forward } from "../messages/path.ts";
-import { doorOf } from "../tables.ts";
-import { leaseFor } from "./delegated-leases.ts";
-import { type Asked, hosts, type NodeEffects, type NodeState, routeOf } from "./node-state.ts";
-import { replicaHere } from "./places.ts";
-import { noteLed } from "./rooms.ts";
-import { newerRoutes } from "./routes.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
+import type { Forward } from "../messages/routing.ts";
+import { getHostAddress } from "../tables.ts";
+import { getNodeLease } from "./delegated-leases.ts";
+import {
+  type AdmittedRequest,
+  getPartitionRoute,
+  hostsPartition,
+  type NodeEffects,
+  type NodeState,
+} from "./node-state.ts";
+import { getLocalReplicaAddress } from "./replica-addresses.ts";
+import { findNewerRoutes } from "./routes.ts";
+import { recordReplicatedLoad } from "./spare-capacity.ts";
 
-/** Passes a request on to the replica here; or says that it is elsewhere. */
+/**
+ * Admits a request and forwards it to the local replica, or reports that the partition is not on
+ * this node.
+ */
 export function onForward(
   state: NodeState,
   from: Address,
@@ -25,70 +34,79 @@ export function onForward(
   effects: NodeEffects,
 ): void {
   if (!admitOnce(state.seen, from, turn)) return effects.mark("copy-ignored");
-  if (!hosts(state, partition)) {
-    return sayElsewhere(state, from, request.request, partition, request.key, effects);
+  if (!hostsPartition(state, partition)) {
+    return sendWrongPartition(state, from, request.request, partition, request.key, effects);
   }
-  const demand = demandFor(state, partition, request);
+  const demand = computePartitionDemand(state, partition, request);
   const throttle = isPaid(demand) ? undefined : admit(state.admission, demand, at);
   if (throttle !== undefined) {
     effects.mark("throttled-by-partition");
-    const answer = { kind: "rejected", request: request.request, reason: "throttled" } as const;
-    return effects.send(from, { throttle, ...answer });
+    const response = { kind: "rejected", request: request.request, reason: "throttled" } as const;
+    return effects.send(from, { throttle, ...response });
   }
   state.asked.set(request.request, { router: from, partition, key: request.key, demand });
   state.turn += 1;
-  const lease = leaseFor(state, partition);
+  const lease = getNodeLease(state, partition);
   const { turn: number } = state;
-  const plain = { kind: "forward", turn: number, request } as const;
-  const forward = region === undefined ? plain : { region, ...plain };
+  const baseMessage = { kind: "forward", turn: number, request } as const;
+  const forward = region === undefined ? baseMessage : { region, ...baseMessage };
   effects.send(
-    replicaHere(state, partition),
+    getLocalReplicaAddress(state, partition),
     lease === undefined ? forward : { lease, ...forward },
   );
 }
 
-/** A replica here has answered: its router is told. */
-export function onAnswer(
+/** Relays a local replica's response to the router. */
+export function onReplicaResponse(
   state: NodeState,
-  answer: Response | NotLeader | OutOfRange,
+  response: Response | NotLeader | OutOfRange,
   at: LocalTime,
   effects: NodeEffects,
 ): void {
-  const asked = state.asked.get(answer.request);
-  if (asked === undefined) return;
-  state.asked.delete(answer.request);
-  const { router, partition, key } = asked;
-  account(state, asked, answer, at);
-  if (answer.kind === "out-of-range") {
-    return sayElsewhere(state, router, answer.request, partition, key, effects);
+  const admitted = state.asked.get(response.request);
+  if (admitted === undefined) return;
+  state.asked.delete(response.request);
+  const { router, partition, key } = admitted;
+  settleCharge(state, admitted, response, at);
+  if (response.kind === "out-of-range") {
+    return sendWrongPartition(state, router, response.request, partition, key, effects);
   }
-  effects.send(router, answer, bytesOf(answer));
+  effects.send(router, response, computePageBytes(response));
 }
 
-/** What a request for a partition here asks of its capacity. */
-function demandFor(state: NodeState, partition: string, request: AnyRequest): PartitionDemand {
-  const demand: PartitionDemand = Object.assign(demandOf(request), { partition });
-  // Only nodes with limits of their own ask whether the others have room.
-  if (state.admission.node === undefined) return demand;
-  const members = routeOf(state, partition)?.members ?? [];
-  return { members: members.map(doorOf).filter((node) => node !== state.self), ...demand };
-}
-
-/** The request cost what its answer says; what was not carried out cost nothing. */
-function account(
+/** Returns the capacity that a request demands from a local partition. */
+function computePartitionDemand(
   state: NodeState,
-  { key, demand }: Asked,
-  answer: Response | NotLeader | OutOfRange,
+  partition: string,
+  request: AnyRequest,
+): PartitionDemand {
+  const demand: PartitionDemand = Object.assign(computeDemand(request), { partition });
+  // The other members' spare capacity matters only if nodes have their own limits.
+  if (state.admission.node === undefined) return demand;
+  const members = getPartitionRoute(state, partition)?.members ?? [];
+  return { members: members.map(getHostAddress).filter((node) => node !== state.self), ...demand };
+}
+
+/**
+ * Settles the charge using the actual cost in the response. A request that did not run costs
+ * nothing.
+ */
+function settleCharge(
+  state: NodeState,
+  { key, demand }: AdmittedRequest,
+  response: Response | NotLeader | OutOfRange,
   at: LocalTime,
 ): void {
   const units =
-    answer.kind === "not-leader" || answer.kind === "out-of-range" ? 0 : costOf(answer, demand);
+    response.kind === "not-leader" || response.kind === "out-of-range"
+      ? 0
+      : computeActualUnits(response, demand);
   settle(state.admission, demand, units, at);
-  if (answer.kind === "done") observe(state.admission, demand, key, units, at);
-  if (demand.kind === "write") noteLed(state, demand.members ?? [], units);
+  if (response.kind === "done") observe(state.admission, demand, key, units, at);
+  if (demand.kind === "write") recordReplicatedLoad(state, demand.members ?? [], units);
 }
 
-function sayElsewhere(
+function sendWrongPartition(
   state: NodeState,
   router: Address,
   request: RequestId,
@@ -97,12 +115,12 @@ function sayElsewhere(
   effects: NodeEffects,
 ): void {
   effects.mark("wrong-partition");
-  const newer = newerRoutes(state, partition, key);
+  const newer = findNewerRoutes(state, partition, key);
   effects.send(router, { kind: "wrong-partition", request, partition, newer });
 }
 
-/** What a page weighs on the wire. */
-const bytesOf = (answer: Response | NotLeader): number =>
-  answer.kind === "done" && answer.page !== undefined
-    ? answer.page.items.reduce((sum, { bytes }) => sum + bytes, 0)
+/** Returns the size of a page on the network. */
+const computePageBytes = (response: Response | NotLeader): number =>
+  response.kind === "done" && response.page !== undefined
+    ? response.page.items.reduce((sum, { bytes }) => sum + bytes, 0)
     : 0;

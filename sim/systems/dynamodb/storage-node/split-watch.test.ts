@@ -7,11 +7,11 @@ import { type KeyRange, wholeRange } from "../../../parts/key-range.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import { observe } from "../admission/partition-admission.ts";
 import { type Config, configure } from "../config.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { marks, sent } from "../request-path/alone.test-helper.ts";
+import { marks, sent } from "../request-path/role-harness.ts";
 import { replicaOn } from "../tables.ts";
-import { freshNode, type NodeEffects, type NodeState } from "./node-state.ts";
+import { createNodeState, type NodeEffects, type NodeState } from "./node-state.ts";
 import { onPartitionSize, onSplitWatch } from "./split-watch.ts";
 
 const self = "storage-a" as Address;
@@ -30,10 +30,10 @@ function node(changes: Partial<Config> = {}, range: KeyRange = wholeRange): Node
   const config = configure(changes);
   const routes = new Map([["p1", { ...route, range }]]);
   const setup = { config, peers: [], metadata: [], control, routes, tables: new Map() };
-  return freshNode(self, setup, false, 0 as LocalTime);
+  return createNodeState(self, setup, false, 0 as LocalTime);
 }
 
-/** `perSecond` writes of one unit, for so long. */
+/** Sends `perSecond` one-unit writes per second for the given time. */
 function write(
   state: NodeState,
   perSecond: number,
@@ -54,10 +54,10 @@ function look(state: NodeState, at: LocalTime) {
   return structuredClone(buffer.effects()) as unknown as Parameters<typeof marks>[0];
 }
 
-/** As good as random, and the same in every run. */
+/** Returns pseudorandom keys that are the same in every run. */
 const scattered = (index: number): string => keyHash(String(index % 5_000));
 
-test("a partition above 80 % of its limit for two minutes asks for a split amid its traffic", (t) => {
+test("a partition above 80% of its limit for two minutes requests a split in the middle of its traffic", (t) => {
   const state = node();
   const asked = look(state, write(state, 900, 185, scattered));
   const [wanted] = sent(asked, "split-wanted");
@@ -66,14 +66,14 @@ test("a partition above 80 % of its limit for two minutes asks for a split amid 
   t.true(at > "7" && at < "9", at);
 });
 
-test("one that has not been above it for long enough does not ask, nor one below it", (t) => {
+test("no split is requested below the threshold or after too short a time above it", (t) => {
   const young = node();
   t.deepEqual(sent(look(young, write(young, 900, 100, scattered)), "split-wanted"), []);
   const calm = node();
   t.deepEqual(sent(look(calm, write(calm, 780, 185, scattered)), "split-wanted"), []);
 });
 
-test("the traffic is halved, not the range", (t) => {
+test("a split halves the traffic instead of the range", (t) => {
   const state = node();
   const asked = look(
     state,
@@ -83,7 +83,7 @@ test("the traffic is halved, not the range", (t) => {
   t.true(at > "f7" && at < "f9", at);
 });
 
-test("a hot item is cut off before it, then behind it, and then has a partition of its own", (t) => {
+test("a hot item is isolated by one split before it and one after it", (t) => {
   const item = itemKey("hot");
   const asked = (range: KeyRange) => {
     const state = node({}, range);
@@ -97,7 +97,7 @@ test("a hot item is cut off before it, then behind it, and then has a partition 
   t.deepEqual(marks(asked({ from: item, to: behind })), ["split-refused-one-hot-key"]);
 });
 
-test("one hot item, by the paper's rule, and a moving front are not split", (t) => {
+test("under the paper's rule, neither a single hot item nor sequential access causes a split", (t) => {
   const hot = node({ isolateHotItems: false });
   const oneKey = (index: number): string => (index % 10 < 6 ? "hot" : scattered(index));
   const refused = look(hot, write(hot, 900, 185, oneKey));
@@ -110,7 +110,7 @@ test("one hot item, by the paper's rule, and a moving front are not split", (t) 
   ]);
 });
 
-test("keys are remembered only while a partition is above the threshold", (t) => {
+test("keys are sampled only while a partition is above the threshold", (t) => {
   const sampleOf = (state: NodeState) => state.admission.watches.get("p1")?.sample;
   const calm = node();
   write(calm, 780, 70, scattered);
@@ -118,13 +118,13 @@ test("keys are remembered only while a partition is above the threshold", (t) =>
   const busy = node();
   const end = write(busy, 900, 70, scattered);
   t.true((sampleOf(busy)?.accesses ?? 0) > 0);
-  // A minute later the mean has long fallen.
+  // A minute later, the average is well below the threshold.
   const demand = { table: "orders", kind: "write" as const, bytes: 100, partition: "p1" };
   observe(busy.admission, demand, "x", 1, (end + 60 * seconds(1)) as LocalTime);
   t.is(sampleOf(busy), undefined);
 });
 
-test("a partition that nobody asks any more is forgotten, once it is of no more account", (t) => {
+test("an idle partition stops being tracked once its history no longer matters", (t) => {
   const state = node();
   const end = write(state, 10, 5, scattered);
   const later = (length: number) => (end + length * seconds(1)) as LocalTime;
@@ -134,12 +134,12 @@ test("a partition that nobody asks any more is forgotten, once it is of no more 
   t.false(state.admission.watches.has("p1"));
 });
 
-test("with splitting off nothing is asked for", (t) => {
+test("no split is requested if splitting is off", (t) => {
   const state = node({ splitting: false });
   t.deepEqual(sent(look(state, write(state, 900, 185, scattered)), "split-wanted"), []);
 });
 
-test("a busy node says how busy it is, and offers replicas only above the threshold", (t) => {
+test("a busy node reports its load, and offers replicas only above the threshold", (t) => {
   const calm = node({ nodeWriteCapacity: 1_500, splitting: false });
   const [load] = sent(look(calm, write(calm, 900, 61, scattered)), "node-load");
   t.like(load?.message, { used: 0.6, offers: [] });
@@ -148,7 +148,7 @@ test("a busy node says how busy it is, and offers replicas only above the thresh
   t.deepEqual(cry?.message.offers, [{ partition: "p1", share: 0.9, nodes: [self] }]);
 });
 
-test("an idle node is silent", (t) => {
+test("an idle node sends no reports", (t) => {
   t.deepEqual(sent(look(node(), seconds(10) as unknown as LocalTime), "node-load"), []);
 });
 

@@ -1,24 +1,38 @@
 /**
- * A storage node looks at what its partitions consume and hold, and asks the control plane for
- * splits and for relief (ATC '22, §4.3, §4.4). It asks again as long as it sees a reason to: what
- * the control plane forgets in a crash it is told anew.
+ * A storage node monitors the throughput and size of its partitions, and asks the control plane to
+ * split partitions or move replicas (ATC '22, §4.3, §4.4). It repeats each request as long as the
+ * cause remains, so requests survive a control plane crash.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { pointAt, shareOf } from "../../../parts/key-range.ts";
-import { isForgotten, type PartitionWatch, useOf } from "../admission/partition-watch.ts";
-import { aboveFor } from "../admission/throughput-window.ts";
-import type { Offered, PartitionSize } from "../messages/nodes.ts";
-import type { Route } from "../messages/path.ts";
-import { doorOf } from "../tables.ts";
-import { wantSplitsForThroughput } from "./capacity.ts";
-import { emptySample, isolatingPoint, splitPoint, whyNotSplit } from "./key-sample.ts";
-import { hosts, type NodeEffects, type NodeState, routeOf } from "./node-state.ts";
+import { computeHashSpaceFraction, pointAt } from "../../../parts/key-range.ts";
+import {
+  computeMeanUsage,
+  isMonitorIdle,
+  type PartitionMonitor,
+} from "../admission/partition-monitor.ts";
+import { getTimeAboveThreshold } from "../admission/throughput-window.ts";
+import type { MoveCandidate, PartitionSize } from "../messages/nodes.ts";
+import type { Route } from "../messages/routing.ts";
+import { getHostAddress } from "../tables.ts";
+import { requestThroughputSplits } from "./capacity.ts";
+import {
+  createKeySample,
+  findIsolatingSplitPoint,
+  findReasonNotToSplit,
+  findSplitPoint,
+} from "./key-sample.ts";
+import {
+  getPartitionRoute,
+  hostsPartition,
+  type NodeEffects,
+  type NodeState,
+} from "./node-state.ts";
 
-/** Sets the timer for the next look; a node without a control plane does not look. */
-export function armSplitWatch({ setup }: NodeState, effects: NodeEffects): void {
+/** Schedules the next check. A node without a control plane does not check. */
+export function scheduleSplitWatch({ setup }: NodeState, effects: NodeEffects): void {
   const { splitWatch } = setup.config;
   if (setup.control !== undefined) effects.setTimer("split-watch", splitWatch, splitWatch);
 }
@@ -28,50 +42,59 @@ export function onSplitWatch(state: NodeState, at: LocalTime, effects: NodeEffec
   if (control === undefined) return;
   const { watches } = state.admission;
   for (const [partition, watch] of watches) {
-    if (isForgotten(watch, at)) watches.delete(partition);
+    if (isMonitorIdle(watch, at)) watches.delete(partition);
     if (!config.splitting || !isTooBusy(watch, config.splitAfter, at)) continue;
-    const route = routeOf(state, partition);
-    if (route?.leader === undefined || !hosts(state, partition)) continue;
-    askForSplit(state, route, watch, control, effects);
+    const route = getPartitionRoute(state, partition);
+    if (route?.leader === undefined || !hostsPartition(state, partition)) continue;
+    requestSplit(state, route, watch, control, effects);
   }
-  wantSplitsForThroughput(state, control, effects);
+  requestThroughputSplits(state, control, effects);
   reportLoad(state, control, at, effects);
-  armSplitWatch(state, effects);
+  scheduleSplitWatch(state, effects);
 }
 
-const isTooBusy = ({ read, write }: PartitionWatch, patience: Duration, at: LocalTime): boolean =>
-  aboveFor(read.consumed, at) >= patience || aboveFor(write.consumed, at) >= patience;
+const isTooBusy = (
+  { read, write }: PartitionMonitor,
+  threshold: Duration,
+  at: LocalTime,
+): boolean =>
+  getTimeAboveThreshold(read.consumed, at) >= threshold ||
+  getTimeAboveThreshold(write.consumed, at) >= threshold;
 
-/** At the key that halves what was consumed, or beside a hot item; not where a split would not help. */
-function askForSplit(
+/**
+ * Requests a split at the key that halves the consumed capacity, or next to a hot item. Skips a
+ * split that would not help.
+ */
+function requestSplit(
   { setup }: NodeState,
   { id: partition, range, leader }: Route,
-  { sample = emptySample() }: PartitionWatch,
+  { sample = createKeySample() }: PartitionMonitor,
   control: Address,
   effects: NodeEffects,
 ): void {
   const { oneHotKey: hottestShare, movingFront: movingShare, bugs } = setup.config;
-  const reason = whyNotSplit(sample, range, { hottestShare, movingShare });
-  const beside =
+  const reason = findReasonNotToSplit(sample, range, { hottestShare, movingShare });
+  const isolatingKey =
     reason === "one-hot-key" && setup.config.isolateHotItems
-      ? isolatingPoint(sample, range)
+      ? findIsolatingSplitPoint(sample, range)
       : undefined;
-  if (leader !== undefined && beside !== undefined) {
+  if (leader !== undefined && isolatingKey !== undefined) {
     effects.mark("split-wanted-for-hot-item");
-    const asked = { partition, leader, at: beside, cause: "consumption" } as const;
-    return effects.send(control, { kind: "split-wanted", ...asked });
+    const request = { partition, leader, at: isolatingKey, cause: "consumption" } as const;
+    return effects.send(control, { kind: "split-wanted", ...request });
   }
   if (reason !== undefined) return effects.mark(`split-refused-${reason}`);
-  const middle = shareOf({ from: "", to: range.from }) + shareOf(range) / 2;
+  const middle =
+    computeHashSpaceFraction({ from: "", to: range.from }) + computeHashSpaceFraction(range) / 2;
   const at = bugs.includes("split-in-the-middle-of-the-range")
     ? pointAt(middle)
-    : splitPoint(sample, range);
+    : findSplitPoint(sample, range);
   if (at === undefined || leader === undefined) return;
   effects.mark("split-wanted-for-consumption");
   effects.send(control, { kind: "split-wanted", partition, leader, at, cause: "consumption" });
 }
 
-/** The leader here says that its partition has become too large. */
+/** A local leader reports that its partition has become too large. */
 export function onPartitionSize(
   { setup }: NodeState,
   leader: Address,
@@ -85,33 +108,39 @@ export function onPartitionSize(
   effects.send(control, { kind: "split-wanted", partition, leader, at, cause: "size" });
 }
 
-/** How busy the node is, and, when it has been too busy for long, what it could do without. */
+/**
+ * Reports the node's utilization and, after a sustained overload, the replicas that could be moved.
+ */
 function reportLoad(state: NodeState, control: Address, at: LocalTime, effects: NodeEffects): void {
   const { balanceThreshold, balanceAfter } = state.setup.config;
-  const shares = sharesOf(state, Math.max(1, Math.round(balanceAfter / seconds(1))), at);
+  const shares = computeReplicaShares(
+    state,
+    Math.max(1, Math.round(balanceAfter / seconds(1))),
+    at,
+  );
   const used = shares.reduce((sum, { share }) => sum + share, 0);
-  // Silence is a node with nothing to do.
+  // An idle node sends no report.
   if (used === 0) return;
-  const nodesOf = (partition: string): readonly Address[] =>
-    routeOf(state, partition)?.members.map(doorOf) ?? [];
-  const offers: Offered[] =
+  const listNodes = (partition: string): readonly Address[] =>
+    getPartitionRoute(state, partition)?.members.map(getHostAddress) ?? [];
+  const offers: MoveCandidate[] =
     used > balanceThreshold
-      ? shares.map(({ partition, share }) => ({ partition, share, nodes: nodesOf(partition) }))
+      ? shares.map(({ partition, share }) => ({ partition, share, nodes: listNodes(partition) }))
       : [];
   effects.send(control, { kind: "node-load", used, offers });
 }
 
-type Share = Pick<Offered, "partition" | "share">;
+type ReplicaShare = Pick<MoveCandidate, "partition" | "share">;
 
-/** What each replica here takes of the node, the busiest first. */
-function sharesOf(state: NodeState, length: number, at: LocalTime): Share[] {
+/** Returns the fraction of the node's capacity that each local replica uses, busiest first. */
+function computeReplicaShares(state: NodeState, length: number, at: LocalTime): ReplicaShare[] {
   const { nodeReadCapacity, nodeWriteCapacity, consumptionWindow } = state.setup.config;
-  const over = Math.min(length, consumptionWindow);
-  const shares: Share[] = [];
+  const windowSeconds = Math.min(length, consumptionWindow);
+  const shares: ReplicaShare[] = [];
   for (const [partition, { read, write }] of state.admission.watches) {
     const share =
-      useOf(read, over, at).consumed / nodeReadCapacity +
-      useOf(write, over, at).consumed / nodeWriteCapacity;
+      computeMeanUsage(read, windowSeconds, at).consumed / nodeReadCapacity +
+      computeMeanUsage(write, windowSeconds, at).consumed / nodeWriteCapacity;
     if (share > 0) shares.push({ partition, share });
   }
   return shares.sort(

@@ -1,7 +1,8 @@
 /**
- * A storage node: a machine that hosts replicas of many partitions and tenants (ATC '22, §3, §4.3).
- * The replicas are roles of their own beside this one; it admits what reaches them, speaks for them
- * to other nodes, and knows which of them are here. Which code answers which event: read this first.
+ * A storage node is a machine that hosts replicas of many partitions and tenants (ATC '22, §3,
+ * §4.3). Each replica is a separate role. The node tracks which replicas it hosts, applies
+ * admission control to their requests, and exchanges heartbeats on their behalf. This file
+ * dispatches events to their handlers and is the best place to start reading.
  */
 
 import type { Address, Role } from "../../../kernel/role.ts";
@@ -9,23 +10,32 @@ import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { describe } from "../describe.ts";
 import type { NodeRecord } from "../messages/records.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { askForTables } from "../table-life/following.ts";
-import { armCapacityReports, onAllocations, onCapacityTimer, onRatesChanged } from "./capacity.ts";
+import { requestTablesAfterRestart } from "../table-life/table-tracker.ts";
+import {
+  onAllocations,
+  onCapacityTimer,
+  onRatesChanged,
+  scheduleCapacityReport,
+} from "./capacity.ts";
 import { dropIfWithdrawn, onCovered, onFollow, onUncover, onUnfollow } from "./delegated-leases.ts";
 import { onHeartbeat, onHeartbeatReply, onHeartbeatTimer } from "./heartbeats.ts";
 import {
+  onDiscardReplica,
   onDrainNode,
-  onGiveUp,
   onHostingPersisted,
   onHostReplica,
-  readHosting,
-} from "./hosting.ts";
+  restoreHostedReplicas,
+} from "./hosted-replicas.ts";
 import type { NodeSetup } from "./node-setup.ts";
-import { freshNode, type NodeEffects, type NodeState } from "./node-state.ts";
-import { onAnswer, onForward } from "./requests.ts";
-import { armRooms, onNodeRoom, onRoomTimer } from "./rooms.ts";
-import { onRouteChanged, onRoutePassed, onTellRoutes } from "./routes.ts";
-import { armSplitWatch, onPartitionSize, onSplitWatch } from "./split-watch.ts";
+import { createNodeState, type NodeEffects, type NodeState } from "./node-state.ts";
+import { onForward, onReplicaResponse } from "./requests.ts";
+import { onRouteChanged, onRoutePassed, onRouteResendTimer } from "./routes.ts";
+import {
+  onSpareCapacityReport,
+  onSpareCapacityTimer,
+  scheduleSpareCapacityReport,
+} from "./spare-capacity.ts";
+import { onPartitionSize, onSplitWatch, scheduleSplitWatch } from "./split-watch.ts";
 import { onTableSteps } from "./tables.ts";
 
 export const storageNode: Role<NodeState, DynamoMessage, NodeRecord, NodeSetup> = {
@@ -35,14 +45,14 @@ export const storageNode: Role<NodeState, DynamoMessage, NodeRecord, NodeSetup> 
     message.kind === "forward" ? config.nodeAdmissionService : (0 as Duration),
 
   start(self, setup, disk, at, effects) {
-    const state = freshNode(self, setup, disk.restarted, at);
-    readHosting(state, disk.records);
+    const state = createNodeState(self, setup, disk.restarted, at);
+    restoreHostedReplicas(state, disk.records);
     onHeartbeatTimer(state, at, effects);
     reportHealth(state, effects);
-    armSplitWatch(state, effects);
-    armRooms(state, effects);
-    armCapacityReports(state, effects);
-    askForTables(setup.helpers && setup.control, disk.restarted, effects);
+    scheduleSplitWatch(state, effects);
+    scheduleSpareCapacityReport(state, effects);
+    scheduleCapacityReport(state, effects);
+    requestTablesAfterRestart(setup.helpers && setup.control, disk.restarted, effects);
     return state;
   },
 
@@ -62,15 +72,15 @@ function onTimer(state: NodeState, timer: string, at: LocalTime, effects: NodeEf
     case "health":
       return reportHealth(state, effects);
     case "room":
-      return onRoomTimer(state, at, effects);
+      return onSpareCapacityTimer(state, at, effects);
     case "capacity":
       return onCapacityTimer(state, at, effects);
     case "split-watch":
       return onSplitWatch(state, at, effects);
     case "tell-routes":
-      return onTellRoutes(state, effects);
+      return onRouteResendTimer(state, effects);
     default:
-      throw new RangeError(`a storage node has no timer called ${timer}`);
+      throw new RangeError(`unknown storage node timer "${timer}"`);
   }
 }
 
@@ -89,13 +99,13 @@ function onMessage(
     case "failed":
     case "not-leader":
     case "out-of-range":
-      return onAnswer(state, message, at, effects);
+      return onReplicaResponse(state, message, at, effects);
     case "beat":
       return onHeartbeat(state, from, message, at, effects);
     case "beat-reply":
       return onHeartbeatReply(state, from, message, at, effects);
     case "node-room":
-      return onNodeRoom(state, from, message, at);
+      return onSpareCapacityReport(state, from, message, at);
     case "capacity-set":
       return onAllocations(state, message, at);
     case "rates-changed":
@@ -120,17 +130,22 @@ function onMessage(
     case "give-up":
       // Otherwise this node would keep vouching for a replica that no longer exists.
       onUnfollow(state, { kind: "unfollow", partition: message.partition }, at);
-      return onGiveUp(state, message.partition, effects);
+      return onDiscardReplica(state, message.partition, effects);
     case "table-steps":
       return onTableSteps(state, from, message, effects);
     case "drain":
       return onDrainNode(state, effects);
     default:
-      throw new RangeError(`a storage node has no use for "${message.kind}" from ${from}`);
+      throw new RangeError(
+        `a storage node received an unexpected "${message.kind}" message from ${from}`,
+      );
   }
 }
 
-/** A storage node tells the control plane at regular intervals that it is well, and no more. */
+/**
+ * A storage node periodically tells the control plane that it is alive. The report contains nothing
+ * else.
+ */
 
 export function reportHealth({ setup }: NodeState, effects: NodeEffects): void {
   if (setup.control === undefined) return;

@@ -1,12 +1,15 @@
-/** A storage node hosts partitions of tables that are created while it runs, and gives up those of deleted ones. */
+/**
+ * A storage node hosts the partitions of tables created during the run, and discards those of
+ * deleted tables.
+ */
 
 import type { Address } from "../../../kernel/role.ts";
-import type { Route } from "../messages/path.ts";
+import type { Route } from "../messages/routing.ts";
 import type { TableSteps } from "../messages/tables.ts";
-import { followTables } from "../table-life/following.ts";
+import { applyTableSteps } from "../table-life/table-tracker.ts";
 import { replicaOn } from "../tables.ts";
-import { hosted, hostReplica, onGiveUp } from "./hosting.ts";
-import { type NodeEffects, type NodeState, routeOf } from "./node-state.ts";
+import { hostReplica, listHostedPartitions, onDiscardReplica } from "./hosted-replicas.ts";
+import { getPartitionRoute, type NodeEffects, type NodeState } from "./node-state.ts";
 
 export function onTableSteps(
   state: NodeState,
@@ -14,30 +17,34 @@ export function onTableSteps(
   message: TableSteps,
   effects: NodeEffects,
 ): void {
-  const followed = followTables(state.tables, state.setup.tables, message, from, effects);
+  const followed = applyTableSteps(state.tables, state.setup.tables, message, from, effects);
   if (followed === undefined) return;
   const { have, specs, fresh } = followed;
   state.tables = { have, specs };
   state.admission.tables = specs;
   for (const [index, { table, spec, routes }] of fresh.entries()) {
-    if (spec === undefined) giveUpTable(state, table, effects);
+    if (spec === undefined) discardTable(state, table, effects);
     else if (routes.length === 0) {
       changeTable(state, table, have - fresh.length + index + 1, effects);
     }
-    for (const route of routes) hostNew(state, route, effects);
+    for (const route of routes) hostNewPartition(state, route, effects);
   }
 }
 
 function changeTable(state: NodeState, table: string, number: number, effects: NodeEffects): void {
   state.changed ??= new Map();
   state.changed.set(table, number);
-  for (const partition of hosted(state)) {
-    if (routeOf(state, partition)?.table === table) tellReplica(state, partition, table, effects);
+  for (const partition of listHostedPartitions(state)) {
+    if (getPartitionRoute(state, partition)?.table === table)
+      sendTableSpecToReplica(state, partition, table, effects);
   }
 }
 
-/** One that leads, or has just begun to, sees to it that its log has the change. */
-export function tellReplica(
+/**
+ * Sends the changed table definition to a local replica. The current or newly elected leader then
+ * logs the change.
+ */
+export function sendTableSpecToReplica(
   state: NodeState,
   partition: string,
   table: string,
@@ -49,17 +56,19 @@ export function tellReplica(
   effects.send(replicaOn(partition, state.self), { kind: "table-is", number, spec });
 }
 
-function giveUpTable(state: NodeState, table: string, effects: NodeEffects): void {
-  for (const partition of hosted(state)) {
-    if (routeOf(state, partition)?.table === table) onGiveUp(state, partition, effects);
+function discardTable(state: NodeState, table: string, effects: NodeEffects): void {
+  for (const partition of listHostedPartitions(state)) {
+    if (getPartitionRoute(state, partition)?.table === table)
+      onDiscardReplica(state, partition, effects);
   }
 }
 
 /**
- * As a child of a split: its first leader gives the others time to be there. A node that has been down hears of it
- * late, and may have lost what it had: its replica takes part once the others have told it what they promised.
+ * Hosts a replica of a new partition. As with the child of a split, the first leader waits for the
+ * other members to start. A node that has restarted may be learning of the partition late and may
+ * have lost its data, so its replica first recovers the promised ballot from the others.
  */
-function hostNew(state: NodeState, route: Route, effects: NodeEffects): void {
+function hostNewPartition(state: NodeState, route: Route, effects: NodeEffects): void {
   const { id: partition, table, range, members, leader: firstLeader } = route;
   if (!members.includes(replicaOn(partition, state.self)) || state.hosting.has(partition)) return;
   if (!state.routes.has(partition)) state.routes.set(partition, route);

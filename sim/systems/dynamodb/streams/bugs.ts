@@ -1,28 +1,29 @@
-/** Deliberate mistakes of streams, all off by default. */
+/** Injectable bugs for streams. All are off by default. */
 
 export const streamBugs = {
   "stream-shows-uncommitted": {
-    mistake: "The leader sends what it has logged to the stream before it is committed.",
+    mistake: "The leader sends logged writes to the stream before they are committed.",
     caughtBy: "stream-is-exact",
   },
   "stream-takes-batches-twice": {
-    mistake: "The server of a shard takes in records again that it has.",
+    mistake: "A stream server appends duplicate records that it already has.",
     caughtBy: "stream-is-exact",
   },
   "stream-shows-what-changed-nothing": {
-    mistake: "Writes that leave an item as it was have records, too.",
+    mistake: "A write that does not change the item still produces a stream record.",
     caughtBy: "stream-is-exact",
   },
   "stream-followed-when-sent": {
-    mistake: "The log counts as followed when a batch is sent, not when it is confirmed.",
+    mistake:
+      "A batch is marked as published when it is sent, instead of when the stream server acknowledges it.",
     caughtBy: "stream-is-exact",
   },
   "closed-shard-ends-early": {
-    mistake: "A closed shard says that it is read out while it still holds records.",
+    mistake: "A closed shard reports its end while it still has unread records.",
     caughtBy: "consumers-agree-with-tables",
   },
   "shard-serves-any-number": {
-    mistake: "A shard serves more readers than it should.",
+    mistake: "A shard serves more concurrent readers than its limit allows.",
     caughtBy: "shards-serve-two-readers",
   },
 } as const;

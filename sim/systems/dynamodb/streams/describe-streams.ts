@@ -1,4 +1,4 @@
-/** Messages of streams in words, for traces. */
+/** Formats stream messages for traces. */
 
 import { counted } from "../../../parts/counted.ts";
 import type { ConsumerRecord } from "./consumer/state.ts";
@@ -20,13 +20,13 @@ export function describeStream(item: StreamMessage | StreamCheckpoint | Consumer
     case "get-iterator":
       return `get-iterator ${item.shard} ${item.type.kind}`;
     case "iterator-given":
-      return `iterator of ${item.shard} ${item.iterator === undefined ? "none" : `behind ${item.iterator.after}`}`;
+      return `iterator for ${item.shard} ${item.iterator === undefined ? "none" : `after ${item.iterator.after}`}`;
     case "get-records":
-      return `get-records of ${item.iterator.shard} behind ${item.iterator.after}`;
+      return `get-records from ${item.iterator.shard} after ${item.iterator.after}`;
     case "stream-records":
-      return `${counted(item.records.length, "record")} of ${item.shard}${item.next === undefined ? ", the last" : ""}`;
+      return `${counted(item.records.length, "record")} from ${item.shard}${item.next === undefined ? ", end of shard" : ""}`;
     case "stream-refused":
-      return `refused to read ${item.shard}: ${item.reason}`;
+      return `read of ${item.shard} rejected: ${item.reason}`;
     case "consumer-progress":
       return `progress in ${counted(item.shards.length, "shard")}`;
   }

@@ -1,4 +1,4 @@
-/** What leaders, the servers of shards, and consumers of streams say to one another. */
+/** Messages between partition leaders, stream servers and stream consumers. */
 
 import type { Attributes } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
@@ -6,37 +6,37 @@ import type { Value } from "../../../parts/condition.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { Version } from "../global-tables/versions.ts";
 
-/** An item as a record of a stream shows it. */
-export interface Image {
+/** An item image in a stream record. */
+export interface StreamImage {
   readonly value: Value;
   readonly bytes: number;
   readonly attributes?: Attributes;
 }
 
-/** One change of one item (API reference, streams GetRecords). */
+/** One change to one item (API reference, streams GetRecords). */
 export interface StreamRecord {
-  /** Position in the log of the partition: grows along the shards of an item. */
+  /** Position in the partition's log. It increases across the successive shards of an item. */
   readonly sequence: Lsn;
   readonly event: "INSERT" | "MODIFY" | "REMOVE";
-  /** Whole key of the B-tree. */
+  /** The full B-tree key. */
   readonly key: string;
-  readonly before?: Image;
-  readonly after?: Image;
+  readonly before?: StreamImage;
+  readonly after?: StreamImage;
   readonly bytes: number;
-  /** Done by DynamoDB itself, not by a customer: an item that expired (developer guide, TTL). */
+  /** Set if DynamoDB itself deleted the item because it expired (developer guide, TTL). */
   readonly byService?: true;
-  /** Of a global table, and not for customers: which write this was, and of which Region. */
+  /** For a global table: the write's timestamp and Region. Not visible to clients. */
   readonly version?: Version;
 }
 
-/** A split of the partition: its shard ends here, and two go on. */
+/** A partition split, which closes the current shard and opens two new ones. */
 export interface ShardSplit {
   readonly at: Lsn;
-  /** The partition of the keys that left. */
+  /** The new partition that received the moved keys. */
   readonly child: string;
 }
 
-/** Leader to server: the changes of my log behind `after`, up to `upTo`. */
+/** Leader to stream server: the changes in the log after `after`, up to `upTo`. */
 export interface StreamAppend {
   readonly kind: "stream-append";
   readonly table: string;
@@ -45,95 +45,105 @@ export interface StreamAppend {
   readonly upTo: Lsn;
   readonly records: readonly StreamRecord[];
   readonly splits: readonly ShardSplit[];
-  /** Server to its disk: before it took this in, its open shard was closed for its age. */
+  /**
+   * Set only in the server's disk record: the open shard was closed because of its age before this
+   * batch was appended.
+   */
   readonly rolls?: true;
-  /** Position behind which the stream begins, if the table had items before it. */
+  /** The position after which the stream starts, if it was enabled on an existing table. */
   readonly since?: Lsn;
 }
 
-/** Server to leader: the shards of your partition hold all up to here, on disk. */
-export interface StreamKept {
+/** Stream server to leader: the partition's shards are durable up to this position. */
+export interface StreamAck {
   readonly kind: "stream-kept";
   readonly partition: string;
   readonly upTo: Lsn;
 }
 
-/** Of a question whose asker has several under way: its answer repeats the number. */
-interface Numbered {
+/** A caller with several requests in flight numbers them, and each response echoes the number. */
+interface NumberedCall {
   readonly call?: number;
 }
 
-/** Consumer to server: which shards of this table do you have? */
-export interface ListShards extends Numbered {
+/** Consumer to stream server: lists the server's shards for this table. */
+export interface ListShards extends NumberedCall {
   readonly kind: "list-shards";
   readonly table: string;
 }
 
-/** A shard, as DescribeStream tells of it. */
+/** A shard as DescribeStream reports it. */
 export interface ShardInfo {
-  /** "<partition>:<position before its first>". */
+  /** Has the form "<partition>:<position before the first record>". */
   readonly id: string;
   readonly partition: string;
-  /** Absent: not known here. A shard that begins at position 0 has none. */
+  /** Absent if this server does not know the parent. A shard that starts at position 0 has none. */
   readonly parent?: string;
-  /** The stream begins with it, though the log did before: it has no parent. */
+  /**
+   * Set if the stream starts with this shard, partway through the log. Such a shard has no parent.
+   */
   readonly isFirst?: true;
-  /** With a number only: its last position. Absent: it is open, or elsewhere. */
+  /**
+   * The last position, reported only for numbered calls. Absent if the shard is open or on another
+   * server.
+   */
   readonly to?: Lsn;
 }
 
-export interface Shards extends Numbered {
+export interface Shards extends NumberedCall {
   readonly kind: "shards";
   readonly shards: readonly ShardInfo[];
 }
 
-/** Where a reader wants to begin (API reference, GetShardIterator). */
+/** The position at which a reader starts (API reference, GetShardIterator). */
 export type IteratorType =
   | { readonly kind: "trim-horizon" | "latest" }
   | { readonly kind: "at-sequence" | "after-sequence"; readonly sequence: Lsn };
 
-export interface GetIterator extends Numbered {
+export interface GetIterator extends NumberedCall {
   readonly kind: "get-iterator";
   readonly shard: string;
   readonly type: IteratorType;
 }
 
-/** Good for records behind `after`, for a while. */
+/** Reads the records after `after`. It expires after a while. */
 export interface ShardIterator {
   readonly shard: string;
   readonly after: Lsn;
   readonly issued: LocalTime;
 }
 
-/** Server to consumer; without an iterator the shard does not exist, as far as the server knows. */
-export interface IteratorGiven extends Numbered {
+/** Stream server to consumer. `iterator` is undefined if the server does not know the shard. */
+export interface IteratorResponse extends NumberedCall {
   readonly kind: "iterator-given";
   readonly shard: string;
   readonly iterator: ShardIterator | undefined;
 }
 
-export interface GetRecords extends Numbered {
+export interface GetRecords extends NumberedCall {
   readonly kind: "get-records";
   readonly iterator: ShardIterator;
   readonly limit: number;
-  /** A replicator of a global table asks: it is none of the readers that customers may have. */
+  /**
+   * Set if the caller is a global table replicator, which does not count toward the reader limit.
+   */
   readonly isReplicator?: true;
 }
 
-export interface StreamRecords extends Numbered {
+export interface StreamRecords extends NumberedCall {
   readonly kind: "stream-records";
   readonly shard: string;
-  /** The iterator that was used. */
+  /** The position of the iterator that was used. */
   readonly asked: Lsn;
   readonly records: readonly StreamRecord[];
-  /** Undefined: the shard is closed and read to its end. */
+  /** Undefined if the shard is closed and has been read to its end. */
   readonly next: ShardIterator | undefined;
-  /** With a number only: when each record came to the server. */
+  /** When each record reached the server. Reported only for numbered calls. */
   readonly came?: readonly LocalTime[];
 }
 
-/** Definite: nothing was read (API reference, errors of streams GetRecords). */
-export interface StreamRefused extends Numbered {
+/** The read was rejected and returned no records (API reference, errors of streams GetRecords). */
+export interface StreamReadRejected extends NumberedCall {
   readonly kind: "stream-refused";
   /** The position of the rejected iterator. Present only if the reason is "trimmed". */
   readonly asked?: Lsn;
@@ -143,11 +153,11 @@ export interface StreamRefused extends Numbered {
 
 export type StreamMessage =
   | StreamAppend
-  | StreamKept
+  | StreamAck
   | ListShards
   | Shards
   | GetIterator
-  | IteratorGiven
+  | IteratorResponse
   | GetRecords
   | StreamRecords
-  | StreamRefused;
+  | StreamReadRejected;

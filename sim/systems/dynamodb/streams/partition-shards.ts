@@ -1,12 +1,12 @@
-/** The shards of one partition on their server: plain data, and what a batch does to them. */
+/** Operations on the shards of one partition on their stream server. */
 
 import { between, type Duration, type LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import { shardId } from "./homes.ts";
 import type { ShardInfo, StreamAppend, StreamRecord } from "./messages.ts";
+import { formatShardId } from "./shard-placement.ts";
 import type { PartitionShards, Shard } from "./shards.ts";
 
-export const freshPartitionShards = ({
+export const createPartitionShards = ({
   table,
   partition,
   after,
@@ -21,7 +21,7 @@ export const freshPartitionShards = ({
 });
 
 const openShard = (partition: string, from: Lsn, isFirst = false): Shard => ({
-  id: shardId(partition, from),
+  id: formatShardId(partition, from),
   from,
   to: undefined,
   next: [],
@@ -32,102 +32,119 @@ const openShard = (partition: string, from: Lsn, isFirst = false): Shard => ({
 });
 
 /**
- * Takes in what is new of a batch that begins at or before the end of the shelf; with `twice`, what
- * is not new, too: a mistake.
+ * Appends the new records of a batch that starts at or before the end of the stored records.
+ * `acceptsDuplicates` injects a bug that also appends records already stored.
  */
-export function takeIn(
-  shelf: PartitionShards,
+export function appendStreamBatch(
+  partitionShards: PartitionShards,
   { upTo, records, splits, rolls, since }: StreamAppend,
   at: LocalTime,
-  twice = false,
+  acceptsDuplicates = false,
 ): void {
-  if (since !== undefined && since > shelf.upTo) beginAgain(shelf, since);
-  if (rolls === true) closeShard(shelf, shelf.upTo, [shelf.partition]);
-  const known = twice ? (0 as Lsn) : shelf.upTo;
-  const fresh = records.filter(({ sequence }) => sequence > known);
-  let place = 0;
+  if (since !== undefined && since > partitionShards.upTo) restartStream(partitionShards, since);
+  if (rolls === true)
+    closeShard(partitionShards, partitionShards.upTo, [partitionShards.partition]);
+  const storedUpTo = acceptsDuplicates ? (0 as Lsn) : partitionShards.upTo;
+  const newRecords = records.filter(({ sequence }) => sequence > storedUpTo);
+  let index = 0;
   for (const { at: end, child } of splits) {
-    if (end <= shelf.upTo) continue;
-    place = fill(shelf, fresh, place, end, at);
-    closeShard(shelf, end, [shelf.partition, child]);
+    if (end <= partitionShards.upTo) continue;
+    index = appendToOpenShard(partitionShards, newRecords, index, end, at);
+    closeShard(partitionShards, end, [partitionShards.partition, child]);
   }
-  fill(shelf, fresh, place, upTo, at);
-  if (upTo > shelf.upTo) shelf.upTo = upTo;
+  appendToOpenShard(partitionShards, newRecords, index, upTo, at);
+  if (upTo > partitionShards.upTo) partitionShards.upTo = upTo;
 }
 
-/** Records up to `end` go into the open shard; the place of the first that does not. */
-function fill(
-  shelf: PartitionShards,
+/**
+ * Appends records up to position `end` to the open shard. Returns the index of the first record not
+ * appended.
+ */
+function appendToOpenShard(
+  partitionShards: PartitionShards,
   records: readonly StreamRecord[],
   from: number,
   end: Lsn,
   at: LocalTime,
 ): number {
-  const open = shelf.shards[shelf.shards.length - 1]!;
-  let place = from;
-  while (place < records.length && records[place]!.sequence <= end) {
-    const record = records[place]!;
-    place += 1;
+  const open = partitionShards.shards[partitionShards.shards.length - 1]!;
+  let index = from;
+  while (index < records.length && records[index]!.sequence <= end) {
+    const record = records[index]!;
+    index += 1;
     open.records.push(record);
     open.came.push(at);
   }
-  return place;
+  return index;
 }
 
-/** Whether the open shard has taken records for so long. After a restart its age counts anew. */
-export function isOld({ shards }: PartitionShards, at: LocalTime, life: Duration): boolean {
+/**
+ * True if the open shard has been accepting records for `life` or longer. Its age resets when the
+ * server restarts.
+ */
+export function isShardDueForRollover(
+  { shards }: PartitionShards,
+  at: LocalTime,
+  life: Duration,
+): boolean {
   const { packed, came } = shards[shards.length - 1]!;
   const first = packed?.[0]?.began ?? came[0];
   return first !== undefined && between(first, at) >= life;
 }
 
-/** @param heirs partitions whose shards go on with its items: this one, and the child of a split */
+/**
+ * @param successors the partitions whose shards continue this one: this partition and, after a
+ * split, the child
+ */
 function closeShard(
   { shards, partition }: PartitionShards,
   end: Lsn,
-  heirs: readonly string[],
+  successors: readonly string[],
 ): void {
   const open = shards[shards.length - 1]!;
   const parent = open.id;
   open.to = end;
-  open.next = heirs.map((one) => ({
-    id: shardId(one, end),
-    partition: one,
+  open.next = successors.map((successor) => ({
+    id: formatShardId(successor, end),
+    partition: successor,
     parent,
   }));
   shards.push(openShard(partition, end));
 }
 
-/** The stream was switched off, and on again: what comes now follows nothing. */
-function beginAgain(shelf: PartitionShards, since: Lsn): void {
-  const open = shelf.shards[shelf.shards.length - 1]!;
-  open.to = shelf.upTo;
-  shelf.shards.push(openShard(shelf.partition, since, true));
-  shelf.upTo = since;
+/** Starts a shard with no parent, after the stream was disabled and enabled again. */
+function restartStream(partitionShards: PartitionShards, since: Lsn): void {
+  const open = partitionShards.shards[partitionShards.shards.length - 1]!;
+  open.to = partitionShards.upTo;
+  partitionShards.shards.push(openShard(partitionShards.partition, since, true));
+  partitionShards.upTo = since;
 }
 
-/** Throws away what came before `horizon`. */
-export function trim(shelf: PartitionShards, horizon: LocalTime): void {
-  for (const shard of shelf.shards) {
+/** Discards the records that arrived before `horizon`. */
+export function trimShards(partitionShards: PartitionShards, horizon: LocalTime): void {
+  for (const shard of partitionShards.shards) {
     while (shard.packed?.[0] !== undefined && shard.packed[0].ended < horizon) {
       shard.trimmed = shard.packed.shift()!.to;
     }
     if (shard.packed !== undefined && shard.packed.length > 0) continue;
     const first = shard.came.findIndex((came) => came >= horizon);
-    const gone = first === -1 ? shard.came.length : first;
-    if (gone === 0) continue;
-    shard.trimmed = shard.records[gone - 1]!.sequence;
-    shard.records = shard.records.slice(gone);
-    shard.came = shard.came.slice(gone);
+    const trimCount = first === -1 ? shard.came.length : first;
+    if (trimCount === 0) continue;
+    shard.trimmed = shard.records[trimCount - 1]!.sequence;
+    shard.records = shard.records.slice(trimCount);
+    shard.came = shard.came.slice(trimCount);
   }
 }
 
 /**
- * All shards on a shelf, and the first ones of children that are known from here.
+ * Lists the partition's shards, and the first shards of its children that are known here.
  *
- * @param withEnds also where closed ones end
+ * @param withEnds whether to include the end positions of closed shards
  */
-export function shardsOn({ shards, partition }: PartitionShards, withEnds = false): ShardInfo[] {
+export function listPartitionShards(
+  { shards, partition }: PartitionShards,
+  withEnds = false,
+): ShardInfo[] {
   const found = new Map<string, ShardInfo>();
   for (const { id, next, to, isFirst } of shards) {
     if (!found.has(id)) found.set(id, { id, partition, ...(isFirst && { isFirst }) });

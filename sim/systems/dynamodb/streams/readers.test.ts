@@ -8,7 +8,7 @@ const config = configure();
 const at = (time: number): LocalTime => time as LocalTime;
 const [one, two, three] = ["one", "two", "three"] as Address[];
 
-test("a shard serves two readers, and a third one once one of them has gone", (t) => {
+test("a shard serves two readers, and a third only after one of them has left", (t) => {
   const readers: Readers = new Map();
   t.true(admitReader(readers, one!, at(0), config));
   t.true(admitReader(readers, two!, at(0), config));
@@ -17,7 +17,7 @@ test("a shard serves two readers, and a third one once one of them has gone", (t
   t.true(admitReader(readers, three!, at(seconds(2.1)), config), "the first one has gone");
 });
 
-test("a reader may call five times a second", (t) => {
+test("a reader can make five calls per second", (t) => {
   const readers: Readers = new Map();
   const calls = [0, 100, 200, 300, 400, 500].map((time) =>
     admitReader(readers, one!, at(ms(time)), config),

@@ -1,16 +1,19 @@
-/** Who reads a shard: so many at a time, each so often (developer guide, quotas). */
+/**
+ * Limits the number of concurrent readers of a shard and the call rate of each (developer guide,
+ * quotas).
+ */
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, between, type LocalTime, seconds } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
 
-/** By reader: when it called lately, oldest first. */
+/** The times of each reader's recent calls, oldest first. */
 export type Readers = Map<Address, LocalTime[]>;
 
-/** A reader that has not called for so long is none any more. */
-const forgotten = seconds(2);
+/** A reader that has been idle for this long no longer counts. */
+const readerIdleTimeout = seconds(2);
 
-/** Counts the call, unless it exceeds what a shard serves. */
+/** Records the call and returns true, or returns false if it exceeds the shard's limits. */
 export function admitReader(
   readers: Readers,
   from: Address,
@@ -19,7 +22,7 @@ export function admitReader(
 ): boolean {
   for (const [reader, calls] of readers) {
     const last = calls[calls.length - 1];
-    if (last === undefined || at > after(last, forgotten)) readers.delete(reader);
+    if (last === undefined || at > after(last, readerIdleTimeout)) readers.delete(reader);
   }
   const calls = readers.get(from);
   if (calls === undefined) {

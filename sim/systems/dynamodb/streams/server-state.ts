@@ -1,28 +1,28 @@
-/** What a stream server is told, and what it remembers. */
+/** The configuration and state of a stream server. */
 
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { Config } from "../config.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { StreamAppend } from "./messages.ts";
-import type { Packing } from "./packed.ts";
+import type { RecordCodec } from "./packed-records.ts";
 import type { Readers } from "./readers.ts";
 import type { PartitionShards, StreamCheckpoint } from "./shards.ts";
 
 export interface StreamServerSetup {
   readonly config: Config;
-  /** Absent: all records stay as they are. */
-  readonly packing?: Packing;
+  /** If absent, records are never packed. */
+  readonly packing?: RecordCodec;
 }
 
 export type StreamDiskRecord = StreamAppend | StreamCheckpoint;
 
 export interface StreamServerState {
   readonly setup: StreamServerSetup;
-  /** By partition. */
+  /** The shards of each partition. */
   shelves: Map<string, PartitionShards>;
-  /** By shard. */
+  /** The readers of each shard. */
   readers: Map<string, Readers>;
-  /** Who waits to hear that a partition's records are on disk. */
+  /** The leader to notify when each partition's records are durable. */
   tellers: Map<string, Address>;
 }
 

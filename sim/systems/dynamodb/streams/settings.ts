@@ -1,4 +1,4 @@
-/** Every knob of streams and their consumers: meaning, unit, default, source. */
+/** Settings for streams and their consumers, each with its meaning, unit, default and source. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
 import { count, duration } from "../../../parts/setting.ts";
@@ -6,82 +6,87 @@ import { count, duration } from "../../../parts/setting.ts";
 export const streamSettings = {
   streamDelay: duration({
     default: ms(100),
-    meaning: "Median time from the arrival of a record in its shard until readers may see it.",
-    source: "assumption; the developer guide says near-real time, without a figure",
+    meaning: "Median delay between a record's arrival in its shard and its visibility to readers.",
+    source: "assumption; the developer guide says near-real time but gives no number",
   }),
   streamDelaySlow: duration({
     default: ms(500),
-    meaning: "The same at p99.",
+    meaning: "The p99 delay between a record's arrival in its shard and its visibility to readers.",
     source: "assumption",
   }),
   streamResend: duration({
     default: ms(250),
     least: ms(1),
     meaning:
-      "How soon a leader sends records again that the server of their shard did not confirm.",
-    source: "assumption: some hundred round trips between zones",
+      "How long a leader waits for the stream server to acknowledge records before it resends them.",
+    source: "assumption: a few hundred round trips between zones",
   }),
   streamBatch: count({
     default: 500,
-    meaning: "Most records of its log that a leader sends to their shard at a time.",
+    meaning: "Maximum number of log records that a leader sends to its shard in one batch.",
     source: "assumption",
   }),
   streamRetention: duration({
     default: seconds(86_400),
     least: seconds(1),
-    meaning: "How long a shard keeps a record.",
+    meaning: "How long a stream shard retains a record.",
     source: "developer guide, Streams (24 hours)",
   }),
   streamShardLife: duration({
     default: seconds(14_400),
-    meaning: "How long a shard takes records before it is closed and another one goes on.",
-    source: "from memory: about 4 hours; the developer guide says only that shards are replaced",
+    meaning: "How long a shard accepts records before it is closed and a child shard takes over.",
+    source:
+      "recalled, not verified: about 4 hours; the developer guide says only that shards are replaced",
   }),
   streamIteratorLife: duration({
     default: seconds(900),
-    meaning: "How long after it was given out an iterator may be used.",
+    meaning: "How long a shard iterator stays valid after it is issued.",
     source: "API reference, streams GetRecords (15 minutes)",
   }),
   streamReaders: count({
     default: 2,
-    meaning: "How many readers a shard serves at a time; a further one is refused.",
-    source: "developer guide, quotas (2 readers of a shard)",
+    meaning: "Maximum number of concurrent readers per shard. Additional readers are throttled.",
+    source: "developer guide, quotas (2 readers per shard)",
   }),
   streamCalls: count({
     default: 5,
-    meaning: "Calls a second that one reader may make of one shard.",
-    source: "from memory of Kinesis: 5 reads a second of a shard; the guide gives none for streams",
+    meaning: "Maximum calls per second from one reader to one shard.",
+    source:
+      "recalled from Kinesis, not verified: 5 reads per second per shard; the developer guide gives no limit for streams",
   }),
   streamPage: count({
     default: 1_000,
-    meaning: "Most records that one answer holds; it holds at most 1 MB too.",
+    meaning:
+      "Maximum number of records in one GetRecords response. A response is also limited to 1 MB.",
     source: "API reference, streams GetRecords",
   }),
   streamPoll: duration({
     default: ms(250),
     least: ms(1),
-    meaning: "How often a consumer asks each shard for records.",
-    source: "Lambda developer guide, with DynamoDB (4 polls a second of a shard)",
+    meaning: "How often a consumer polls each shard for records.",
+    source: "Lambda developer guide, with DynamoDB (4 polls per second per shard)",
   }),
   streamShardSync: duration({
     default: seconds(1),
     least: ms(1),
-    meaning: "How often a consumer asks for the shards there are.",
+    meaning: "How often a consumer refreshes its list of shards.",
     source: "assumption",
   }),
   consumerWork: duration({
     default: ms(10),
-    meaning: "How long a consumer works on a batch.",
-    source: "assumption: customers' code",
+    meaning: "How long a consumer takes to process one batch.",
+    source: "assumption: depends on the application's code",
   }),
   consumerRetry: duration({
     default: seconds(1),
-    meaning: "How long a consumer waits before it tries a failed batch again; doubled each time.",
-    source: "assumption; the Lambda guide names an exponential back-off without figures",
+    meaning:
+      "Initial backoff before a consumer retries a failed batch. It doubles with each retry.",
+    source:
+      "assumption; the Lambda developer guide mentions exponential backoff but gives no numbers",
   }),
   consumerRetryMost: duration({
     default: seconds(60),
-    meaning: "The longest such wait.",
+    meaning: "Maximum backoff before a consumer retries a failed batch.",
     source: "assumption",
   }),
 } as const;

@@ -1,4 +1,4 @@
-/** What a server of streams holds: plain data. */
+/** The data that a stream server stores. */
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
@@ -6,48 +6,51 @@ import type { ShardInfo, StreamRecord } from "./messages.ts";
 
 export interface Shard {
   readonly id: string;
-  /** It holds changes behind this position. */
+  /** The shard holds changes after this position. */
   readonly from: Lsn;
-  /** Its last position; undefined: it is open. */
+  /** The last position, or undefined if the shard is open. */
   to: Lsn | undefined;
-  /** Which shards follow it, once it is closed: of this partition, and of the child. */
+  /**
+   * The child shards once this one is closed: one for this partition and, after a split, one for
+   * the new partition.
+   */
   next: readonly ShardInfo[];
   records: StreamRecord[];
-  /** When each of them came, on the server's clock. */
+  /** When each record arrived, on the server's clock. */
   came: LocalTime[];
-  /** What was before them, oldest first; absent: nothing, or it is not packed. */
-  packed?: Packed[];
-  /** Position behind which nothing has been thrown away. */
+  /** Packed records that precede `records`, oldest first. Absent if none have been packed. */
+  packed?: PackedRecords[];
+  /** Records up to this position have been discarded. */
   trimmed: Lsn;
-  /** The stream was switched on here, or again: no shard comes before it. */
+  /** Set if the stream was enabled or re-enabled at this shard, which therefore has no parent. */
   readonly isFirst?: true;
 }
 
 export interface PartitionShards {
   readonly table: string;
   readonly partition: string;
-  /** Taken in up to here. */
+  /** Records up to this position have been received. */
   upTo: Lsn;
-  /** On disk up to here. */
+  /** Records up to this position are on disk. */
   kept: Lsn;
-  /** Readers may see all up to here. */
+  /** Records up to this position are visible to readers. */
   shown: Lsn;
-  /** Oldest first; the last one is open. */
+  /** Oldest first. The last shard is open. */
   shards: Shard[];
 }
 
-/** Old records of a shard, as a short text. */
-export interface Packed {
-  /** Position of its last record. */
+/** A group of old shard records, packed into a compact string. */
+export interface PackedRecords {
+  /** Position of the last record. */
   readonly to: Lsn;
-  /** When its first record came, and its last. */
+  /** The arrival times of the first and the last record. */
   readonly began: LocalTime;
   readonly ended: LocalTime;
-  /** Records, and when they came: `packed.ts`. */
+  /** The records and their arrival times (see `packed-records.ts`). */
   readonly text: string;
 }
 
-/** Server to its disk, in the place of all that it has written there: what it holds. */
+/** A checkpoint of the server's shards, which replaces all earlier disk records. */
 export interface StreamCheckpoint {
   readonly kind: "stream-checkpoint";
   readonly shelves: readonly PartitionShards[];

@@ -3,12 +3,12 @@ import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import { type Config, configure } from "../config.ts";
-import { alone, marks, sent } from "../request-path/alone.test-helper.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
 import type { IteratorType, StreamAppend, StreamRecord } from "./messages.ts";
 import { streamServer } from "./stream-server.ts";
 
 const server = (changes: Partial<Config> = {}) =>
-  alone(streamServer as never, { config: configure(changes) });
+  createRoleHarness(streamServer as never, { config: configure(changes) });
 type Server = ReturnType<typeof server>;
 
 const record = (sequence: number): StreamRecord => ({
@@ -28,7 +28,7 @@ const append = (after: number, upTo: number, child?: string): StreamAppend => ({
   splits: child === undefined ? [] : [{ at: upTo as Lsn, child }],
 });
 
-/** Readers see all up to here. */
+/** Makes records up to this position visible to readers. */
 const show = (self: Server, upTo: number) => self.fire(`show ${upTo} p`, 0);
 
 const begin = (self: Server, type: IteratorType, shard = "p:0") =>
@@ -49,7 +49,7 @@ const read = (self: Server, after: number, at: number = 0, limit = 100) =>
 const sequences = (asked: ReturnType<typeof read>) =>
   sent(asked, "stream-records")[0]?.message.records.map(({ sequence }) => sequence as number);
 
-test("a batch behind a gap is not taken: the leader is told how far the shards are", (t) => {
+test("a batch that would leave a gap is not appended, and the leader is told the current position", (t) => {
   const self = server();
   self.tell("leader", append(0, 2));
   const asked = self.tell("leader", append(4, 6));
@@ -58,7 +58,7 @@ test("a batch behind a gap is not taken: the leader is told how far the shards a
   t.deepEqual(sequences(read(self, 0)), [1, 2]);
 });
 
-test("readers see nothing before it is shown, and then all of it in order", (t) => {
+test("readers see records only once they are visible, and then in order", (t) => {
   const self = server();
   self.tell("leader", append(0, 3));
   t.deepEqual(sequences(read(self, 0)), []);
@@ -69,7 +69,7 @@ test("readers see nothing before it is shown, and then all of it in order", (t) 
   t.deepEqual(sequences(read(self, 0, 0, 1)), [1]);
 });
 
-test("iterators begin at the horizon, at the end, at a sequence number or behind it", (t) => {
+test("iterators start at the trim horizon, at the latest record, or at or after a sequence number", (t) => {
   const self = server();
   self.tell("leader", append(0, 9));
   show(self, 6);
@@ -80,7 +80,7 @@ test("iterators begin at the horizon, at the end, at a sequence number or behind
   t.is(begin(self, { kind: "latest" }, "q:0"), undefined);
 });
 
-test("a closed shard has no next iterator once all of it is read", (t) => {
+test("a closed shard has no next iterator once it is fully read", (t) => {
   const self = server();
   self.tell("leader", append(0, 2, "q"));
   show(self, 1);
@@ -90,7 +90,7 @@ test("a closed shard has no next iterator once all of it is read", (t) => {
   t.is(next(read(self, 1)), undefined);
 });
 
-test("an iterator is good for fifteen minutes", (t) => {
+test("an iterator is valid for fifteen minutes", (t) => {
   const self = server();
   self.tell("leader", append(0, 2));
   const late = read(self, 0, seconds(901));
@@ -98,7 +98,7 @@ test("an iterator is good for fifteen minutes", (t) => {
   t.is(sent(late, "stream-refused")[0]?.to, "reader" as Address);
 });
 
-test("a shard that is old enough is closed, and one goes on that has it for a parent", (t) => {
+test("an old shard is closed and replaced by a child shard", (t) => {
   const self = server({ streamShardLife: seconds(10) });
   self.tell("leader", append(0, 2), 0);
   self.tell("leader", append(2, 4), 9_000_000);
@@ -114,7 +114,7 @@ test("a shard that is old enough is closed, and one goes on that has it for a pa
   t.is(end?.message.next, undefined, "read to its end");
 });
 
-test("after a restart the shards are the same, with the same names", (t) => {
+test("shards and their IDs survive a restart", (t) => {
   const disk: StreamAppend[] = [];
   const self = server({ streamShardLife: seconds(10) });
   for (const [after, at] of [

@@ -1,8 +1,8 @@
 /**
- * A server of streams: keeps the shards of the partitions that are its own, and serves readers. It
- * keeps on disk what it has confirmed; in Amazon's case a fleet of such servers does, three copies
- * of each (not described in public; ours has one copy and a disk that is not lost). On a machine of its own,
- * so that readers cannot slow down the partition.
+ * A stream server stores the shards of the partitions assigned to it and serves their readers. It
+ * persists records before it acknowledges them. AWS presumably uses a fleet of such servers with
+ * three copies of each record, but has not published the design; this model has one copy on a disk
+ * that is never lost. The server has its own machine, so readers cannot slow down the partition.
  */
 
 import type { Address, Role } from "../../../kernel/role.ts";
@@ -11,15 +11,21 @@ import type { Lsn } from "../../../parts/replicated-log.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { StreamAppend } from "./messages.ts";
-import { copyOf, packOld } from "./packed.ts";
-import { freshPartitionShards, isOld, shardsOn, takeIn, trim } from "./partition-shards.ts";
-import { giveIterator, giveRecords, numberOf } from "./reading.ts";
+import { clonePartitionShards, packOldRecords } from "./packed-records.ts";
+import {
+  appendStreamBatch,
+  createPartitionShards,
+  isShardDueForRollover,
+  listPartitionShards,
+  trimShards,
+} from "./partition-shards.ts";
 import type {
   StreamDiskRecord,
   StreamServerEffects,
   StreamServerSetup,
   StreamServerState,
 } from "./server-state.ts";
+import { echoCallNumber, onGetIterator, onGetRecords } from "./shard-reads.ts";
 import type { PartitionShards } from "./shards.ts";
 
 export const streamServer: Role<
@@ -40,21 +46,22 @@ export const streamServer: Role<
     };
     for (const append of records) {
       if (append.kind === "stream-checkpoint") {
-        for (const shelf of append.shelves) state.shelves.set(shelf.partition, copyOf(shelf));
+        for (const partitionShards of append.shelves)
+          state.shelves.set(partitionShards.partition, clonePartitionShards(partitionShards));
         continue;
       }
-      const shelf = partitionShardsOf(state, append);
-      takeIn(shelf, append, at);
+      const shelf = getOrCreatePartitionShards(state, append);
+      appendStreamBatch(shelf, append, at);
       shelf.kept = shelf.upTo;
       shelf.shown = shelf.upTo;
     }
-    armTrim(state, effects);
+    scheduleTrim(state, effects);
     return state;
   },
 
   handle(state, event, effects) {
     if (event.kind === "persisted") {
-      if (event.record.kind === "stream-append") onKept(state, event.record, effects);
+      if (event.record.kind === "stream-append") onBatchPersisted(state, event.record, effects);
     } else if (event.kind === "timer") onTimer(state, event.timer, event.at, effects);
     else if (event.kind === "message") {
       onMessage(state, event.from, event.message, event.at, effects);
@@ -62,12 +69,15 @@ export const streamServer: Role<
   },
 };
 
-function partitionShardsOf({ shelves }: StreamServerState, append: StreamAppend): PartitionShards {
+function getOrCreatePartitionShards(
+  { shelves }: StreamServerState,
+  append: StreamAppend,
+): PartitionShards {
   const known = shelves.get(append.partition);
   if (known !== undefined) return known;
-  const fresh = freshPartitionShards(append);
-  shelves.set(append.partition, fresh);
-  return fresh;
+  const created = createPartitionShards(append);
+  shelves.set(append.partition, created);
+  return created;
 }
 
 function onMessage(
@@ -82,19 +92,26 @@ function onMessage(
       return onAppend(state, from, message, at, effects);
     case "list-shards": {
       const shelves = [...state.shelves.values()].filter(({ table }) => table === message.table);
-      const shards = shelves.flatMap((shelf) => shardsOn(shelf, message.call !== undefined));
-      return effects.send(from, { kind: "shards", shards, ...numberOf(message) });
+      const shards = shelves.flatMap((partitionShards) =>
+        listPartitionShards(partitionShards, message.call !== undefined),
+      );
+      return effects.send(from, { kind: "shards", shards, ...echoCallNumber(message) });
     }
     case "get-iterator":
-      return giveIterator(state, from, message, at, effects);
+      return onGetIterator(state, from, message, at, effects);
     case "get-records":
-      return giveRecords(state, from, message, at, effects);
+      return onGetRecords(state, from, message, at, effects);
     default:
-      throw new RangeError(`a stream server has no use for "${message.kind}" from ${from}`);
+      throw new RangeError(
+        `a stream server received an unexpected "${message.kind}" message from ${from}`,
+      );
   }
 }
 
-/** Each position once: what is here already is confirmed again, and a batch behind a gap is not taken. */
+/**
+ * Accepts each position once. A duplicate batch is acknowledged again, and a batch that would leave
+ * a gap is not appended.
+ */
 function onAppend(
   state: StreamServerState,
   from: Address,
@@ -103,44 +120,51 @@ function onAppend(
   effects: StreamServerEffects,
 ): void {
   const { partition, after, upTo, since = 0 } = append;
-  const shelf = partitionShardsOf(state, append);
+  const partitionShards = getOrCreatePartitionShards(state, append);
   state.tellers.set(partition, from);
-  const twice = state.setup.config.bugs.includes("stream-takes-batches-twice");
-  if (after > Math.max(shelf.upTo, since) || (upTo <= shelf.upTo && !twice)) {
-    if (shelf.kept >= shelf.upTo) tellKept(state, shelf, effects);
+  const acceptsDuplicates = state.setup.config.bugs.includes("stream-takes-batches-twice");
+  if (
+    after > Math.max(partitionShards.upTo, since) ||
+    (upTo <= partitionShards.upTo && !acceptsDuplicates)
+  ) {
+    if (partitionShards.kept >= partitionShards.upTo) sendAck(state, partitionShards, effects);
     return;
   }
-  const rolls = isOld(shelf, at, state.setup.config.streamShardLife);
+  const rolls = isShardDueForRollover(partitionShards, at, state.setup.config.streamShardLife);
   if (rolls) effects.mark("shard-rolled-over");
-  // Its disk must give the same shards again: readers know them by their names.
-  const taken: StreamAppend = rolls ? { ...append, rolls } : append;
-  takeIn(shelf, taken, at, twice);
+  // Persist the rollover so that recovery recreates the same shard IDs, which readers already know.
+  const batch: StreamAppend = rolls ? { ...append, rolls } : append;
+  appendStreamBatch(partitionShards, batch, at, acceptsDuplicates);
   effects.persist(
-    taken,
+    batch,
     append.records.reduce((sum, { bytes }) => sum + bytes, 0),
   );
 }
 
-function onKept(
+function onBatchPersisted(
   state: StreamServerState,
   { partition, upTo }: StreamAppend,
   effects: StreamServerEffects,
 ): void {
-  const shelf = state.shelves.get(partition);
-  if (shelf === undefined) return;
-  if (upTo > shelf.kept) shelf.kept = upTo;
-  tellKept(state, shelf, effects);
-  showLater(state, partition, upTo, effects);
+  const partitionShards = state.shelves.get(partition);
+  if (partitionShards === undefined) return;
+  if (upTo > partitionShards.kept) partitionShards.kept = upTo;
+  sendAck(state, partitionShards, effects);
+  scheduleVisibility(state, partition, upTo, effects);
   const { packing } = state.setup;
-  if (packing !== undefined && packOld(shelf, packing)) writeCheckpoint(state, effects);
+  if (packing !== undefined && packOldRecords(partitionShards, packing))
+    writeCheckpoint(state, effects);
 }
 
-/** So that the disk holds no more than memory does. */
+/** Writes a checkpoint so that the disk does not hold more than memory does. */
 function writeCheckpoint({ shelves }: StreamServerState, effects: StreamServerEffects): void {
-  effects.checkpoint({ kind: "stream-checkpoint", shelves: [...shelves.values()].map(copyOf) });
+  effects.checkpoint({
+    kind: "stream-checkpoint",
+    shelves: [...shelves.values()].map(clonePartitionShards),
+  });
 }
 
-function tellKept(
+function sendAck(
   { tellers }: StreamServerState,
   { partition, kept }: PartitionShards,
   effects: StreamServerEffects,
@@ -149,20 +173,23 @@ function tellKept(
   if (leader !== undefined) effects.send(leader, { kind: "stream-kept", partition, upTo: kept });
 }
 
-/** Readers see a record soon, and one in fifty late: median and p99 are the settings'. */
-function showLater(
+/**
+ * Makes records visible after a random delay with the configured median and p99. The delay is long
+ * in 2% of cases.
+ */
+function scheduleVisibility(
   { setup }: StreamServerState,
   partition: string,
   upTo: Lsn,
   effects: StreamServerEffects,
 ): void {
   const { streamDelay: median, streamDelaySlow: slow } = setup.config;
-  const usual = Math.ceil(1.5 * median) as Duration;
+  const typicalMax = Math.ceil(1.5 * median) as Duration;
   const timer = `show ${upTo} ${partition}`;
   if (effects.pick(50) > 0) {
-    return effects.setTimer(timer, Math.floor(median / 2) as Duration, usual);
+    return effects.setTimer(timer, Math.floor(median / 2) as Duration, typicalMax);
   }
-  effects.setTimer(timer, usual, Math.max(usual, 2 * slow - usual) as Duration);
+  effects.setTimer(timer, typicalMax, Math.max(typicalMax, 2 * slow - typicalMax) as Duration);
 }
 
 function onTimer(
@@ -173,17 +200,17 @@ function onTimer(
 ): void {
   if (timer === "trim") {
     const horizon = (at - state.setup.config.streamRetention) as LocalTime;
-    for (const shelf of state.shelves.values()) trim(shelf, horizon);
+    for (const partitionShards of state.shelves.values()) trimShards(partitionShards, horizon);
     if (state.setup.packing !== undefined) writeCheckpoint(state, effects);
-    return armTrim(state, effects);
+    return scheduleTrim(state, effects);
   }
   const [, upTo = "0", ...partition] = timer.split(" ");
   const shelf = state.shelves.get(partition.join(" "));
   if (shelf !== undefined && Number(upTo) > shelf.shown) shelf.shown = Number(upTo) as Lsn;
 }
 
-/** Twenty-four looks in the time that a record is kept. */
-function armTrim({ setup }: StreamServerState, effects: StreamServerEffects): void {
+/** Trims 24 times per retention period. */
+function scheduleTrim({ setup }: StreamServerState, effects: StreamServerEffects): void {
   const interval = Math.ceil(setup.config.streamRetention / 24) as Duration;
   effects.setTimer("trim", interval, interval);
 }

@@ -1,8 +1,8 @@
 import type { TableStep } from "../messages/tables.ts";
 
-/** What the control plane has decided so far. */
+/** The table changes that the control plane has committed so far. */
 export interface DecidedTables {
-  /** Of the last order. */
+  /** The number of the last `SetTable` request. */
   readonly number: number;
   readonly steps: readonly TableStep[];
 }

@@ -24,7 +24,7 @@ const put = (table: string, key: string) => ({
 });
 const get = (table: string, key: string) => ({ kind: "get", table, key, consistency: "strong" });
 
-test("a table that is created while the run goes on is written and read, and is gone once deleted", (t) => {
+test("a table created during the run can be written and read until it is deleted", (t) => {
   const { setTable, run, answer, judge, simulation } = documentRegion({ mode: "check" });
   run(ms(500));
   t.like(answer(get("orders", "x")), { kind: "rejected", reason: "unsupported" });
@@ -69,7 +69,7 @@ const red = (index = "by-colour") => ({
 const found = (answer: Response | undefined) =>
   answer?.kind === "done" ? answer.page?.items.map(({ of }) => of?.key).toSorted() : answer;
 
-test("an index is added to a table in use, deleted, and added again under its name", (t) => {
+test("an index can be added to a table in use, deleted, and added again under the same name", (t) => {
   const { setTable, run, answer, judge } = documentRegion();
   setTable("orders", orders);
   run(ms(200));
@@ -101,7 +101,7 @@ const shardsIn = ({ simulation }: ReturnType<typeof documentRegion>) =>
     .flatMap(({ state }) => [...state.shelves.values()])
     .flatMap((shelf) => shelf.shards);
 
-test("a stream begins where it is switched on, and shows what was there before", (t) => {
+test("a stream starts when it is enabled and includes old images of existing items", (t) => {
   const region = documentRegion();
   const { setTable, run, answer, judge } = region;
   setTable("orders", orders);
@@ -118,7 +118,7 @@ test("a stream begins where it is switched on, and shows what was there before",
   t.deepEqual(judge([linearizable]).broken, []);
 });
 
-test("a stream that is switched off and on again goes on in shards that follow no other", (t) => {
+test("a stream that is disabled and enabled again continues in shards with no parent", (t) => {
   const region = documentRegion();
   const { setTable, run, answer, judge } = region;
   setTable("orders", streamed);
@@ -143,7 +143,7 @@ test("a stream that is switched off and on again goes on in shards that follow n
   t.deepEqual(judge([linearizable]).broken, []);
 });
 
-test("a table that is changed to less throughput refuses what goes beyond it", (t) => {
+test("a table whose throughput is lowered throttles requests beyond the new limit", (t) => {
   const { setTable, run, ask, answers } = documentRegion();
   setTable("orders", { ...orders, capacity: { mode: "provisioned", read: 1_000, write: 1_000 } });
   run(ms(200));
@@ -158,7 +158,7 @@ test("a table that is changed to less throughput refuses what goes beyond it", (
   t.true(refused.length > 500, `${refused.length} refused`);
 });
 
-test("documents expire by the Unix clock, once their table has a time to live", (t) => {
+test("documents expire by Unix time once TTL is enabled", (t) => {
   const config = { expiryDelayMost: seconds(2), expiryInterval: seconds(1) };
   const { setTable, run, answer, judge } = documentRegion({ system: config });
   setTable("orders", orders);
@@ -181,7 +181,7 @@ test("documents expire by the Unix clock, once their table has a time to live", 
   t.true(checked.get("expired-items-are-gone")! > 0);
 });
 
-test("a table that is new takes a burst, as AWS's do", (t) => {
+test("a new table has burst capacity, as in AWS", (t) => {
   const { setTable, run, ask, answers } = documentRegion();
   setTable("orders", { ...orders, capacity: { mode: "provisioned", read: 10, write: 10 } });
   run(seconds(1));

@@ -1,16 +1,18 @@
-/** Deliberate mistakes of time to live, all off by default. */
+/** Injectable bugs for TTL. All are off by default. */
 
 export const expiryBugs = {
   "renewed-item-removed": {
-    mistake: "A look goes by what is committed, and removes an item whose renewal is under way.",
+    mistake:
+      "The TTL scan reads only committed data, so it deletes an item whose expiry is being extended.",
     caughtBy: "only-expired-items-are-removed",
   },
   "expired-item-removed-twice": {
-    mistake: "A look does not see that the removal of an item is under way, and removes it again.",
+    mistake: "The TTL scan misses a delete in progress and deletes the item again.",
     caughtBy: "only-expired-items-are-removed",
   },
   "long-past-taken-for-expired": {
-    mistake: "A number that lies more than five years back counts as an expiry, too.",
+    mistake:
+      "A TTL timestamp more than five years in the past is treated as expired instead of being ignored.",
     caughtBy: "only-expired-items-are-removed",
   },
 } as const;

@@ -1,17 +1,20 @@
-/** When items expire, and when they are removed: what an attribute says (developer guide, TTL). */
+/**
+ * Determines from an item's TTL attribute when it expires and when it is deleted (developer guide,
+ * TTL).
+ */
 
 import { type Duration, type LocalTime, toSeconds } from "../../../kernel/time.ts";
 import { keyHash } from "../../../parts/key-hash.ts";
 import type { Document } from "../documents/document.ts";
-import { attributeOf } from "../documents/path.ts";
+import { getAttribute } from "../documents/path.ts";
 import type { Item } from "../messages/records.ts";
 import type { ExpirySpec } from "../tables.ts";
 
-/** Numbers further back than five years are taken for something else than an expiry. */
-const oldest = 5 * 365 * 86_400;
+/** Timestamps more than five years in the past are ignored. */
+const maxAgeSeconds = 5 * 365 * 86_400;
 
-/** In seconds; undefined: the item stays. */
-export function expiryOf(
+/** Returns the expiry time in seconds, or undefined if the item never expires. */
+export function getItemExpiry(
   { value, extras }: Pick<Item, "value" | "extras">,
   attribute: string,
 ): number | undefined {
@@ -19,27 +22,27 @@ export function expiryOf(
   return value === undefined || typeof found !== "number" ? undefined : found;
 }
 
-/** The same of an item that is a document, whose Unix seconds become those of the simulation's clock. */
-export function expiryOfDocument(
+/** Returns a document's expiry time, converted from Unix seconds to simulation seconds. */
+export function getDocumentExpiry(
   { value }: Pick<Item, "value">,
   { attribute, began = 0 }: ExpirySpec,
 ): number | undefined {
   if (value === undefined) return undefined;
-  const found = attributeOf(JSON.parse(String(value)) as Document, attribute);
+  const found = getAttribute(JSON.parse(String(value)) as Document, attribute);
   return found !== undefined && "N" in found ? Number(found.N) - began : undefined;
 }
 
-/** @param always also those that lie more than five years back: a mistake */
-export function hasExpired(expiry: number, now: LocalTime, always = false): boolean {
+/** @param ignoresAgeLimit injects a bug that also expires timestamps more than five years old */
+export function hasExpired(expiry: number, now: LocalTime, ignoresAgeLimit = false): boolean {
   const age = toSeconds(now) - expiry;
-  return age > 0 && (always || age <= oldest);
+  return age > 0 && (ignoresAgeLimit || age <= maxAgeSeconds);
 }
 
 /**
- * Seconds from its expiry until an item is due to be removed, uniform up to `most`. It follows from
- * the item, so that a new leader does not draw again.
+ * Returns the seconds from an item's expiry until its deletion is due, uniform from 0 to
+ * `maxDelay`. It is derived from the item, so every leader computes the same delay.
  */
-export function delayOf(key: string, expiry: number, most: Duration): number {
-  const drawn = Number.parseInt(keyHash(`${key} ${expiry}`).slice(0, 8), 16) / 0x1_0000_0000;
-  return drawn * toSeconds(most);
+export function computeDeletionDelay(key: string, expiry: number, maxDelay: Duration): number {
+  const fraction = Number.parseInt(keyHash(`${key} ${expiry}`).slice(0, 8), 16) / 0x1_0000_0000;
+  return fraction * toSeconds(maxDelay);
 }

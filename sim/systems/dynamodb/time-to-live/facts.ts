@@ -1,2 +1,5 @@
-/** What a leader notes for observers when it removes an expired item; the removal may yet vanish with it. */
+/**
+ * The event that a leader records for observers when it deletes an expired item. The delete can
+ * still be lost if the leader fails.
+ */
 export type { ItemExpired } from "../../../client/facts.ts";

@@ -1,4 +1,6 @@
-/** Items of a global table that expire (developer guide, TTL: deletes are replicated as any other). */
+/**
+ * Tests TTL on global tables (developer guide, TTL: deletes are replicated like any other write).
+ */
 
 import test from "ava";
 import { expiredItemsAreGone } from "../../../../properties/dynamodb/finals/expired-items-are-gone.ts";
@@ -11,12 +13,15 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { clockOffset } from "../../../faults/clock-offset.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
-import { overRegions } from "../hardware.ts";
+import { createMultiRegionTopology } from "../hardware.ts";
 import { streamServer } from "../streams/stream-server.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] };
 
-/** Only where DynamoDB removed an item does the stream say so (developer guide, TTL and Streams). */
+/**
+ * The stream marks a TTL deletion only in the Region that performed it (developer guide, TTL and
+ * Streams).
+ */
 const markedWhereRemoved: FinalProperty = {
   kind: "final",
   name: "marked-where-removed",
@@ -40,14 +45,14 @@ const markedWhereRemoved: FinalProperty = {
   },
 };
 
-test("what has expired is removed in one Region and goes in the other, where it is a plain delete", (t) => {
+test("a TTL deletion in one Region is replicated to the other as an ordinary delete", (t) => {
   const { result, cases } = runScenario(
     scenario({
       name: "expiring",
       question: "Does what expires go in all Regions?",
       source: "developer guide, TTL",
       claims: [],
-      topology: overRegions(regions),
+      topology: createMultiRegionTopology(regions),
       tenants: [
         {
           name: "us",
@@ -63,7 +68,7 @@ test("what has expired is removed in one Region and goes in the other, where it 
           until: seconds(4),
         },
       ],
-      // Otherwise both Regions remove it at the same instant.
+      // Otherwise both Regions would delete the item at the same instant.
       faults: regions.eu.map((zone) =>
         clockOffset({
           machine: `storage-${zone}-1`,

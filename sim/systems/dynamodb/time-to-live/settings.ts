@@ -1,4 +1,4 @@
-/** Every knob of time to live: meaning, unit, default, source. */
+/** Settings for TTL, each with its meaning, unit, default and source. */
 
 import { seconds } from "../../../kernel/time.ts";
 import { count, duration } from "../../../parts/setting.ts";
@@ -6,18 +6,18 @@ import { count, duration } from "../../../parts/setting.ts";
 export const expirySettings = {
   expiryDelayMost: duration({
     default: seconds(172_800),
-    meaning: "Longest time from the expiry of an item until it is due to be removed.",
+    meaning: "Maximum delay between an item's TTL expiry and its deletion becoming due.",
     source:
-      "developer guide, TTL: within a few days; 48 hours in the text of 2023. That it is uniform from 0 is an assumption",
+      "developer guide, TTL: within a few days (48 hours in the 2023 edition); the uniform distribution from 0 is an assumption",
   }),
   expiryInterval: duration({
     default: seconds(60),
-    meaning: "How often a leader of a table with a time to live looks for items to remove.",
+    meaning: "How often a partition leader scans for expired items in a table with TTL.",
     source: "assumption",
   }),
   expiryItems: count({
     default: 1_000,
-    meaning: "Items that it looks at each time; the next look goes on behind them.",
+    meaning: "Number of items examined per TTL scan. The next scan continues after them.",
     source: "assumption: a background sweep that customers do not notice",
   }),
 } as const;

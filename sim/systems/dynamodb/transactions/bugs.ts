@@ -1,64 +1,72 @@
-/** Mistakes of transactions. */
+/** Injectable bugs for transactions. All are off by default. */
 export const transactionBugs = {
   "commit-without-prepare": {
-    mistake: "A coordinator has every item written at once, without asking whether all can be.",
+    mistake: "The coordinator commits every item immediately, without a prepare phase.",
     caughtBy: "sums-are-constant",
   },
   "answers-before-commit": {
-    mistake: "A client is answered when it is decided to commit, before the items are written.",
+    mistake:
+      "The client gets its response when the commit is decided, before the items are written.",
     caughtBy: "linearizable",
   },
   "decides-by-itself": {
-    mistake: "A coordinator writes its decision to the ledger whatever another one has decided.",
+    mistake:
+      "A coordinator writes its decision to the ledger even if another coordinator has already decided.",
     caughtBy: "transactions-are-atomic",
   },
   "no-recovery": {
-    mistake: "Nobody looks after transactions whose coordinator is gone.",
+    mistake: "Transactions whose coordinator has failed are never recovered.",
     caughtBy: "no-item-is-prepared-forever",
   },
   "placeholder-outlives-cancel": {
-    mistake: "Cancelling leaves what was put in place of an item that does not exist.",
+    mistake:
+      "Canceling a transaction leaves behind the placeholder that it created for a missing item.",
     caughtBy: "no-item-is-prepared-forever",
   },
   "stamp-not-checked": {
-    mistake: "An item is prepared for a transaction older than its last write.",
+    mistake:
+      "A transaction can prepare an item even if the item's last write has a later timestamp.",
     caughtBy: "stamps-rise",
   },
   "delete-stamp-not-checked": {
-    mistake: "A missing item is prepared for a transaction older than what deleted it.",
+    mistake:
+      "A transaction can prepare a missing item even if the item was deleted at a later timestamp.",
     caughtBy: "stamps-rise",
   },
   "reads-once": {
-    mistake: "A read transaction is answered after its first round.",
+    mistake: "A read transaction responds after its first round, without reading the items again.",
     caughtBy: "sums-are-constant",
   },
   "readers-leave-no-stamp": {
-    mistake: "A read transaction of one round leaves no timestamp with the items that it has read.",
+    mistake:
+      "A one-round read transaction does not record its timestamp on the items that it reads.",
     caughtBy: "transactions-serializable",
   },
   "writes-slip-before-readers": {
-    mistake: "A single write takes its place before a reader of one round that has not seen it.",
+    mistake: "A single write is ordered before a one-round read transaction that did not see it.",
     caughtBy: "transactions-serializable",
   },
   "split-forgets-transactions": {
-    mistake: "A child of a split does not know which of its items wait for a transaction.",
+    mistake:
+      "The child partition of a split forgets which of its items are prepared by transactions.",
     caughtBy: "transactions-are-atomic",
   },
   "waits-with-what-it-found": {
     mistake:
-      "An update that waits for a transaction adds to what the item was before the transaction.",
+      "An update that waits for a transaction adds to the value that the item had before the transaction.",
     caughtBy: "linearizable",
   },
   "last-to-end-wins": {
-    mistake: "Of transactions that wait together the one that ends last writes over the newest.",
+    mistake:
+      "If several transactions have prepared an item, the last to finish wins instead of the one with the latest timestamp.",
     caughtBy: "stamps-rise",
   },
   "half-a-transaction-inherited": {
-    mistake: "A new leader leaves a transaction of one partition as far as it finds it.",
+    mistake: "A new leader does not finish a partially logged single-partition transaction.",
     caughtBy: "transactions-are-atomic",
   },
   "token-not-checked": {
-    mistake: "A transaction that is sent again with its token is carried out again.",
+    mistake: "A transaction that is retried with the same idempotency token runs again.",
     caughtBy: "linearizable",
   },
 } as const;

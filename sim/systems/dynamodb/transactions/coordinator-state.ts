@@ -1,4 +1,4 @@
-/** What a transaction coordinator knows while it runs. All of it is memory: the ledger is on disk. */
+/** The state of a transaction coordinator. It is only in memory; durable state is in the ledger. */
 
 import type { PartDone, Rejected, RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
@@ -7,7 +7,7 @@ import type { Bug } from "../bugs.ts";
 import type { Charge } from "../charge.ts";
 import type { Config } from "../config.ts";
 import type { CancellationReason } from "../errors.ts";
-import type { AnyRequest, TransactDocuments } from "../messages/own.ts";
+import type { AnyRequest, TransactDocuments } from "../messages/internal-requests.ts";
 import type { Timestamp, TransactionId } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { RecentWrites } from "../request-path/duplicate-writes.ts";
@@ -15,94 +15,101 @@ import type { LedgerEntry } from "./ledger.ts";
 
 export interface CoordinatorSetup {
   readonly config: Config;
-  /** From 1: makes its timestamps its own. */
+  /** The coordinator's number, starting at 1. It makes the coordinator's timestamps unique. */
   readonly number: number;
-  /** Of global tables. Absent: there is but one. */
+  /** The coordinator's Region, if there are global tables. */
   readonly region?: string;
-  /** The router on its machine, by which it reaches the leaders of items. */
+  /** The router on the same machine, which is used to reach the leaders of items. */
   readonly own: Address;
-  /** Request routers of its zone, and those of the others: by them it reaches the ledger. */
+  /**
+   * Request routers in the same zone (`near`) and in other zones (`far`), which are used to reach
+   * the ledger.
+   */
   readonly near: readonly Address[];
   readonly far: readonly Address[];
 }
 
-/** Who waits for an answer, and under which number. */
-export interface Asker {
+/** The router that is waiting for a response, and its request ID. */
+export interface TransactionClient {
   readonly router: Address;
   readonly request: RequestId;
 }
 
-/** Why a document was not changed, beside the reason. */
-export type Detail = Pick<Rejected, "found" | "message">;
+/** Details of why a document change failed, in addition to the reason code. */
+export type FailureDetail = Pick<Rejected, "found" | "message">;
 
-/** What became of one item's part. */
-export type PartAnswer = Charge &
+/** The result for one item of a transaction. */
+export type PartResult = Charge &
   (
     | ({
         readonly kind: "done";
-        /** Of the item, where it was read. */
+        /** The item's size, if it was read. */
         readonly bytes: number;
       } & PartDone)
-    | ({ readonly kind: "refused"; readonly reason: CancellationReason } & Detail)
+    | ({ readonly kind: "refused"; readonly reason: CancellationReason } & FailureDetail)
   );
 
-/** A write transaction under way. */
-export interface Running {
+/** A write transaction in progress. */
+export interface WriteTransactionState {
   readonly id: TransactionId;
-  /** Undefined: nobody waits, or has been answered. */
-  asker: Asker | undefined;
-  /** "creating" and "looking": nothing has been asked of items yet. */
+  /** Undefined if no client is waiting or the response has been sent. */
+  asker: TransactionClient | undefined;
+  /** In the "creating" and "looking" stages, no requests have been sent to items yet. */
   stage: "creating" | "looking" | "preparing" | "deciding" | "ending" | "completing";
-  /** Undefined: it has only been heard of. */
+  /** Undefined if only the transaction's ID is known so far. */
   entry: LedgerEntry | undefined;
-  /** The entry as the ledger has it, as far as is known; undefined: there is none. */
+  /** The last known text of the ledger entry, or undefined if there is no entry. */
   text: string | undefined;
-  answers: (PartAnswer | undefined)[];
-  /** An item that was found waiting for it. */
+  answers: (PartResult | undefined)[];
+  /** An item that was found still prepared by this transaction. */
   readonly found?: { readonly table: string; readonly key: string };
 }
 
-/** A read transaction under way (ATC '23, §3.4). */
-export interface Reading {
-  readonly asker: Asker;
+/** A read transaction in progress (ATC '23, §3.4). */
+export interface ReadTransactionState {
+  readonly asker: TransactionClient;
   readonly items: readonly { readonly table: string; readonly key: string }[];
   readonly begun: LocalTime;
-  /** From 1. */
+  /** The current round, starting at 1. */
   round: number;
-  answers: (PartAnswer | undefined)[];
-  /** What the round before saw; undefined: there was none. */
-  before: readonly (PartAnswer | undefined)[] | undefined;
+  answers: (PartResult | undefined)[];
+  /** The results of the previous round, if any. */
+  before: readonly (PartResult | undefined)[] | undefined;
 }
 
-/** What an answer is for. */
-export type About =
+/** The purpose of a coordinator's request, which determines how its response is handled. */
+export type RequestPurpose =
   | { readonly kind: "ledger"; readonly id: TransactionId }
   | { readonly kind: "part"; readonly id: TransactionId; readonly index: number }
   | { readonly kind: "read"; readonly reading: RequestId; readonly index: number }
-  | { readonly kind: "at-once"; readonly asker: Asker; readonly asked: TransactDocuments }
-  /** Nobody waits for it. */
+  | {
+      readonly kind: "at-once";
+      readonly asker: TransactionClient;
+      readonly asked: TransactDocuments;
+    }
+  /** Nothing waits for the response. */
   | { readonly kind: "stray" };
 
-/** A request of its own that has not been answered. */
-export interface Ask {
-  readonly about: About;
+/** A request from the coordinator that has no final response yet. */
+export interface CoordinatorRequest {
+  readonly about: RequestPurpose;
   readonly request: AnyRequest;
   sent: LocalTime;
-  /** Somebody could not serve it: it is asked again soon. */
+  /** True if the request could not be served and will be retried soon. */
   refused: boolean;
 }
 
 export interface CoordinatorState {
   readonly self: Address;
   readonly setup: CoordinatorSetup;
-  /** Requests of its own so far. */
+  /** Counter for request IDs. */
   count: number;
   turn: number;
-  /** The last timestamp that it gave. */
+  /** The last timestamp that the coordinator issued. */
   stamp: Timestamp;
-  running: Map<TransactionId, Running>;
-  readings: Map<RequestId, Reading>;
-  asks: Map<RequestId, Ask>;
+  running: Map<TransactionId, WriteTransactionState>;
+  readings: Map<RequestId, ReadTransactionState>;
+  asks: Map<RequestId, CoordinatorRequest>;
   sweeping: boolean;
   recentWrites?: RecentWrites;
 }

@@ -9,38 +9,41 @@ import type {
 import type { Address, Effect } from "../../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../../kernel/time.ts";
 import { type Config, configure } from "../config.ts";
-import type { AnyRequest } from "../messages/own.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { TransactionId } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { alone, marks, sent } from "../request-path/alone.test-helper.ts";
-import { isPart, isRequest } from "../request-path/requests.ts";
+import { isRequest, isTransactionPart } from "../request-path/requests.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
 import { transactionCoordinator } from "./coordinator.ts";
-import { entryOf } from "./ledger.ts";
-import { timestampAt } from "./timestamps.ts";
+import { parseLedgerEntry } from "./ledger.ts";
+import { createTimestamp } from "./timestamps.ts";
 
 type Asked = readonly Effect<DynamoMessage, never>[];
 type Refusal = "unsupported" | "condition-failed" | "transaction-conflict" | "no-leader";
 
-/** A coordinator, its ledger, and items that answer as they are told to. */
+/** Creates a coordinator with a simulated ledger and items whose responses the test controls. */
 function stage(number = 1, changes: Partial<Config> = {}) {
   const near = ["router-a-1"] as Address[];
   const own = "router-of-coordinator-a-1" as Address;
   const setup = { config: configure(changes), number, own, near, far: [] };
   return {
-    coordinator: alone(transactionCoordinator, setup),
+    coordinator: createRoleHarness(transactionCoordinator, setup),
     ledger: new Map<string, string>(),
-    /** By key: why an item's part is refused, the next time. */
+    /** By key: the reason to reject the item's next request. */
     refusals: new Map<string, Refusal>(),
-    /** Kinds of requests that are not answered. */
+    /** Kinds of requests that get no response. */
     silent: new Set<string>(),
-    /** Every request of its own, in words. */
+    /** A description of every request that the coordinator sent. */
     log: [] as string[],
     version: 0,
   };
 }
 type Stage = ReturnType<typeof stage>;
 
-/** Answers whatever it asks until it asks nothing more; all that it sent to others. */
+/**
+ * Responds to the coordinator's requests until it sends no more. Returns the messages it sent to
+ * others.
+ */
 function settle(on: Stage, asked: Asked, at = 0): Asked {
   const toOthers: Effect<DynamoMessage, never>[] = [];
   const waiting = [...asked];
@@ -51,14 +54,16 @@ function settle(on: Stage, asked: Asked, at = 0): Asked {
     }
     on.log.push(wordsOf(next.message));
     if (on.silent.has(next.message.kind)) continue;
-    const response = isPart(next.message) ? partOf(on, next.message) : ledgerOf(on, next.message);
+    const response = isTransactionPart(next.message)
+      ? partOf(on, next.message)
+      : ledgerOf(on, next.message);
     waiting.push(...on.coordinator.tell(next.to, response, at));
   }
   return toOthers;
 }
 
 function wordsOf(request: AnyRequest): string {
-  if (request.kind === "put") return `ledger ${entryOf(request.value).stage}`;
+  if (request.kind === "put") return `ledger ${parseLedgerEntry(request.value).stage}`;
   return request.kind === "get" ? "ledger read" : request.kind;
 }
 
@@ -107,7 +112,7 @@ const write = (request: number, token?: string, value = 1): TransactWrite => ({
 const ask = (on: Stage, message: DynamoMessage, at = 0): Asked =>
   settle(on, on.coordinator.tell("router-a-1", message, at), at);
 
-test("a transaction is four writes one after the other, and a fifth when it is answered", (t) => {
+test("a transaction takes four sequential writes, and a fifth after the response", (t) => {
   const on = stage();
   const answers = ask(on, write(1));
   t.deepEqual(on.log, [
@@ -122,13 +127,13 @@ test("a transaction is four writes one after the other, and a fifth when it is a
   t.like(sent(answers, "done")[0]?.message, { request: 1, units: 4 });
 });
 
-test("nobody is answered before every item has been written", (t) => {
+test("the client gets no response until every item is written", (t) => {
   const on = stage();
   on.silent.add("commit-part");
   t.deepEqual(sent(ask(on, write(1)), "done"), []);
 });
 
-test("one item that cannot be prepared cancels all, and the reasons are in request order", (t) => {
+test("one failed prepare cancels the transaction, and the reasons are in request order", (t) => {
   const on = stage();
   on.refusals.set("y", "condition-failed");
   const answers = ask(on, write(1));
@@ -144,7 +149,7 @@ test("one item that cannot be prepared cancels all, and the reasons are in reque
   });
 });
 
-test("a leader that cannot serve is asked again", (t) => {
+test("a request that a leader cannot serve is retried", (t) => {
   const on = stage();
   on.refusals.set("x", "no-leader");
   t.deepEqual(sent(ask(on, write(1)), "done"), []);
@@ -152,7 +157,7 @@ test("a leader that cannot serve is asked again", (t) => {
   t.is(sent(answers, "done").length, 1);
 });
 
-test("what comes again with its token is answered, and not done again", (t) => {
+test("a retry with the same token gets a response without running again", (t) => {
   const on = stage();
   ask(on, write(1, "t1"));
   const before = on.log.length;
@@ -161,21 +166,21 @@ test("what comes again with its token is answered, and not done again", (t) => {
   t.like(sent(answers, "done")[0]?.message, { request: 2, units: 4 });
 });
 
-test("another transaction with the same token is refused", (t) => {
+test("a different transaction with the same token is rejected", (t) => {
   const on = stage();
   ask(on, write(1, "t1"));
   const answers = ask(on, write(2, "t1", 2), 100);
   t.like(sent(answers, "rejected")[0]?.message, { reason: "idempotent-parameter-mismatch" });
 });
 
-test("a token is free again ten minutes after its transaction was completed", (t) => {
+test("a token can be reused ten minutes after its transaction completes", (t) => {
   const on = stage();
   ask(on, write(1, "t1"));
   const answers = ask(on, write(2, "t1", 2), seconds(600));
   t.is(sent(answers, "done").length, 1);
 });
 
-test("while a transaction is under way, its token is refused at any coordinator", (t) => {
+test("every coordinator rejects the token of a transaction in progress", (t) => {
   const one = stage();
   const other = { ...stage(2), ledger: one.ledger };
   one.silent.add("commit-part");
@@ -186,7 +191,7 @@ test("while a transaction is under way, its token is refused at any coordinator"
   }
 });
 
-test("after five seconds who asks with the same token has it finished, and is answered", (t) => {
+test("after five seconds, a retry with the same token finishes the transaction and gets its result", (t) => {
   const one = stage();
   const other = { ...stage(2), ledger: one.ledger };
   one.silent.add("commit-part");
@@ -198,7 +203,7 @@ test("after five seconds who asks with the same token has it finished, and is an
 
 const finish = { kind: "finish-transaction", id: "t1" as TransactionId } as const;
 
-test("of two coordinators that see to one transaction the ledger lets one decide", (t) => {
+test("if two coordinators handle one transaction, the ledger lets only one decide", (t) => {
   const one = stage();
   const other = { ...stage(2), ledger: one.ledger };
   one.silent.add("prepare-part");
@@ -206,7 +211,7 @@ test("of two coordinators that see to one transaction the ledger lets one decide
   settle(one, begun);
   ask(other, finish, seconds(5));
   t.true(other.log.includes("ledger committing"));
-  // The first one hears of a refusal only now; the other one's decision stands.
+  // The first coordinator learns of a rejection only now. The other's decision stands.
   one.silent.clear();
   one.refusals.set("x", "transaction-conflict");
   const answers = settle(one, one.coordinator.fire("asks", seconds(6)), seconds(6));
@@ -215,7 +220,7 @@ test("of two coordinators that see to one transaction the ledger lets one decide
   t.is(sent(answers, "done").length, 1);
 });
 
-test("an item that waits for a transaction that is over is released", (t) => {
+test("an item still prepared by a completed transaction is released", (t) => {
   const on = stage();
   ask(on, write(1, "t1"));
   const before = on.log.length;
@@ -223,7 +228,7 @@ test("an item that waits for a transaction that is over is released", (t) => {
   t.deepEqual(on.log.slice(before), ["ledger read", "cancel-part"]);
 });
 
-test("an item that would be too large cancels all, as a validation error", (t) => {
+test("an oversized item cancels the transaction with a validation error", (t) => {
   const on = stage();
   on.refusals.set("y", "unsupported");
   t.like(sent(ask(on, write(1)), "rejected")[0]?.message, {
@@ -232,7 +237,7 @@ test("an item that would be too large cancels all, as a validation error", (t) =
   });
 });
 
-test("more than a hundred actions, or two on one item, are refused", (t) => {
+test("a transaction with more than 100 actions, or two on one item, is rejected", (t) => {
   const on = stage();
   const actions = Array.from({ length: 101 }, (_, number) => action(`k${number}`));
   for (const [index, wrong] of [actions, [action("x"), action("x", 2)], []].entries()) {
@@ -242,7 +247,7 @@ test("more than a hundred actions, or two on one item, are refused", (t) => {
   t.deepEqual(on.log, []);
 });
 
-test("a write transaction has at most 4 MB", (t) => {
+test("a write transaction is limited to 4 MB", (t) => {
   const of = (last: number) => {
     const actions = Array.from({ length: 11 }, (_, place) => ({
       ...action(`k${place}`),
@@ -264,7 +269,7 @@ const read: TransactGet = {
   ],
 };
 
-/** Answers all parts asked with these versions, in their order. */
+/** Responds to all pending reads with these versions, in order. */
 const versions = (on: Stage, asked: Asked, numbers: readonly number[], itemBytes = 10): Asked =>
   sent(asked, "read-part").flatMap(({ to, message: { request } }, index) =>
     on.coordinator.tell(to, {
@@ -277,7 +282,7 @@ const versions = (on: Stage, asked: Asked, numbers: readonly number[], itemBytes
     }),
   );
 
-test("a read transaction reads everything twice, and costs both", (t) => {
+test("a read transaction reads every item twice and is charged for both reads", (t) => {
   const on = stage();
   const second = versions(on, on.coordinator.tell("router-a-1", read), [4, 7]);
   t.is(sent(second, "read-part").length, 2);
@@ -291,7 +296,7 @@ test("a read transaction reads everything twice, and costs both", (t) => {
   });
 });
 
-test("a read transaction reads at most 4 MB", (t) => {
+test("a read transaction is limited to 4 MB", (t) => {
   const asked = (bytes: number) => {
     const on = stage();
     return versions(on, on.coordinator.tell("router-a-1", read), [4, 7], bytes);
@@ -303,7 +308,7 @@ test("a read transaction reads at most 4 MB", (t) => {
   );
 });
 
-test("a read transaction is cancelled by a write between its rounds", (t) => {
+test("a read transaction is canceled by a write between its rounds", (t) => {
   const on = stage();
   const second = versions(on, on.coordinator.tell("router-a-1", read), [4, 7]);
   const answers = versions(on, second, [4, 8]);
@@ -311,22 +316,25 @@ test("a read transaction is cancelled by a write between its rounds", (t) => {
   t.deepEqual(marks(answers), ["read-transaction-canceled"]);
 });
 
-test("a read transaction is cancelled by an item that waits for another one", (t) => {
+test("a read transaction is canceled by an item that another transaction has prepared", (t) => {
   const on = stage();
   on.refusals.set("x", "transaction-conflict");
   const answers = ask(on, read);
   t.like(sent(answers, "rejected")[0]?.message, { reasons: ["TransactionConflict", "None"] });
 });
 
-test("with a timestamp one round is enough, and costs one", (t) => {
+test("a timestamped read transaction takes one round and is charged for one", (t) => {
   const on = stage(1, { readsInOneRound: true });
   const asked = on.coordinator.tell("router-a-1", read, 1_000);
   const stamps = sent(asked, "read-part").map(({ message }) => message.stamp);
-  t.deepEqual(stamps, [timestampAt(1_000 as LocalTime, 1), timestampAt(1_000 as LocalTime, 1)]);
+  t.deepEqual(stamps, [
+    createTimestamp(1_000 as LocalTime, 1),
+    createTimestamp(1_000 as LocalTime, 1),
+  ]);
   t.like(sent(versions(on, asked, [4, 7]), "done")[0]?.message, { units: 2 });
 });
 
-test("one that an item refuses may try once more, with a later timestamp", (t) => {
+test("a rejected one-round read can retry once with a later timestamp", (t) => {
   const on = stage(1, { readsInOneRound: true });
   on.refusals.set("x", "transaction-conflict");
   t.is(sent(ask(on, read), "done").length, 1);
@@ -338,20 +346,20 @@ test("one that an item refuses may try once more, with a later timestamp", (t) =
   });
 });
 
-/** Two items of one customer, without a token. */
+/** Creates a transaction without a token on two items of one customer. */
 const ofOneCustomer = (request: number): TransactWrite => {
   const actions = [1, 2].map((sort) => ({ ...action("customer"), sort }));
   return { ...write(request), actions };
 };
 
-test("where all items have one partition key one request may do it, without the ledger", (t) => {
+test("a transaction on a single partition key can run as one request without the ledger", (t) => {
   const on = stage(1, { onePartitionAtOnce: true });
   const [answer] = sent(ask(on, ofOneCustomer(1)), "done");
   t.deepEqual(on.log, ["write-together"]);
   t.is(answer?.message.request, 1 as RequestId);
 });
 
-test("with a token, or of two partition keys, it goes by the ledger", (t) => {
+test("a transaction with a token or two partition keys uses the ledger", (t) => {
   for (const request of [{ ...ofOneCustomer(1), token: "t" }, write(1)]) {
     const on = stage(1, { onePartitionAtOnce: true });
     ask(on, request);
@@ -359,7 +367,7 @@ test("with a token, or of two partition keys, it goes by the ledger", (t) => {
   }
 });
 
-test("what the leader cannot judge takes the long way", (t) => {
+test("a transaction that the leader cannot evaluate falls back to the two-phase protocol", (t) => {
   const on = stage(1, { onePartitionAtOnce: true });
   on.refusals.set("", "unsupported");
   const [answer] = sent(ask(on, ofOneCustomer(1)), "done");
@@ -367,7 +375,7 @@ test("what the leader cannot judge takes the long way", (t) => {
   t.is(answer?.message.request, 1 as RequestId);
 });
 
-test("it is not asked twice: if nobody knows what became of it, the client is told so", (t) => {
+test("a one-round transaction is not retried, and an unknown outcome is reported to the client", (t) => {
   const on = stage(1, { onePartitionAtOnce: true });
   on.silent.add("write-together");
   ask(on, ofOneCustomer(1));

@@ -1,10 +1,11 @@
 /**
- * A transaction coordinator (Idziorek et al., USENIX ATC '23, §3): takes transactions from request
- * routers, and sees to it that all of a transaction's items are written, or none; or are read as of
- * one instant. Which code answers which event: read this first.
+ * A transaction coordinator (Idziorek et al., USENIX ATC '23, §3) receives transactions from
+ * request routers. It ensures that a write transaction updates all of its items or none, and that a
+ * read transaction sees a single point in time. This file dispatches events to their handlers and
+ * is the best place to start reading.
  *
- * What must outlive it is in the ledger. Whatever it asks of others it asks again until it is
- * answered: the paper has it wait for all, and says no more.
+ * Its durable state is in the ledger. It retries each of its requests until it gets a response; the
+ * paper says only that it waits for all responses.
  */
 
 import type { Response } from "../../../client/operation.ts";
@@ -15,17 +16,17 @@ import type { Timestamp } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { isDuplicateWrite } from "../request-path/duplicate-writes.ts";
 import { isResponse } from "../request-path/requests.ts";
-import { answered, sweepAsks } from "./asking.ts";
+import { retryCoordinatorRequests, takeCompletedRequest } from "./coordinator-requests.ts";
 import type {
-  About,
   CoordinatorEffects,
   CoordinatorSetup,
   CoordinatorState,
+  RequestPurpose,
 } from "./coordinator-state.ts";
-import { onFinish } from "./finishing.ts";
-import { onLedgerAnswer } from "./ledger-answers.ts";
-import { dropOld, onReadAnswer, onTransactGet } from "./reading.ts";
-import { onAnswerAtOnce, onPartAnswer, onTransactWrite } from "./writing.ts";
+import { onLedgerResponse } from "./ledger-responses.ts";
+import { dropAbandonedReads, onReadPartResponse, onTransactGet } from "./read-transaction.ts";
+import { onFinishTransaction } from "./transaction-recovery.ts";
+import { onOneRoundResponse, onPartResponse, onTransactWrite } from "./write-transaction.ts";
 
 export const transactionCoordinator: Role<
   CoordinatorState,
@@ -39,7 +40,8 @@ export const transactionCoordinator: Role<
   start: (self, setup, _disk, at) => ({
     self,
     setup,
-    // One that comes back must not use a number twice; nobody asks once a microsecond.
+    // Start at the clock value so that IDs are not reused after a restart. A coordinator sends less
+    // than one request per microsecond.
     count: Math.max(0, at),
     turn: 0,
     stamp: 0 as Timestamp,
@@ -71,7 +73,7 @@ function onMessage(
     case "transact-get":
       return onTransactGet(state, from, message, at, effects);
     case "finish-transaction":
-      return onFinish(state, message, at, effects);
+      return onFinishTransaction(state, message, at, effects);
     default:
       if (isResponse(message)) onResponse(state, message, at, effects);
   }
@@ -83,24 +85,24 @@ function onResponse(
   at: LocalTime,
   effects: CoordinatorEffects,
 ): void {
-  const about = answered(state, response)?.about;
+  const about = takeCompletedRequest(state, response)?.about;
   switch (about?.kind) {
     case "ledger":
-      return onLedgerAnswer(state, about.id, response, at, effects);
+      return onLedgerResponse(state, about.id, response, at, effects);
     case "part":
-      return onPartAnswer(state, about, response, at, effects);
+      return onPartResponse(state, about, response, at, effects);
     case "at-once":
-      return onAnswerAtOnce(state, about, response, at, effects);
+      return onOneRoundResponse(state, about, response, at, effects);
     case "read":
-      return onReadAnswer(state, about, response, at, effects);
+      return onReadPartResponse(state, about, response, at, effects);
   }
 }
 
 function onSweep(state: CoordinatorState, at: LocalTime, effects: CoordinatorEffects): void {
-  dropOld(state, at);
-  const isWanted = (about: About): boolean => {
+  dropAbandonedReads(state, at);
+  const isWanted = (about: RequestPurpose): boolean => {
     if (about.kind === "stray" || about.kind === "at-once") return true;
     return about.kind === "read" ? state.readings.has(about.reading) : state.running.has(about.id);
   };
-  sweepAsks(state, isWanted, at, effects);
+  retryCoordinatorRequests(state, isWanted, at, effects);
 }

@@ -1,10 +1,10 @@
 import test from "ava";
 import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
 import { uniformKeys } from "../../../client/workload/keys.ts";
-import { tryOut } from "../small-fleet.test-helper.ts";
+import { runTrial } from "../small-fleet.test-helper.ts";
 
-test("an index and a stream have what transactions put, with its attributes", (t) => {
-  const { broken, verdicts } = tryOut({
+test("items put by a transaction appear in the index and the stream with their attributes", (t) => {
+  const { broken, verdicts } = runTrial({
     table: {
       stream: { view: "new-and-old-images" },
       indexes: [{ name: "by-total", key: "total" }],

@@ -26,7 +26,7 @@ const account = (key: string, balance: number) => ({
 });
 const put = (of: string, key: string, balance: number) =>
   change(of, key, { write: { kind: "put", item: account(key, balance) } });
-/** Takes away what is there, and no more. */
+/** Adds `amount`, with a condition that prevents taking more than the item has. */
 const add = (of: string, key: string, amount: number) =>
   change(of, key, {
     condition: {
@@ -44,7 +44,7 @@ const add = (of: string, key: string, amount: number) =>
 const get = (of: string, key: string) => ({ kind: "get", table: of, key, consistency: "strong" });
 const write = (...actions: object[]) => ({ kind: "transact-write", key: "", actions });
 
-test("documents of several tables are changed together, or none of them is", (t) => {
+test("documents in several tables are changed atomically", (t) => {
   const region = documentRegion({
     system: { tables: [table("savings"), table("cash")], transactions: true },
     mode: "check",
@@ -78,7 +78,7 @@ test("documents of several tables are changed together, or none of them is", (t)
   t.is(checked.get("linearizable"), 7);
 });
 
-test("a transaction that comes again with its token is carried out once", (t) => {
+test("a transaction retried with the same token runs once", (t) => {
   const { answer, run, judge } = documentRegion({
     system: { tables: [table("cash")], transactions: true },
   });
@@ -91,7 +91,7 @@ test("a transaction that comes again with its token is carried out once", (t) =>
   t.deepEqual(judge([linearizable]).broken, []);
 });
 
-test("a transaction cannot leave an item that an index of its table cannot take", (t) => {
+test("a transaction cannot produce an item with an invalid index key", (t) => {
   const byBalance = {
     name: "by-balance",
     documents: { partition: [{ name: "balance", type: "N" }], sort: [], shows: "all" },

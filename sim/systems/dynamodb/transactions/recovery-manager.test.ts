@@ -4,15 +4,15 @@ import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import type { Timestamp, TransactionId } from "../messages/transactions.ts";
-import { alone, sent } from "../request-path/alone.test-helper.ts";
-import { entryText, type LedgerEntry } from "./ledger.ts";
+import { createRoleHarness, sent } from "../request-path/role-harness.ts";
+import { type LedgerEntry, serializeLedgerEntry } from "./ledger.ts";
 import { recoveryManager } from "./recovery-manager.ts";
 
 const coordinators = ["coordinator-a-1", "coordinator-b-1"] as Address[];
 const routers = ["router-a-1"] as Address[];
 
 const manager = () =>
-  alone(recoveryManager, {
+  createRoleHarness(recoveryManager, {
     config: configure({ ledgerScanEntries: 3 }),
     coordinators,
     routers,
@@ -21,7 +21,7 @@ const manager = () =>
 const entry = (id: string, stage: LedgerEntry["stage"], at: number): PageItem => ({
   key: id,
   sort: undefined,
-  value: entryText({
+  value: serializeLedgerEntry({
     stage,
     stamp: (at * 64) as Timestamp,
     actions: [],
@@ -47,7 +47,7 @@ const stalled = {
   key: "k",
 } as const;
 
-test("what a scan finds unfinished and old goes to a coordinator, and nothing else does", (t) => {
+test("a scan sends only old, incomplete transactions to a coordinator", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(10)), "scan");
   const items = [
@@ -62,7 +62,7 @@ test("what a scan finds unfinished and old goes to a coordinator, and nothing el
   );
 });
 
-test("a scan that comes to the end of the ledger goes on from its beginning", (t) => {
+test("a scan wraps around at the end of the ledger", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(10)), "scan");
   t.truthy(scan?.message.startAfter);
@@ -70,7 +70,7 @@ test("a scan that comes to the end of the ledger goes on from its beginning", (t
   t.is(sent(next, "scan")[0]?.message.startAfter, undefined);
 });
 
-test("a scan ends with as many entries as it may look at", (t) => {
+test("a scan stops at its entry limit", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(10)), "scan");
   const items = ["t1", "t2", "t3"].map((id) => entry(id, "completed", 0));
@@ -78,7 +78,7 @@ test("a scan ends with as many entries as it may look at", (t) => {
   t.deepEqual(sent(next, "scan"), []);
 });
 
-test("of many that meet a stalled item the first has its transaction finished", (t) => {
+test("only the first of many reports of a stalled item triggers recovery", (t) => {
   const one = manager();
   const [first] = sent(one.tell("p1@storage-a-1", stalled, ms(100)), "finish-transaction");
   t.deepEqual(first?.message.found, { table: "orders", key: "k" });
@@ -86,7 +86,7 @@ test("of many that meet a stalled item the first has its transaction finished", 
   t.is(sent(one.tell("p1@storage-a-1", stalled, ms(1_400)), "finish-transaction").length, 1);
 });
 
-test("a completed entry goes ten minutes later, if nobody has begun anew under its token", (t) => {
+test("a completed entry is deleted after ten minutes unless its token has been reused", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(700)), "scan");
   const items = [entry("old", "completed", seconds(100)), entry("new", "completed", seconds(101))];

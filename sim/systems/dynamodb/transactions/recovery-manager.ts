@@ -1,10 +1,10 @@
 /**
- * A recovery manager (ATC '23, §3.5): from time to time it scans the ledger from a key of its own
- * choosing, and has a coordinator see to the end of what is unfinished and old. Storage nodes tell
- * it of items that wait for such transactions, so that those need not wait for the next scan.
+ * A recovery manager (ATC '23, §3.5) periodically scans the ledger from a random key and asks a
+ * coordinator to finish old, incomplete transactions. Storage nodes also report items that such
+ * transactions block, so that they do not have to wait for the next scan.
  *
- * A scan that comes to the end of the ledger goes on from its beginning: ours, so that few entries
- * are passed over for long.
+ * In this model, a scan that reaches the end of the ledger wraps around, so that few entries go
+ * unvisited for long.
  */
 
 import type { Page, RequestId, Response } from "../../../client/operation.ts";
@@ -14,37 +14,37 @@ import type { Value } from "../../../parts/condition.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
-import type { Stalled, TransactionId } from "../messages/transactions.ts";
+import { createInternalRequestId } from "../internal-request-ids.ts";
+import type { StalledTransactionReport, TransactionId } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { ownRequestId } from "../own-request-ids.ts";
 import { isResponse } from "../request-path/requests.ts";
-import { entryOf, ledgerOf } from "./ledger.ts";
-import { takenAt } from "./timestamps.ts";
+import { getLedgerTableName, parseLedgerEntry } from "./ledger.ts";
+import { getTimestampTime } from "./timestamps.ts";
 
 export interface ManagerSetup {
   readonly config: Config;
   readonly coordinators: readonly Address[];
   readonly routers: readonly Address[];
-  /** Of global tables. Absent: there is but one. */
+  /** The manager's Region, if there are global tables. */
   readonly region?: string;
 }
 
 interface ManagerState {
   readonly self: Address;
   readonly setup: ManagerSetup;
-  /** Requests of its own so far. */
+  /** Counter for request IDs. */
   count: number;
-  /** Where the scan under way began, and where it is; undefined: there is none. */
-  scan: Scan | undefined;
-  /** When a coordinator was last told of a transaction. */
+  /** The scan in progress, if any. */
+  scan: LedgerScan | undefined;
+  /** When a coordinator was last asked to finish each transaction. */
   told: Map<TransactionId, LocalTime>;
 }
 
-interface Scan {
-  /** The page that is awaited. */
+interface LedgerScan {
+  /** The ID of the outstanding page request. */
   readonly request: RequestId;
   readonly from: string;
-  /** It has come to the end of the ledger, and begun anew. */
+  /** True if the scan has reached the end of the ledger and continued from the start. */
   readonly wrapped: boolean;
   readonly seen: number;
 }
@@ -74,42 +74,42 @@ export const recoveryManager: Role<ManagerState, DynamoMessage, never, ManagerSe
 function onScanTimer(state: ManagerState, at: LocalTime, effects: ManagerEffects): void {
   const { ledgerScan, stalledAfter } = state.setup.config;
   effects.setTimer("scan", ledgerScan, ledgerScan);
-  for (const [id, when] of state.told) {
-    if (at >= after(when, stalledAfter)) state.told.delete(id);
+  for (const [id, requestedAt] of state.told) {
+    if (at >= after(requestedAt, stalledAfter)) state.told.delete(id);
   }
   const from = itemKey(`start-${effects.pick(1 << 30)}`);
   effects.mark("ledger-scanned");
-  askPage(state, { from, wrapped: false, seen: 0 }, from, effects);
+  requestPage(state, { from, wrapped: false, seen: 0 }, from, effects);
 }
 
-function askPage(
+function requestPage(
   state: ManagerState,
-  scan: Omit<Scan, "request">,
+  scan: Omit<LedgerScan, "request">,
   startAfter: string | undefined,
   effects: ManagerEffects,
 ): void {
   const limit = Math.max(1, state.setup.config.ledgerScanEntries - scan.seen);
-  const plain = {
-    table: ledgerOf(state.setup.region),
+  const scanRequest = {
+    table: getLedgerTableName(state.setup.region),
     key: "",
     consistency: "eventual",
     limit,
     startAfter,
   } as const;
-  const request = nextRequest(state);
+  const request = allocateRequestId(state);
   state.scan = { ...scan, request };
-  effects.send(routerOf(state), { kind: "scan", request, ...plain });
+  effects.send(pickRouter(state), { kind: "scan", request, ...scanRequest });
 }
 
-function nextRequest(state: ManagerState): RequestId {
+function allocateRequestId(state: ManagerState): RequestId {
   state.count += 1;
-  return ownRequestId(state.self, state.count);
+  return createInternalRequestId(state.self, state.count);
 }
 
-const routerOf = ({ setup, count }: ManagerState): Address =>
+const pickRouter = ({ setup, count }: ManagerState): Address =>
   setup.routers[count % setup.routers.length]!;
 
-/** A page that does not come is not asked for again: the next scan begins elsewhere. */
+/** A lost page is not requested again. The next scan starts from another key. */
 function onPage(
   state: ManagerState,
   response: Response,
@@ -120,22 +120,23 @@ function onPage(
   if (scan?.request !== response.request || response.kind !== "done") return;
   const { page } = response;
   if (page === undefined) return;
-  lookThrough(state, page, at, effects);
+  inspectEntries(state, page, at, effects);
   const seen = scan.seen + page.items.length;
   const isOver =
-    seen >= state.setup.config.ledgerScanEntries || (scan.wrapped && hasMet(scan, page));
+    seen >= state.setup.config.ledgerScanEntries || (scan.wrapped && hasReachedStart(scan, page));
   if (isOver || (page.last === undefined && scan.wrapped)) {
     state.scan = undefined;
     return;
   }
   const wrapped = scan.wrapped || page.last === undefined;
-  askPage(state, { from: scan.from, seen, wrapped }, page.last, effects);
+  requestPage(state, { from: scan.from, seen, wrapped }, page.last, effects);
 }
 
-/** It is back where it began. */
-const hasMet = ({ from }: Scan, { last }: Page): boolean => last !== undefined && last >= from;
+/** True if the scan has returned to its starting key. */
+const hasReachedStart = ({ from }: LedgerScan, { last }: Page): boolean =>
+  last !== undefined && last >= from;
 
-function lookThrough(
+function inspectEntries(
   state: ManagerState,
   { items }: Page,
   at: LocalTime,
@@ -143,37 +144,37 @@ function lookThrough(
 ): void {
   const { stalledAfter, tokenLife } = state.setup.config;
   for (const { key, value } of items) {
-    const { stage, stamp, completed } = entryOf(value);
+    const { stage, stamp, completed } = parseLedgerEntry(value);
     if (completed !== undefined && at >= after(completed, tokenLife)) {
       purge(state, key, value, effects);
     }
-    if (stage === "completed" || at < after(takenAt(stamp), stalledAfter)) continue;
+    if (stage === "completed" || at < after(getTimestampTime(stamp), stalledAfter)) continue;
     effects.mark("unfinished-transaction-found");
-    finish(state, key as TransactionId, undefined, at, effects);
+    requestFinish(state, key as TransactionId, undefined, at, effects);
   }
 }
 
-/** Its token is free again: the entry goes, unless somebody has just begun anew under it. */
+/** Deletes an entry whose token has expired, unless a new transaction has just reused the token. */
 function purge(state: ManagerState, key: string, value: Value, effects: ManagerEffects): void {
   const condition = { kind: "equals", value } as const;
-  const request = nextRequest(state);
+  const request = allocateRequestId(state);
   effects.mark("ledger-entry-purged");
-  const table = ledgerOf(state.setup.region);
-  effects.send(routerOf(state), { kind: "delete", request, table, key, condition });
+  const table = getLedgerTableName(state.setup.region);
+  effects.send(pickRouter(state), { kind: "delete", request, table, key, condition });
 }
 
-/** Many may meet the same item before the transaction is finished. */
+/** Many requests can report the same item before its transaction is finished. */
 function onStalled(
   state: ManagerState,
-  { id, table, key }: Stalled,
+  { id, table, key }: StalledTransactionReport,
   at: LocalTime,
   effects: ManagerEffects,
 ): void {
-  finish(state, id, { table, key }, at, effects);
+  requestFinish(state, id, { table, key }, at, effects);
 }
 
-/** Coordinators are asked in turn: one of them may be gone. */
-function finish(
+/** Asks a random coordinator to finish the transaction, because any one of them may be down. */
+function requestFinish(
   state: ManagerState,
   id: TransactionId,
   found: { readonly table: string; readonly key: string } | undefined,

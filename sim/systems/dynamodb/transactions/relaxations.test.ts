@@ -1,4 +1,6 @@
-/** Each relaxation of ATC '23, §4, at work in a fleet: fewer are cancelled, and no promise breaks. */
+/**
+ * Tests each relaxation from ATC '23, §4, in a fleet: cancellations decrease and no check fails.
+ */
 
 import test from "ava";
 import { noItemIsPreparedForever } from "../../../../properties/dynamodb/finals/no-item-is-prepared-forever.ts";
@@ -6,12 +8,15 @@ import { transactionsSerializable } from "../../../../properties/histories/trans
 import { clockOffset } from "../../../faults/clock-offset.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
-import { tryOut } from "../small-fleet.test-helper.ts";
+import { runTrial } from "../small-fleet.test-helper.ts";
 
 const withReaders = { transactWrite: 0.4, transactGet: 0.2, put: 0.2, get: 0.2 };
 const writersOnly = { transactWrite: 0.8, put: 0.2 };
 
-/** Where only write transactions come, one coordinator's clock is behind: so are its transactions. */
+/**
+ * In a workload of only write transactions, one coordinator's clock is behind, so its transactions
+ * have old timestamps.
+ */
 const behind = clockOffset({
   machine: "coordinator-a-1",
   by: ms(-20),
@@ -20,7 +25,7 @@ const behind = clockOffset({
 });
 
 const runWith = (system: Partial<Config>, mix: typeof withReaders | typeof writersOnly) =>
-  tryOut({
+  runTrial({
     system,
     perSecond: 200,
     faults: mix === writersOnly ? [behind] : [],
@@ -30,7 +35,10 @@ const runWith = (system: Partial<Config>, mix: typeof withReaders | typeof write
 
 const strict = { withReaders: runWith({}, withReaders), writersOnly: runWith({}, writersOnly) };
 
-/** What is on, who is cancelled less often then, and the most that is left of it. */
+/**
+ * The setting to enable, the operations that should be canceled less often, and the maximum that
+ * may remain.
+ */
 const relaxations = [
   [{ readsInOneRound: true }, "transactGetsCancelledShare", 0.8, "withReaders"],
   [{ singleWritesPassBefore: true }, "singleWritesCancelledShare", 0, "withReaders"],
@@ -41,7 +49,7 @@ const relaxations = [
 ] as const;
 
 for (const [system, measure, left, mix] of relaxations) {
-  test(`${Object.keys(system)}: fewer are cancelled, and transactions stay serializable`, (t) => {
+  test(`${Object.keys(system)}: cancellations decrease and transactions stay serializable`, (t) => {
     const { broken, verdicts, measures } = runWith(
       system,
       mix === "withReaders" ? withReaders : writersOnly,
@@ -57,7 +65,7 @@ for (const [system, measure, left, mix] of relaxations) {
   });
 }
 
-test("all of them together keep every promise, too", (t) => {
+test("all checks hold with every relaxation enabled", (t) => {
   const all = Object.assign({}, ...relaxations.map(([system]) => system)) as Partial<Config>;
   t.deepEqual(runWith(all, withReaders).broken, []);
   t.deepEqual(runWith(all, writersOnly).broken, []);

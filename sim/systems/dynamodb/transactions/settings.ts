@@ -1,4 +1,4 @@
-/** Settings of transactions: part of `config.ts`. */
+/** Settings for transactions, which `config.ts` includes. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
 import { count, duration, onOff } from "../../../parts/setting.ts";
@@ -6,104 +6,115 @@ import { count, duration, onOff } from "../../../parts/setting.ts";
 export const transactionSettings = {
   coordinatorRetry: duration({
     default: ms(50),
-    meaning: "How often a coordinator asks again what was refused for want of a leader.",
-    source: "assumption: ATC '23 has it wait for all answers, and does not say how",
+    meaning:
+      "How often a transaction coordinator retries a request that was rejected because the partition had no leader.",
+    source: "assumption: ATC '23 says that the coordinator waits for all responses, but not how",
   }),
   coordinatorPatience: duration({
     default: ms(1_200),
-    meaning: "Silence after which a coordinator asks another router.",
-    source: "assumption: above `routerGivesUp`, by which a router has answered everything",
+    meaning:
+      "How long a transaction coordinator waits for a response before it tries another router.",
+    source:
+      "assumption: longer than `routerGivesUp`, the time within which a router always responds",
   }),
   coordinatorService: duration({
     default: ms(0.1),
-    meaning: "Processor time of a coordinator to route one request to the leader of an item.",
-    source: "assumption: half a request router's, which authorises its customers as well",
+    meaning: "CPU time for a transaction coordinator to route one request to an item's leader.",
+    source: "assumption: half the time of a request router, which also authorizes requests",
   }),
   stalledAfter: duration({
     default: seconds(5),
-    meaning: "Age from which an unfinished transaction is taken for abandoned, and recovered.",
+    meaning: "Age at which an unfinished transaction is considered abandoned and is recovered.",
     source:
-      "API reference, TransactWriteItems: a retry 5 s after the first attempt may recover it; ATC '23, §3.5, has no figure",
-    caution: "Shorter than the slowest fail-over has several coordinators finish one transaction.",
+      "API reference, TransactWriteItems: a retry 5 s after the first attempt may recover it; ATC '23, §3.5, gives no number",
+    caution:
+      "If this is shorter than the slowest failover, several coordinators may finish the same transaction.",
   }),
   ledgerScan: duration({
     default: seconds(10),
-    meaning: "How often a recovery manager scans the ledger, each time from another key.",
+    meaning:
+      "How often a recovery manager scans the transaction ledger. Each scan starts at a different key.",
     source: "assumption; ATC '23, §3.5: periodically",
   }),
   ledgerScanEntries: count({
     default: 1_000,
-    meaning: "Most entries of the ledger in one scan.",
+    meaning: "Maximum number of transaction ledger entries read in one scan.",
     source: "assumption; ATC '23, §3.5: up to thousands",
   }),
   tokenLife: duration({
     default: seconds(600),
-    meaning: "How long a finished transaction answers for its token, and stays in the ledger.",
+    meaning:
+      "How long a finished transaction stays in the ledger and its idempotency token remains valid.",
     source: "API reference, TransactWriteItems: 10 minutes after it finished",
   }),
   readRounds: count({
     default: 2,
-    meaning: "Most rounds of a read transaction: it is cancelled if none finds what the last did.",
-    source: "assumption; ATC '23, §3.4: two, and a coordinator may go on",
+    meaning:
+      "Maximum number of rounds in a read transaction. It is canceled unless two consecutive rounds return the same versions.",
+    source: "assumption; ATC '23, §3.4: two rounds, and a coordinator may try more",
   }),
   readsInOneRound: onOff({
     default: false,
     meaning:
-      "A read transaction takes a timestamp, and is done once every item is as it was then; the items " +
-      "remember it. Only one that is refused takes another of its `readRounds`.",
-    source: "ATC '23, §4 (GetItemWithTimestamp); whether it is in use is not published",
+      "A read transaction gets a timestamp and finishes in one round if no item has changed since then. The items " +
+      "record the timestamp. Only a rejected round uses another of the `readRounds`.",
+    source: "ATC '23, §4 (GetItemWithTimestamp); AWS has not said whether this is in production",
     caution:
-      "Write transactions that come to an item later than a reader with a later timestamp are cancelled.",
+      "A write transaction is canceled if it reaches an item after a read transaction with a later timestamp.",
   }),
   singleReadsPassPrepared: onOff({
     default: true,
-    meaning: "A single read of an item that waits for a transaction is answered as before it.",
-    source: "ATC '23, §4; its Fig. 11 has no cancelled GetItem",
+    meaning:
+      "A single-item read of an item prepared by a transaction returns the value from before the transaction.",
+    source: "ATC '23, §4; Fig. 11 shows no canceled GetItem",
   }),
   singleWritesPassBefore: onOff({
     default: false,
     meaning:
-      "A single write of an item that waits for a transaction is done at once, as before it, " +
-      "unless the transaction has checked the item.",
-    source: "ATC '23, §4; its Fig. 11 shows UpdateItem cancelled, so it was not in use",
+      "A single-item write to an item prepared by a transaction runs immediately and is ordered before the transaction, " +
+      "unless the transaction has a condition on the item.",
+    source:
+      "ATC '23, §4; Fig. 11 shows canceled UpdateItem requests, so this was not in production",
   }),
   singleWritesWait: onOff({
     default: false,
     meaning:
-      "A single write of an item that waits for a transaction waits with it, and is done behind it.",
-    source: "ATC '23, §4 (buffering); its Fig. 11 shows UpdateItem cancelled: it was not in use",
-    caution: "Clients of an item whose transaction has stalled wait until their time-out.",
+      "A single-item write to an item prepared by a transaction waits and runs after the transaction.",
+    source:
+      "ATC '23, §4 (buffering); Fig. 11 shows canceled UpdateItem requests, so this was not in production",
+    caution: "If a transaction stalls, clients that write its items wait until they time out.",
   }),
   onePartitionAtOnce: onOff({
     default: false,
     meaning:
-      "A write transaction without a token whose items have one partition key is checked and done by " +
-      "their leader in one round, without the ledger.",
-    source: "ATC '23, §4; whether it is in use is not published",
-    caution: "Nobody can tell whether it was done if the answer is lost.",
+      "A write transaction with no idempotency token and a single partition key is checked and applied by " +
+      "the partition's leader in one round, without the ledger.",
+    source: "ATC '23, §4; AWS has not said whether this is in production",
+    caution:
+      "If the response is lost, there is no way to tell whether the transaction was applied.",
   }),
   olderTransactionsPass: onOff({
     default: false,
     meaning:
-      "A put or delete of a transaction older than the item's last write is accepted, and then left " +
-      "out, unless that last write depended on what it found.",
-    source: "ATC '23, §4; whether it is in use is not published",
+      "A transactional put or delete that is older than the item's last write is accepted and then " +
+      "skipped, unless that last write depended on the item's value.",
+    source: "ATC '23, §4; AWS has not said whether this is in production",
     caution:
-      "Read transactions then leave timestamps, and cancel those that come later with older ones.",
+      "Read transactions then record timestamps, which cancel older write transactions that arrive later.",
   }),
   transactionsWaitTogether: onOff({
     default: false,
     meaning:
-      "Several transactions may wait at one item if all of them put or delete it without a condition.",
-    source: "ATC '23, §4; whether it is in use is not published",
+      "Several transactions can prepare the same item if all of them put or delete it unconditionally.",
+    source: "ATC '23, §4; AWS has not said whether this is in production",
     caution:
-      "Read transactions then leave timestamps, and cancel those that come later with older ones.",
+      "Read transactions then record timestamps, which cancel older write transactions that arrive later.",
   }),
   singleWritesPassBehind: onOff({
     default: false,
     meaning:
-      "A put or delete without a condition of an item that waits for a transaction is done at " +
-      "once, as behind it; the transaction's own write of the item is then left out.",
-    source: "ATC '23, §4; whether it is in use is not published",
+      "An unconditional put or delete of an item prepared by a transaction runs " +
+      "immediately and is ordered after the transaction, whose own write to the item is then skipped.",
+    source: "ATC '23, §4; AWS has not said whether this is in production",
   }),
 } as const;

@@ -1,28 +1,42 @@
-/** Timestamps of transactions: unique, though two coordinators' clocks may show the same instant. */
+/** Transaction timestamps, which are unique even if two coordinators' clocks show the same time. */
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Timestamp } from "../messages/transactions.ts";
 
-/** Coordinators are numbered from 1; 0 is for single writes. */
-const numbers = 64;
+/** Coordinators are numbered from 1. Number 0 is for single writes. */
+const slotsPerMicrosecond = 64;
 
-export function timestampAt(at: LocalTime, coordinator: number): Timestamp {
-  if (coordinator >= numbers) {
-    throw new RangeError(`expected at most ${numbers - 1} coordinators, got number ${coordinator}`);
+export function createTimestamp(at: LocalTime, coordinator: number): Timestamp {
+  if (coordinator >= slotsPerMicrosecond) {
+    throw new RangeError(
+      `at most ${slotsPerMicrosecond - 1} transaction coordinators are supported, got coordinator number ${coordinator}`,
+    );
   }
-  return (Math.max(0, at) * numbers + coordinator) as Timestamp;
+  return (Math.max(0, at) * slotsPerMicrosecond + coordinator) as Timestamp;
 }
 
-/** The coordinator's next: never the same twice, though its clock may stand still or go back. */
-export const timestampAfter = (last: Timestamp, at: LocalTime, coordinator: number): Timestamp =>
-  Math.max(timestampAt(at, coordinator), singleAfter(last) + coordinator) as Timestamp;
+/**
+ * Returns the coordinator's next timestamp, which is always new even if its clock stops or goes
+ * backward.
+ */
+export const issueTimestampAfter = (
+  last: Timestamp,
+  at: LocalTime,
+  coordinator: number,
+): Timestamp =>
+  Math.max(
+    createTimestamp(at, coordinator),
+    getSingleWriteTimestampAfter(last) + coordinator,
+  ) as Timestamp;
 
-/** A single write's: the first behind that of the write it follows. */
-export const singleAfter = (last: Timestamp): Timestamp =>
-  ((Math.floor(last / numbers) + 1) * numbers) as Timestamp;
+/** Returns the first single-write timestamp after `last`. */
+export const getSingleWriteTimestampAfter = (last: Timestamp): Timestamp =>
+  ((Math.floor(last / slotsPerMicrosecond) + 1) * slotsPerMicrosecond) as Timestamp;
 
-/** The instant that a timestamp was taken at, on its taker's clock. */
-export const takenAt = (stamp: Timestamp): LocalTime => Math.floor(stamp / numbers) as LocalTime;
+/** Returns the time at which a timestamp was issued, on the issuer's clock. */
+export const getTimestampTime = (stamp: Timestamp): LocalTime =>
+  Math.floor(stamp / slotsPerMicrosecond) as LocalTime;
 
-/** Whether a transaction took it, and not a single write. */
-export const isOfTransaction = (stamp: Timestamp): boolean => stamp % numbers !== 0;
+/** True if the timestamp belongs to a transaction instead of a single write. */
+export const isTransactionTimestamp = (stamp: Timestamp): boolean =>
+  stamp % slotsPerMicrosecond !== 0;

@@ -1,48 +1,52 @@
 /**
- * Which shard has which range of the shard key's hashes. Config servers keep it as a document, shards have a copy in
- * their own oplogs, routers remember it: whoever asks by an old one is told so by the shard.
+ * The cluster map assigns ranges of shard key hashes to shards. The config servers store it as a
+ * document, shards keep a copy in their oplogs, and routers cache it. A shard rejects a request
+ * that was routed with a stale map.
  */
 
 import type { KeyRange } from "../../../parts/key-range.ts";
 import { evenRanges } from "../../../parts/key-range.ts";
 
-/** A range of hashes, up to where the next one begins. */
+/** A range of hashes that extends to the start of the next chunk. */
 export interface Chunk {
   readonly from: string;
   readonly shard: string;
 }
 
-export interface ShardSeen {
-  /** The map's version when its ranges last changed. */
+export interface ShardVersion {
+  /** The map version at which the shard's ranges last changed. */
   readonly version: number;
-  /** That of its newest primary that has asked for the map. */
+  /** The term of the shard's latest primary that has requested the map. */
   readonly term: number;
 }
 
-/** Documents are on their way from one shard to another; the range is the donor's until all of them are there. */
+/**
+ * A range migration between two shards. The donor owns the range until the recipient has all of its
+ * documents.
+ */
 export interface Move {
-  /** The version of the map that began it. */
+  /** The version of the map that started the migration. */
   readonly id: number;
   readonly from: string;
-  /** Where the chunk ends; less of it may move. */
+  /** The end of the chunk. The migration may move only part of it. */
   readonly to: string | undefined;
   readonly donor: string;
   readonly recipient: string;
 }
 
 export interface ClusterMap {
-  /** Rises with each change. */
+  /** Increases with each change. */
   readonly version: number;
   readonly chunks: readonly Chunk[];
-  readonly shards: Readonly<Record<string, ShardSeen>>;
+  readonly shards: Readonly<Record<string, ShardVersion>>;
   readonly moves: readonly Move[];
 }
 
-/** What the document is called that has it, at config servers and at shards. */
-export const mapName = "config.chunks";
+/** The name of the document that holds the map, on config servers and on shards. */
+export const mapDocumentName = "config.chunks";
 
-/** The hash space in equal parts, one for each of the first shards. */
-export function firstMap(shards: readonly string[], filled = shards.length): ClusterMap {
+/** Creates the initial map, dividing the hash space equally among the first `filled` shards. */
+export function createInitialMap(shards: readonly string[], filled = shards.length): ClusterMap {
   const chunks = evenRanges(filled).map(({ from }, index) => ({
     from,
     shard: shards[index]!,
@@ -57,8 +61,8 @@ export function firstMap(shards: readonly string[], filled = shards.length): Clu
   };
 }
 
-/** `place`: a hash, or any text that begins with one. */
-export function shardAt({ chunks }: ClusterMap, place: string): string {
+/** Returns the shard that owns `place`, which is a hash or a string that starts with one. */
+export function findShardForHash({ chunks }: ClusterMap, place: string): string {
   let [low, high] = [0, chunks.length - 1];
   while (low < high) {
     const middle = (low + high + 1) >> 1;
@@ -68,25 +72,25 @@ export function shardAt({ chunks }: ClusterMap, place: string): string {
   return chunks[low]!.shard;
 }
 
-export const versionOf = ({ shards }: ClusterMap, shard: string): number =>
+export const getShardVersion = ({ shards }: ClusterMap, shard: string): number =>
   shards[shard]?.version ?? 0;
 
-/** Who has any range. */
-export const shardsWithChunks = ({ chunks }: ClusterMap): readonly string[] => [
+/** Returns the shards that own at least one range. */
+export const listShardsWithChunks = ({ chunks }: ClusterMap): readonly string[] => [
   ...new Set(chunks.map(({ shard }) => shard)),
 ];
 
-export const rangesOf = ({ chunks }: ClusterMap, shard: string): readonly KeyRange[] =>
+export const listShardRanges = ({ chunks }: ClusterMap, shard: string): readonly KeyRange[] =>
   chunks.flatMap((chunk, index) =>
     chunk.shard === shard ? [{ from: chunk.from, to: chunks[index + 1]?.from }] : [],
   );
 
-/** A new primary, by its term: what earlier ones had begun to move stays where it is. */
+/** Records a shard's new primary term and cancels the migrations that involve the shard. */
 export function withPrimary(map: ClusterMap, shard: string, term: number): ClusterMap {
   return {
     ...map,
     version: map.version + 1,
-    shards: { ...map.shards, [shard]: { version: versionOf(map, shard), term } },
+    shards: { ...map.shards, [shard]: { version: getShardVersion(map, shard), term } },
     moves: map.moves.filter(({ donor, recipient }) => donor !== shard && recipient !== shard),
   };
 }
@@ -100,7 +104,10 @@ export const withMoves = (map: ClusterMap, planned: readonly Omit<Move, "id">[])
   };
 };
 
-/** `until`: how much of its range has moved; "nothing": it came to nothing. */
+/**
+ * Ends a migration. `moved` gives the end of the part that was moved, or is "nothing" if the
+ * migration was aborted.
+ */
 export function withoutMove(
   map: ClusterMap,
   move: Move,
@@ -118,7 +125,7 @@ export function withoutMove(
   return {
     version,
     moves,
-    // Neighbours of one shard are one chunk.
+    // Merge adjacent chunks of the same shard.
     chunks: chunks.filter(({ shard }, index) => shard !== chunks[index - 1]?.shard),
     shards: {
       ...shards,

@@ -1,100 +1,106 @@
 /**
- * Config servers are a replica set whose one document is the cluster's map. Its primary alone changes it, and tells
- * of a change once a majority has it.
+ * The config servers are a replica set whose only document is the cluster map. Only their primary
+ * changes it, and it announces a change once a majority has it.
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import { type Change, versionAt } from "../documents.ts";
+import { type Change, getVersionAt } from "../documents.ts";
 import type { MongoEffects } from "../messages.ts";
+import { sendWhenCommitted, writeEntry } from "../oplog-writer.ts";
 import type { MemberState } from "../state.ts";
-import { confirmOnce, writeEntry } from "../writing.ts";
-import { type ClusterMap, firstMap, mapName, withoutMove, withPrimary } from "./cluster-map.ts";
-import { mapHere } from "./map-here.ts";
-import type { AskMap, MoveOver } from "./messages.ts";
+import {
+  type ClusterMap,
+  createInitialMap,
+  mapDocumentName,
+  withoutMove,
+  withPrimary,
+} from "./cluster-map.ts";
+import { getLocalMap } from "./local-map.ts";
+import type { MapRequest, MoveOver } from "./messages.ts";
 
-export function onAskMap(
+export function onMapRequest(
   state: MemberState,
   from: Address,
-  { as }: AskMap,
+  { as }: MapRequest,
   effects: MongoEffects,
 ): void {
-  if (as === undefined) return tellRouter(state, from, effects);
+  if (as === undefined) return sendMapToRouter(state, from, effects);
   if (state.leading?.isWritable !== true) return;
-  const map = mapHere(state) ?? foundingMap(state);
+  const map = getLocalMap(state) ?? createFoundingMap(state);
   const { term } = map.shards[as.shard]!;
   if (as.term < term) return;
-  if (as.term === term) return tell(state, [from], map, [], effects);
+  if (as.term === term) return sendMapWhenCommitted(state, [from], map, [], effects);
   const ended = map.moves.filter(
     ({ donor, recipient }) => donor === as.shard || recipient === as.shard,
   );
-  const concerned = [as.shard, ...ended.flatMap(({ donor, recipient }) => [donor, recipient])];
-  announce(state, withPrimary(map, as.shard, as.term), concerned, effects);
+  const affected = [as.shard, ...ended.flatMap(({ donor, recipient }) => [donor, recipient])];
+  publishMap(state, withPrimary(map, as.shard, as.term), affected, effects);
 }
 
-function foundingMap({ setup: { cluster, config } }: MemberState): ClusterMap {
+function createFoundingMap({ setup: { cluster, config } }: MemberState): ClusterMap {
   const names = cluster!.shards.map(({ name }) => name);
-  return firstMap(names, Math.min(names.length, config.filledShards || names.length));
+  return createInitialMap(names, Math.min(names.length, config.filledShards || names.length));
 }
 
-/** Any member will do: a router that learns too little asks again. */
-function tellRouter(state: MemberState, router: Address, effects: MongoEffects): void {
-  const found = versionAt(state.documents, mapName, state.committed);
+/** Any member can serve a router, because a router that gets a stale map asks again. */
+function sendMapToRouter(state: MemberState, router: Address, effects: MongoEffects): void {
+  const found = getVersionAt(state.documents, mapDocumentName, state.committed);
   if (found === undefined) return;
   effects.send(router, { kind: "cluster-map", map: JSON.parse(String(found.value)) });
 }
 
-/** Only the primary that the map was last told to decides what becomes of a move. */
+/** Ends a migration. Only the donor's primary whose term is recorded in the map may do so. */
 export function onMoveOver(
   state: MemberState,
   from: Address,
   { id, term, moved }: MoveOver,
   effects: MongoEffects,
 ): void {
-  const map = mapHere(state);
+  const map = getLocalMap(state);
   if (state.leading?.isWritable !== true || map === undefined) return;
   // Migrations that begin in the same balancer round share an ID.
   const sender = state.setup.cluster!.shards.find(({ members }) => members.includes(from));
   const move = map.moves.find((each) => each.id === id && each.donor === sender?.name);
-  if (move === undefined) return tell(state, [from], map, [], effects);
+  if (move === undefined) return sendMapWhenCommitted(state, [from], map, [], effects);
   if (map.shards[move.donor]!.term !== term) return;
   const { donor, recipient } = move;
   if (moved !== "nothing") effects.mark("range-moved");
-  announce(state, withoutMove(map, move, moved), [donor, recipient], effects);
+  publishMap(state, withoutMove(map, move, moved), [donor, recipient], effects);
 }
 
-/** Changes the map, and tells the shards concerned. */
-export const announce = (
+/** Writes the new map and notifies the affected shards. */
+export const publishMap = (
   state: MemberState,
   map: ClusterMap,
   shards: readonly string[],
   effects: MongoEffects,
-): void => tellShards(state, map, shards, [changeTo(map)], effects);
+): void => sendMapToShards(state, map, shards, [createMapChange(map)], effects);
 
-export function tellShards(
+export function sendMapToShards(
   state: MemberState,
   map: ClusterMap,
   shards: readonly string[],
   changes: readonly Change[],
   effects: MongoEffects,
 ): void {
-  const concerned = state.setup.cluster!.shards.filter(({ name }) => shards.includes(name));
-  const members = concerned.flatMap((shard) => shard.members);
-  tell(state, members, map, changes, effects);
+  const affected = state.setup.cluster!.shards.filter(({ name }) => shards.includes(name));
+  const members = affected.flatMap((shard) => shard.members);
+  sendMapWhenCommitted(state, members, map, changes, effects);
 }
 
-function tell(
+function sendMapWhenCommitted(
   state: MemberState,
-  whom: readonly Address[],
+  recipients: readonly Address[],
   map: ClusterMap,
   changes: readonly Change[],
   effects: MongoEffects,
 ): void {
   const upTo = writeEntry(state, changes, true, effects);
   const message = { kind: "cluster-map", map } as const;
-  for (const to of whom) confirmOnce(state, { upTo, to, message });
+  for (const to of recipients) sendWhenCommitted(state, { upTo, to, message });
 }
 
-export function changeTo(map: ClusterMap): Change {
+export function createMapChange(map: ClusterMap): Change {
   const value = JSON.stringify(map);
-  return { key: mapName, value, bytes: value.length, isInternal: true };
+  return { key: mapDocumentName, value, bytes: value.length, isInternal: true };
 }

@@ -1,49 +1,54 @@
-/** What routers, shards and config servers say to one another. */
+/** Messages between routers, shards and config servers. */
 
 import type { Change } from "../documents.ts";
 import type { ClusterMap } from "./cluster-map.ts";
 
-/** To all config servers: who has what? */
-export interface AskMap {
+/** To all config servers: requests the cluster map. */
+export interface MapRequest {
   readonly kind: "ask-map";
-  /** Of a shard's primary: from now on no earlier one changes anything. Absent: of a router. */
+  /**
+   * Set by a shard's primary, which fences out the primaries of earlier terms. Absent for a router.
+   */
   readonly as?: { readonly shard: string; readonly term: number };
 }
 
-/** A majority of the config servers has it. */
-export interface MapTold {
+/** A cluster map that a majority of the config servers has. */
+export interface MapResponse {
   readonly kind: "cluster-map";
   readonly map: ClusterMap;
 }
 
-/** To a shard's primary, from one of its secondaries: somebody knows a newer map. */
+/** Secondary to its shard's primary: another node has a newer map. */
 export interface NewerMap {
   readonly kind: "newer-map";
   readonly version: number;
 }
 
-/** The balancer asks how much data a shard has; its primary answers. */
-export interface AskSize {
+/** The balancer requests a shard's data size, and the shard's primary responds. */
+export interface ShardSizeRequest {
   readonly kind: "ask-size";
 }
 
-export interface SizeTold {
+export interface ShardSizeResponse {
   readonly kind: "size";
   readonly shard: string;
   readonly bytes: number;
 }
 
-/** Documents of a range that moves, from the donor's primary; the next part follows when a majority has this one. */
+/**
+ * Documents of a migrating range, from the donor's primary. The next part is sent once a majority
+ * of the recipient has this one.
+ */
 export interface MovePart {
   readonly kind: "move-part";
-  /** That of the move. */
+  /** The ID of the migration. */
   readonly id: number;
-  /** From 1. */
+  /** The part number, starting at 1. */
   readonly part: number;
   readonly changes: readonly Change[];
 }
 
-export interface PartKept {
+export interface MovePartResponse {
   readonly kind: "part-kept" | "part-refused";
   readonly id: number;
   readonly part: number;
@@ -53,17 +58,17 @@ export interface PartKept {
 export interface MoveOver {
   readonly kind: "move-over";
   readonly id: number;
-  /** The donor's. */
+  /** The donor's term. */
   readonly term: number;
   readonly moved: "nothing" | { readonly until: string | undefined };
 }
 
 export type ClusterMessage =
-  | AskMap
-  | MapTold
+  | MapRequest
+  | MapResponse
   | NewerMap
-  | AskSize
-  | SizeTold
+  | ShardSizeRequest
+  | ShardSizeResponse
   | MovePart
-  | PartKept
+  | MovePartResponse
   | MoveOver;

@@ -1,65 +1,70 @@
 /**
- * A shard answers only who asks by the same version of its ranges as its own. Its primary learns the map from the
- * config servers, before it serves anybody; the oplog takes it to the secondaries.
+ * A shard serves only requests that were routed with its current shard version. Its primary gets
+ * the map from the config servers before it serves requests, and the oplog replicates the map to
+ * the secondaries.
  */
 
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
-import { knownHash } from "../../../parts/key-hash.ts";
-import { newest } from "../documents.ts";
-import type { Ask, MongoEffects } from "../messages.ts";
-import { buggy, isAwaited, type KeptWrite, type MemberState } from "../state.ts";
-import { writeEntry } from "../writing.ts";
-import { shardAt, versionOf } from "./cluster-map.ts";
-import { changeTo } from "./config-servers.ts";
-import { donate } from "./donating.ts";
-import { mapHere } from "./map-here.ts";
-import type { MapTold, MovePart, NewerMap } from "./messages.ts";
-import { hasToWait } from "./on-the-way.ts";
-import { noteLeftovers, receive } from "./receiving.ts";
+import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import { getNewestVersion } from "../documents.ts";
+import type { MongoEffects, RoutedMongoRequest } from "../messages.ts";
+import { writeEntry } from "../oplog-writer.ts";
+import { buggy, isAwaited, type MemberState, type WaitingRequest } from "../state.ts";
+import { findShardForHash, getShardVersion } from "./cluster-map.ts";
+import { createMapChange } from "./config-servers.ts";
+import { getLocalMap } from "./local-map.ts";
+import type { MapResponse, MovePart, NewerMap } from "./messages.ts";
+import { syncOutgoingMigration } from "./migration-donor.ts";
+import { receiveMovePart, recordOrphanedRanges } from "./migration-recipient.ts";
+import { isBlockedByMigration } from "./migration-tracking.ts";
 
-const askAgainAfter = ms(200);
+const retryInterval = ms(200);
 
-/** The set is a shard: its name. */
-export const shardOf = ({ setup }: MemberState): string | undefined => setup.cluster?.shard;
+/** Returns the set's shard name, or undefined if it is not a shard. */
+export const getShardName = ({ setup }: MemberState): string | undefined => setup.cluster?.shard;
 
-/** Asked again until there is an answer. */
-export function askForMap(state: MemberState, effects: MongoEffects): void {
+/** Requests the map from the config servers, repeating until it arrives. */
+export function requestClusterMap(state: MemberState, effects: MongoEffects): void {
   const { leading, setup, term } = state;
-  const shard = shardOf(state);
+  const shard = getShardName(state);
   if (shard === undefined || leading?.isWritable !== true || !isMapWanted(state)) return;
   for (const server of setup.cluster!.configServers) {
     effects.send(server, { kind: "ask-map", as: { shard, term } });
   }
-  effects.setTimer("ask-map", askAgainAfter, askAgainAfter);
+  effects.setTimer("ask-map", retryInterval, retryInterval);
 }
 
 function isMapWanted(state: MemberState): boolean {
   const { isSure, wanted } = state.leading!.shard!;
-  return !isSure || (mapHere(state)?.version ?? 0) < wanted;
+  return !isSure || (getLocalMap(state)?.version ?? 0) < wanted;
 }
 
-export function onMapTold(state: MemberState, { map }: MapTold, effects: MongoEffects): void {
+export function onMapResponse(
+  state: MemberState,
+  { map }: MapResponse,
+  effects: MongoEffects,
+): void {
   const { leading, term } = state;
-  const name = shardOf(state);
+  const name = getShardName(state);
   if (name === undefined || leading?.isWritable !== true) return;
-  const before = mapHere(state);
+  const before = getLocalMap(state);
   if (map.shards[name]?.term !== term || map.version < (before?.version ?? 0)) return;
   const shard = leading.shard!;
-  noteLeftovers(state, shard.isSure ? before : undefined, map);
+  recordOrphanedRanges(state, shard.isSure ? before : undefined, map);
   shard.isSure = true;
   if (map.version > (before?.version ?? 0)) {
     effects.mark("map-learnt");
-    writeEntry(state, [changeTo(map)], false, effects);
+    writeEntry(state, [createMapChange(map)], false, effects);
   }
-  donate(state, map, effects);
+  syncOutgoingMigration(state, map, effects);
 }
 
 export function onNewerMap(state: MemberState, { version }: NewerMap, effects: MongoEffects): void {
   const shard = state.leading?.shard;
   if (shard === undefined || version <= shard.wanted) return;
   shard.wanted = version;
-  askForMap(state, effects);
+  requestClusterMap(state, effects);
 }
 
 export function onMovePart(
@@ -68,48 +73,54 @@ export function onMovePart(
   message: MovePart,
   effects: MongoEffects,
 ): void {
-  if (receive(state, from, message, effects)) return;
+  if (receiveMovePart(state, from, message, effects)) return;
   onNewerMap(state, { kind: "newer-map", version: message.id }, effects);
 }
 
-/** For the balancer: of what is not this shard's any more nothing counts. */
-export function tellSize(state: MemberState, to: Address, effects: MongoEffects): void {
+/** Reports the shard's data size to the balancer, excluding orphaned documents. */
+export function reportShardSize(state: MemberState, to: Address, effects: MongoEffects): void {
   const { leading, documents } = state;
-  const shard = shardOf(state);
+  const shard = getShardName(state);
   if (shard === undefined || leading?.shard?.isSure !== true) return;
   let bytes = 0;
   for (const name of documents.keys()) {
-    const version = newest(documents, name)!;
+    const version = getNewestVersion(documents, name)!;
     if (version.value === undefined || version.isInternal === true) continue;
-    if (isOwn(state, knownHash(version.of?.key ?? name))) bytes += version.bytes;
+    if (isOwnedByShard(state, getCachedKeyHash(version.of?.key ?? name))) bytes += version.bytes;
   }
   effects.send(to, { kind: "size", shard, bytes });
 }
 
-/** Whether the request may be answered now; or later, once the map is known; or never, as it was sent by an old one. */
-function standingOf(state: MemberState, { shardVersion, request }: Ask): "now" | "later" | "never" {
-  const shard = shardOf(state);
-  // Read concern available asks for no version.
+/**
+ * Decides whether the request can be served now, later (once the map is known or a migration ends),
+ * or never (because it was routed with a stale map).
+ */
+function checkShardVersion(
+  state: MemberState,
+  { shardVersion, request }: RoutedMongoRequest,
+): "now" | "later" | "never" {
+  const shard = getShardName(state);
+  // Read concern available does not check the shard version.
   if (shard === undefined || shardVersion === undefined) return "now";
-  const map = mapHere(state);
+  const map = getLocalMap(state);
   if (map === undefined || state.leading?.shard?.isSure === false) return "later";
-  const own = versionOf(map, shard);
-  if (own < shardVersion || hasToWait(state, request)) return "later";
-  return own === shardVersion || buggy(state, "old-maps-are-good-enough") ? "now" : "never";
+  const ownVersion = getShardVersion(map, shard);
+  if (ownVersion < shardVersion || isBlockedByMigration(state, request)) return "later";
+  return ownVersion === shardVersion || buggy(state, "old-maps-are-good-enough") ? "now" : "never";
 }
 
-/** False: it has been kept, or sent back to its router. */
-export function isAnswerable(
+/** Returns false if the request has been queued or returned to its router. */
+export function admitByShardVersion(
   state: MemberState,
   from: Address,
-  ask: Ask,
+  ask: RoutedMongoRequest,
   effects: MongoEffects,
 ): boolean {
-  const standing = standingOf(state, ask);
-  if (standing === "now") return true;
-  if (standing === "never") {
+  const decision = checkShardVersion(state, ask);
+  if (decision === "now") return true;
+  if (decision === "never") {
     effects.mark("old-map-refused");
-    effects.send(from, { ...ask, kind: "stale-config", known: mapHere(state)!.version });
+    effects.send(from, { ...ask, kind: "stale-config", known: getLocalMap(state)!.version });
     return false;
   }
   const { cluster, leading, primary, at } = state;
@@ -120,19 +131,22 @@ export function isAnswerable(
   return false;
 }
 
-/** Takes out the requests that need not wait for the map any longer, for the caller to serve. */
-export function takeReady(state: MemberState): readonly KeptWrite[] {
+/** Removes and returns the queued requests that no longer have to wait for the map. */
+export function takeRequestsWithMap(state: MemberState): readonly WaitingRequest[] {
   const { cluster } = state;
   if (cluster === undefined || cluster.kept.length === 0) return [];
   const awaited = cluster.kept.filter((each) => isAwaited(state, each));
-  const ready = awaited.filter(({ ask }) => standingOf(state, ask) !== "later");
+  const ready = awaited.filter(({ ask }) => checkShardVersion(state, ask) !== "later");
   if (ready.length === 0 && awaited.length === cluster.kept.length) return [];
   cluster.kept = awaited.filter((each) => !ready.includes(each));
   return ready;
 }
 
-/** Whether the shard has the range in which the document is; others are left over from a move, or on their way here. */
-export function isOwn(state: MemberState, place: string): boolean {
-  const map = mapHere(state);
-  return map === undefined || shardAt(map, place) === shardOf(state);
+/**
+ * True if this shard owns the hash. Other documents are orphans of a migration or are still
+ * arriving.
+ */
+export function isOwnedByShard(state: MemberState, place: string): boolean {
+  const map = getLocalMap(state);
+  return map === undefined || findShardForHash(map, place) === getShardName(state);
 }

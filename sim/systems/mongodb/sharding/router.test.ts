@@ -3,17 +3,17 @@ import type { Page, PageItem, Request, RequestId, Response } from "../../../clie
 import type { Address, Event } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { keyHash } from "../../../parts/key-hash.ts";
-import type { Ask, MongoMessage } from "../messages.ts";
+import type { MongoMessage, RoutedMongoRequest } from "../messages.ts";
 import type { OpTime } from "../optime.ts";
 import { configure } from "../settings.ts";
-import { type ClusterMap, firstMap, shardAt } from "./cluster-map.ts";
+import { type ClusterMap, createInitialMap, findShardForHash } from "./cluster-map.ts";
 import { router } from "./router.ts";
 
 const names = ["one", "two", "three"];
 const client = "client" as Address;
 
-/** Three shards of one member each, which is called as its shard is. */
-function routing(map: ClusterMap = firstMap(names)) {
+/** Creates a router and three shards, each with one member named after its shard. */
+function createRouter(map: ClusterMap = createInitialMap(names)) {
   let sent: { readonly to: string; readonly message: MongoMessage }[] = [];
   const effects = {
     send: (to: Address, message: MongoMessage) => void sent.push({ to, message }),
@@ -26,7 +26,7 @@ function routing(map: ClusterMap = firstMap(names)) {
   const setup = { shards, configServers: ["config" as Address], config: configure() };
   const disk = { records: [], torn: undefined, restarted: false };
   const state = router.start("router" as Address, setup, disk, at, effects);
-  /** What the router sends in answer. */
+  /** Delivers a message and returns what the router sends. */
   const tell = (from: string, message: MongoMessage): typeof sent => {
     sent = [];
     const event = { kind: "message", from: from as Address, message, at };
@@ -65,25 +65,25 @@ const item = (key: string): PageItem => ({
   of: { key, sort: undefined },
 });
 
-/** What a shard answers to its question. */
+/** Builds a shard's response to its request. */
 const answerTo = ({ message }: { readonly message: MongoMessage }, page: Page): MongoMessage => {
-  const { turn, request } = message as Ask;
+  const { turn, request } = message as RoutedMongoRequest;
   const response: Response = { kind: "done", request: request.request, value: undefined, page };
   return { kind: "answer", client, response, at: 1 as OpTime, turn };
 };
 
-test("a request by its key goes to the one shard that has it, with the version of its ranges", (t) => {
-  const { ask } = routing();
+test("a request with a key goes to the shard that owns it, with the shard version", (t) => {
+  const { ask } = createRouter();
   for (const key of ["a", "b", "c", "d", "e"]) {
     const [only, ...others] = ask({ kind: "get", key });
     t.deepEqual(others, []);
-    t.is(only?.to, shardAt(firstMap(names), keyHash(key)));
+    t.is(only?.to, findShardForHash(createInitialMap(names), keyHash(key)));
     t.like(only?.message, { kind: "ask", shardVersion: 1 });
   }
 });
 
-test("a query by an index waits for all shards, and gives the first documents of all", (t) => {
-  const { ask, tell } = routing();
+test("an index query waits for all shards and returns the overall first documents", (t) => {
+  const { ask, tell } = createRouter();
   const [one, two, three] = ask(byIndex);
   t.deepEqual(
     [one, two, three].map((each) => each?.to),
@@ -95,7 +95,7 @@ test("a query by an index waits for all shards, and gives the first documents of
   const page = (...some: string[]): Page => ({ items: some.map(item), last: undefined });
   t.deepEqual(tell("one", answerTo(one!, page(keys[1]!, keys[4]!))), []);
   t.deepEqual(tell("three", answerTo(three!, page(keys[0]!))), []);
-  // A copy that the network made is no other part.
+  // A network duplicate does not count as another shard's response.
   t.deepEqual(tell("three", answerTo(three!, page(keys[0]!))), []);
   const [answer] = tell("two", answerTo(two!, page(keys[2]!, keys[3]!)));
   const found = answer?.message as Response & { readonly page: Page };
@@ -107,15 +107,19 @@ test("a query by an index waits for all shards, and gives the first documents of
   t.not(found.page.last, undefined);
 });
 
-test("once a shard has refused its map, a router asks by a newer one only, and all parts anew", (t) => {
-  const { ask, tell } = routing();
+test("after a stale config error, the router waits for a newer map and resends to all shards", (t) => {
+  const { ask, tell } = createRouter();
   const [one, two, three] = ask(byIndex);
   const page: Page = { items: [item("a")], last: undefined };
   tell("one", answerTo(one!, page));
-  const refused = { ...(two!.message as Ask), kind: "stale-config", known: 2 } as const;
+  const refused = {
+    ...(two!.message as RoutedMongoRequest),
+    kind: "stale-config",
+    known: 2,
+  } as const;
   t.deepEqual(tell("two", refused), [{ to: "config", message: { kind: "ask-map" } }]);
   t.deepEqual(tell("three", answerTo(three!, page)), []);
-  const old = firstMap(names);
+  const old = createInitialMap(names);
   const known = { version: 2, term: 1 };
   const map = { ...old, version: 2, shards: { ...old.shards, one: known, two: known } };
   const again = tell("config", { kind: "cluster-map", map });
@@ -124,15 +128,17 @@ test("once a shard has refused its map, a router asks by a newer one only, and a
     names,
   );
   t.deepEqual(
-    again.map(({ message }) => (message as Ask).shardVersion),
+    again.map(({ message }) => (message as RoutedMongoRequest).shardVersion),
     [2, 2, 1],
   );
 });
 
-test("a transaction is one shard's, or refused", (t) => {
-  const { ask } = routing();
+test("a transaction that spans shards is rejected", (t) => {
+  const { ask } = createRouter();
   const places = ["a", "b", "c", "d", "e", "f"].map((key) => ({ key }));
-  const items = places.filter(({ key }) => shardAt(firstMap(names), keyHash(key)) === "one");
+  const items = places.filter(
+    ({ key }) => findShardForHash(createInitialMap(names), keyHash(key)) === "one",
+  );
   const request = 1 as RequestId;
   t.true(items.length > 0 && items.length < places.length);
   t.like(ask({ kind: "transact-get", items })[0], { to: "one" });

@@ -1,41 +1,54 @@
 /**
- * A router (mongos) stands between clients and shards. It remembers the map of the cluster: a request that names a shard
- * key goes to one shard, any other to all of them, and the last one to answer decides how long it takes.
+ * A router (mongos) sits between clients and shards and caches the cluster map. A request with a
+ * shard key goes to one shard. Any other request goes to all shards and takes as long as the
+ * slowest.
  */
 
 import type { Page, PageRequest, Response } from "../../../client/operation.ts";
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
-import { knownHash } from "../../../parts/key-hash.ts";
+import { getCachedKeyHash } from "../../../parts/key-hash.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import { admitOnce, emptyWindow, type ReplayWindow } from "../../../parts/replay-window.ts";
 import { describe } from "../describe.ts";
+import type {
+  MongoMessage,
+  MongoRequest,
+  NotPrimary,
+  RoutedMongoRequest,
+  SessionResponse,
+  StaleConfig,
+} from "../messages.ts";
+import { buildPage, type DocumentMatch } from "../queries.ts";
+import { getReadConcern } from "../reads.ts";
 import {
-  forgetOlder,
-  giveUp,
-  goOn,
-  isCopy,
-  type KeptBack,
-  keepBack,
-  type Waiting,
-} from "../kept-back.ts";
-import type { Answer, Ask, Asked, MongoMessage, NotPrimary, StaleConfig } from "../messages.ts";
-import { readConcernOf } from "../reading.ts";
-import { type Found, pageOf } from "../searching.ts";
+  checkAndRecordDuplicate,
+  enqueueRequest,
+  type QueuedRequest,
+  type RequestQueueState,
+  rejectTimedOutRequests,
+  retryQueuedRequests,
+  rotateDuplicateFilter,
+} from "../request-queue.ts";
 import {
-  askHow,
-  forgetSilent,
+  dropSilentServers,
+  getReadPreference,
   isPlainRead,
-  lookEvery,
-  memberFor,
+  monitorInterval,
   noteHello,
   noteNoPrimary,
-  preferenceOf,
-  type ServersSeen,
-} from "../servers.ts";
+  selectMember,
+  sendHellos,
+  type TopologyView,
+} from "../server-selection.ts";
 import type { Config } from "../settings.ts";
 import type { ShardSpec } from "../state.ts";
-import { type ClusterMap, shardAt, shardsWithChunks, versionOf } from "./cluster-map.ts";
+import {
+  type ClusterMap,
+  findShardForHash,
+  getShardVersion,
+  listShardsWithChunks,
+} from "./cluster-map.ts";
 
 interface RouterSetup {
   readonly shards: readonly ShardSpec[];
@@ -43,31 +56,31 @@ interface RouterSetup {
   readonly config: Config;
 }
 
-interface Shard extends ServersSeen {
-  /** Rises with each message to this shard. */
+interface Shard extends TopologyView {
+  /** Sequence number of messages to this shard. */
   turn: number;
   readonly returned: ReplayWindow;
 }
 
-/** A question to several shards. */
-interface Gathering {
-  readonly asked: Waiting;
-  /** By shard: the number of the question. */
+/** A scatter-gather request to several shards. */
+interface ScatterGather {
+  readonly asked: QueuedRequest;
+  /** The shards that have not responded, each with the sequence number of its request. */
   readonly missing: Map<string, number>;
-  readonly found: Found[];
+  readonly found: DocumentMatch[];
   hasMore: boolean;
 }
 
-interface RouterState extends KeptBack {
+interface RouterState extends RequestQueueState {
   readonly setup: RouterSetup;
   readonly shards: Map<string, Shard>;
   readonly shardOfMember: Map<Address, string>;
   map: ClusterMap | undefined;
-  /** Some shard knows this version of the map; when it was last asked for. */
+  /** The highest map version that a shard has reported, and when the map was last requested. */
   wanted: number;
   askedAt: LocalTime;
-  /** By request. */
-  readonly gatherings: Map<number, Gathering>;
+  /** Scatter-gather requests in progress, by request ID. */
+  readonly gatherings: Map<number, ScatterGather>;
 }
 
 type RouterEffects = Effects<MongoMessage, never>;
@@ -77,7 +90,8 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
   describe,
 
   start(_self, setup, _disk, at, effects) {
-    // It must not use a number twice, though it has started anew; nobody asks once a microsecond.
+    // Start at the clock value so that numbers are not reused after a restart. A router sends less
+    // than one request per microsecond.
     const turn = Math.max(0, at);
     const { config } = setup;
     const shards = setup.shards.map(({ name, members }): [string, Shard] => [
@@ -105,73 +119,78 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
       older: new Set(),
       gatherings: new Map(),
     };
-    look(state, at, effects);
+    monitorCluster(state, at, effects);
     return state;
   },
 
   handle(state, event, effects) {
     const { at } = event;
     if (event.kind === "timer") {
-      if (event.timer === "give-up") return giveUp(state, at, effects);
-      for (const shard of state.shards.values()) forgetSilent(shard);
-      forgetOlder(state);
-      forgetGatherings(state, at);
-      return look(state, at, effects);
+      if (event.timer === "give-up") return rejectTimedOutRequests(state, at, effects);
+      for (const shard of state.shards.values()) dropSilentServers(shard);
+      rotateDuplicateFilter(state);
+      dropExpiredGathers(state, at);
+      return monitorCluster(state, at, effects);
     }
     if (event.kind !== "message") return;
     const { from, message } = event;
     switch (message.kind) {
       case "hello-reply":
-        if (!state.shardOfMember.has(from)) return askForMap(state, at, effects);
-        noteHello(shardOfMember(state, from), from, message, at);
-        return passWaiting(state, at, effects);
+        if (!state.shardOfMember.has(from)) return requestMap(state, at, effects);
+        noteHello(getMemberShard(state, from), from, message, at);
+        return routeQueuedRequests(state, at, effects);
       case "cluster-map":
         if (message.map.version <= (state.map?.version ?? 0)) return;
         state.map = message.map;
-        return passWaiting(state, at, effects);
+        return routeQueuedRequests(state, at, effects);
       case "answer":
-        return onAnswer(state, from, message, effects);
+        return onShardResponse(state, from, message, effects);
       case "not-primary":
       case "stale-config":
         return onReturned(state, from, message, at, effects);
       default:
-        if (!("request" in message && "key" in message) || isCopy(state, message.request)) return;
-        pass(state, { client: from, request: message, since: at }, effects);
+        if (
+          !("request" in message && "key" in message) ||
+          checkAndRecordDuplicate(state, message.request)
+        )
+          return;
+        routeRequest(state, { client: from, request: message, since: at }, effects);
     }
   },
 };
 
-const shardOfMember = ({ shards, shardOfMember: names }: RouterState, member: Address): Shard =>
+const getMemberShard = ({ shards, shardOfMember: names }: RouterState, member: Address): Shard =>
   shards.get(names.get(member)!)!;
 
-function look(state: RouterState, at: LocalTime, effects: RouterEffects): void {
-  for (const { setup } of state.shards.values()) askHow(setup.members, effects);
-  if (isMapOld(state)) askForMap(state, at, effects);
-  effects.setTimer("look", lookEvery, lookEvery);
+function monitorCluster(state: RouterState, at: LocalTime, effects: RouterEffects): void {
+  for (const { setup } of state.shards.values()) sendHellos(setup.members, effects);
+  if (isMapStale(state)) requestMap(state, at, effects);
+  effects.setTimer("look", monitorInterval, monitorInterval);
 }
 
-/** With the next request, at the earliest. */
-const askAgainAfter = ms(5);
+/** Minimum interval between map requests triggered by client requests. */
+const minMapRequestInterval = ms(5);
 
-const isMapOld = ({ map, wanted }: RouterState): boolean =>
+const isMapStale = ({ map, wanted }: RouterState): boolean =>
   map === undefined || map.version < wanted;
 
-function askForMap(state: RouterState, at: LocalTime, effects: RouterEffects): void {
+function requestMap(state: RouterState, at: LocalTime, effects: RouterEffects): void {
   state.askedAt = at;
   for (const server of state.setup.configServers) effects.send(server, { kind: "ask-map" });
 }
 
-const passWaiting = (state: RouterState, at: LocalTime, effects: RouterEffects): void =>
-  goOn(state, at, effects, (asked) => pass(state, asked, effects));
+const routeQueuedRequests = (state: RouterState, at: LocalTime, effects: RouterEffects): void =>
+  retryQueuedRequests(state, at, effects, (asked) => routeRequest(state, asked, effects));
 
-function pass(state: RouterState, asked: Waiting, effects: RouterEffects): void {
+function routeRequest(state: RouterState, asked: QueuedRequest, effects: RouterEffects): void {
   const { map, setup, shards } = state;
-  if (map === undefined || isMapOld(state)) {
-    if (asked.since - state.askedAt >= askAgainAfter) askForMap(state, asked.since, effects);
-    return keepBack(state, asked, effects);
+  if (map === undefined || isMapStale(state)) {
+    if (asked.since - state.askedAt >= minMapRequestInterval)
+      requestMap(state, asked.since, effects);
+    return enqueueRequest(state, asked, effects);
   }
   const { client, request } = asked;
-  const names = shardsFor(map, request);
+  const names = findTargetShards(map, request);
   if (names === undefined) {
     return effects.send(client, {
       kind: "rejected",
@@ -179,9 +198,9 @@ function pass(state: RouterState, asked: Waiting, effects: RouterEffects): void 
       reason: "unsupported",
     });
   }
-  const preference = preferenceOf(request, setup.config);
-  const members = names.map((name) => memberFor(shards.get(name)!, preference, effects));
-  if (members.includes(undefined)) return keepBack(state, asked, effects);
+  const preference = getReadPreference(request, setup.config);
+  const members = names.map((name) => selectMember(shards.get(name)!, preference, effects));
+  if (members.includes(undefined)) return enqueueRequest(state, asked, effects);
   const isPart = names.length > 1;
   const bytes = "bytes" in request ? request.bytes : 0;
   const missing = new Map<string, number>();
@@ -189,14 +208,16 @@ function pass(state: RouterState, asked: Waiting, effects: RouterEffects): void 
     const shard = shards.get(name)!;
     shard.turn += 1;
     missing.set(name, shard.turn);
-    const ask: Ask = {
+    const ask: RoutedMongoRequest = {
       kind: "ask",
       turn: shard.turn,
       client,
       request,
       isInSession: true,
       ...(preference === "primary" ? {} : { mayBeSecondary: true }),
-      ...(asksForNoVersion(request, setup.config) ? {} : { shardVersion: versionOf(map, name) }),
+      ...(skipsShardVersion(request, setup.config)
+        ? {}
+        : { shardVersion: getShardVersion(map, name) }),
       ...(isPart ? { isPart: true } : {}),
     };
     if (request.kind === "query") effects.mark("shard-queried");
@@ -205,26 +226,30 @@ function pass(state: RouterState, asked: Waiting, effects: RouterEffects): void 
   if (isPart) state.gatherings.set(request.request, { asked, missing, found: [], hasMore: false });
 }
 
-const asksForNoVersion = (request: Asked, config: Config): boolean =>
-  isPlainRead(request) && readConcernOf(request, config) === "available";
+const skipsShardVersion = (request: MongoRequest, config: Config): boolean =>
+  isPlainRead(request) && getReadConcern(request, config) === "available";
 
-/** Undefined: transactions of several shards, or of several requests. */
-function shardsFor(map: ClusterMap, request: Asked): readonly string[] | undefined {
+/**
+ * Returns the shards that a request needs. Returns undefined for cross-shard and interactive
+ * transactions, which are not supported.
+ */
+function findTargetShards(map: ClusterMap, request: MongoRequest): readonly string[] | undefined {
   switch (request.kind) {
     case "get":
     case "put":
     case "update":
     case "delete":
-      return [shardAt(map, knownHash(request.key))];
+      return [findShardForHash(map, getCachedKeyHash(request.key))];
     case "query":
-      if (request.index === undefined) return [shardAt(map, knownHash(request.key))];
-      return shardsWithChunks(map);
+      if (request.index === undefined)
+        return [findShardForHash(map, getCachedKeyHash(request.key))];
+      return listShardsWithChunks(map);
     case "scan":
-      return shardsWithChunks(map);
+      return listShardsWithChunks(map);
     case "transact-get":
     case "transact-write": {
       const items = request.kind === "transact-get" ? request.items : request.actions;
-      const shards = new Set(items.map(({ key }) => shardAt(map, knownHash(key))));
+      const shards = new Set(items.map(({ key }) => findShardForHash(map, getCachedKeyHash(key))));
       return shards.size === 1 ? [...shards] : undefined;
     }
     default:
@@ -232,7 +257,7 @@ function shardsFor(map: ClusterMap, request: Asked): readonly string[] | undefin
   }
 }
 
-/** The member was no primary, or knows a newer map. */
+/** Retries a request that a member returned because it is not the primary or has a newer map. */
 function onReturned(
   state: RouterState,
   from: Address,
@@ -240,41 +265,41 @@ function onReturned(
   at: LocalTime,
   effects: RouterEffects,
 ): void {
-  const shard = shardOfMember(state, from);
+  const shard = getMemberShard(state, from);
   const { turn, client, request } = message;
   if (!admitOnce(shard.returned, from, turn)) return;
   if (message.kind === "not-primary") noteNoPrimary(shard, from, message.term);
   else if (message.known > state.wanted) {
     state.wanted = message.known;
-    if (isMapOld(state)) askForMap(state, at, effects);
+    if (isMapStale(state)) requestMap(state, at, effects);
   }
   if (message.isPart === true) {
     const gathering = state.gatherings.get(request.request);
-    // Another part has come back before, and all were asked anew.
+    // Another shard has already returned the request, and it was resent to all shards.
     if (gathering?.missing.get(state.shardOfMember.get(from)!) !== turn) return;
     state.gatherings.delete(request.request);
   }
-  pass(state, { client, request, since: at }, effects);
+  routeRequest(state, { client, request, since: at }, effects);
 }
 
-function onAnswer(
+function onShardResponse(
   state: RouterState,
   from: Address,
-  { client, response, turn }: Answer,
+  { client, response, turn }: SessionResponse,
   effects: RouterEffects,
 ): void {
-  const answer = withoutPositions(response);
-  if (turn === undefined) return effects.send(client, answer, bytesOf(answer));
+  const result = withoutPositions(response);
+  if (turn === undefined) return effects.send(client, result, computePageBytes(result));
   const { request } = response;
   const gathering = state.gatherings.get(request);
   const name = state.shardOfMember.get(from)!;
   if (gathering?.missing.get(name) !== turn) return;
   gathering.missing.delete(name);
-  if (answer.kind !== "done" || answer.page === undefined) {
+  if (result.kind !== "done" || result.page === undefined) {
     state.gatherings.delete(request);
-    return effects.send(client, answer);
+    return effects.send(client, result);
   }
-  const { items, last } = answer.page;
+  const { items, last } = result.page;
   for (const item of items) {
     const { key, sort } = item.of ?? item;
     gathering.found.push({ place: itemKey(key, sort), item });
@@ -282,13 +307,16 @@ function onAnswer(
   gathering.hasMore ||= last !== undefined;
   if (gathering.missing.size > 0) return;
   state.gatherings.delete(request);
-  const whole = { kind: "done", request, value: undefined, page: pageFrom(gathering) } as const;
-  effects.send(client, whole, bytesOf(whole));
+  const merged = { kind: "done", request, value: undefined, page: mergePages(gathering) } as const;
+  effects.send(client, merged, computePageBytes(merged));
 }
 
-/** Each shard gave its own first documents, so that the first of all are among them. */
-function pageFrom({ found, hasMore, asked }: Gathering): Page {
-  const page = pageOf(found, asked.request as PageRequest);
+/**
+ * Merges the shards' pages. Each shard returned its first documents, so the overall first documents
+ * are among them.
+ */
+function mergePages({ found, hasMore, asked }: ScatterGather): Page {
+  const page = buildPage(found, asked.request as PageRequest);
   if (!hasMore || page.last !== undefined) return page;
   const { request } = asked;
   const isBackwards = request.kind === "query" && request.backwards;
@@ -299,12 +327,15 @@ function pageFrom({ found, hasMore, asked }: Gathering): Page {
   return { ...page, last };
 }
 
-const bytesOf = (response: Response): number =>
+const computePageBytes = (response: Response): number =>
   response.kind === "done"
     ? (response.page?.items ?? []).reduce((sum, { bytes }) => sum + bytes, 0)
     : 0;
 
-/** Shards number their writes each for itself: in a document that has moved they mean nothing. */
+/**
+ * Removes versions. Each shard numbers its own writes, so a version is meaningless after a document
+ * migrates.
+ */
 function withoutPositions(response: Response): Response {
   if (response.kind !== "done") return response;
   const { version: _, page, parts, ...rest } = response;
@@ -317,11 +348,11 @@ function withoutPositions(response: Response): Response {
   };
 }
 
-/** Clients have given up long before. */
-const forgottenAfter = seconds(10);
+/** Scatter-gather requests are dropped after this time, long after their clients have given up. */
+const gatherTimeout = seconds(10);
 
-function forgetGatherings({ gatherings }: RouterState, at: LocalTime): void {
+function dropExpiredGathers({ gatherings }: RouterState, at: LocalTime): void {
   for (const [request, { asked }] of gatherings) {
-    if (at - asked.since >= forgottenAfter) gatherings.delete(request);
+    if (at - asked.since >= gatherTimeout) gatherings.delete(request);
   }
 }

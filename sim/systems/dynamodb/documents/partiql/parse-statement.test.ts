@@ -6,7 +6,7 @@ import type { AttributeValue, Document } from "../document.ts";
 import { ValidationError } from "../validation-error.ts";
 import { parseStatement } from "./parse-statement.ts";
 import type { Insert, Select, Update } from "./statement.ts";
-import { selected, selectionOf, writeOf } from "./statement-requests.ts";
+import { planSelect, planStatementWrite, projectSelectedPaths } from "./statement-requests.ts";
 
 const keys = { partition: ["pk"], sort: ["sk"] };
 const item: Document = {
@@ -40,7 +40,7 @@ for (const [where, holds] of conditions) {
   });
 }
 
-test("a selection names its table, index, paths and order, and shows each path by its last name", (t) => {
+test("SELECT parses its table, index, paths and order, and returns each path under its last name", (t) => {
   const statement = select(
     'select map.inner, list[1], never, "pk" from "table"."by-n" where pk = ? order by sk desc;',
     { S: "a" },
@@ -50,7 +50,7 @@ test("a selection names its table, index, paths and order, and shows each path b
     index: "by-n",
     order: [{ attribute: "sk", isDescending: true }],
   });
-  t.deepEqual(selected(item, statement.paths), {
+  t.deepEqual(projectSelectedPaths(item, statement.paths), {
     inner: { S: "deep" },
     "list[1]": { S: "second" },
     pk: { S: "a" },
@@ -67,19 +67,19 @@ const selections: readonly (readonly [where: string, queries: number, hasFilter:
 ];
 
 for (const [where, queries, hasFilter] of selections) {
-  test(`WHERE ${where} takes ${queries} queries${hasFilter ? " and a filter" : ""}`, (t) => {
-    const selection = selectionOf(select(`SELECT * FROM t WHERE ${where}`), keys);
+  test(`WHERE ${where} runs as ${queries} queries${hasFilter ? " and a filter" : ""}`, (t) => {
+    const selection = planSelect(select(`SELECT * FROM t WHERE ${where}`), keys);
     t.is(selection.keyConditions.length, queries);
     t.is(selection.filter !== undefined, hasFilter);
   });
 }
 
-test("an item is inserted once", (t) => {
+test("INSERT fails if the item already exists", (t) => {
   const statement = parseStatement(
     "INSERT INTO \"t\" VALUE {'pk': ?, 'sk': 3, 'in': {'list': [?, -1e2, true, null]}, 'set': <<1, 2>>}",
     [{ S: "a" }, { B: "AA==" }],
   ) as Insert;
-  const { key, change } = writeOf(statement, keys);
+  const { key, change } = planStatementWrite(statement, keys);
   t.deepEqual(key, { pk: { S: "a" }, sk: { N: "3" } });
   t.deepEqual(statement.item, {
     ...key,
@@ -92,13 +92,13 @@ test("an item is inserted once", (t) => {
 
 const update = (text: string): Update => parseStatement(text) as Update;
 
-test("an update changes the one item that is there", (t) => {
+test("UPDATE changes a single existing item", (t) => {
   const statement = update(
     `UPDATE "t" SET n = n + 1, list = list_append(list, ['third']) SET tags = set_add(tags, <<'y'>>)
      REMOVE map.inner WHERE pk = 'a' AND sk = 3 AND n = 1 RETURNING MODIFIED NEW *`,
   );
   t.is(statement.returning, "MODIFIED NEW");
-  const { key, change } = writeOf(statement, keys);
+  const { key, change } = planStatementWrite(statement, keys);
   t.deepEqual(key, { pk: { S: "a" }, sk: { N: "3" } });
   const changed = changeDocument(change, item);
   t.like(changed, {
@@ -114,11 +114,11 @@ test("an update changes the one item that is there", (t) => {
   t.is(changeDocument(change, { ...item, n: { N: "2" } }).kind, "condition-failed");
 });
 
-test("what is not there is deleted without a question", (t) => {
+test("DELETE of a missing item succeeds regardless of its condition", (t) => {
   const statement = parseStatement("DELETE FROM t WHERE pk = 'a' AND sk = 3 AND n = 2");
   t.is(statement.kind, "delete");
   if (statement.kind !== "delete") return;
-  const { change } = writeOf(statement, keys);
+  const { change } = planStatementWrite(statement, keys);
   t.is(changeDocument(change, undefined).kind, "written");
   t.is(changeDocument(change, item).kind, "condition-failed");
 });
@@ -157,13 +157,13 @@ const refused: readonly (readonly [text: string, message: string])[] = [
 ];
 
 for (const [text, message] of refused) {
-  test(`a statement is refused: ${text.slice(0, 60)}: ${message.slice(0, 80)}`, (t) => {
+  test(`rejects an invalid statement: ${text.slice(0, 60)}: ${message.slice(0, 80)}`, (t) => {
     t.throws(() => parseStatement(text), { instanceOf: ValidationError, message });
   });
 }
 
-test("a write names one item by its whole key", (t) => {
-  t.throws(() => writeOf(update("UPDATE t SET n = 1 WHERE pk = 'a' AND sk > 3"), keys), {
+test("a write must specify the full primary key of one item", (t) => {
+  t.throws(() => planStatementWrite(update("UPDATE t SET n = 1 WHERE pk = 'a' AND sk > 3"), keys), {
     instanceOf: ValidationError,
     message: "Where clause does not contain a mandatory equality on all key attributes",
   });

@@ -1,17 +1,20 @@
-/** PartiQL, as far as DynamoDB has it (developer guide, PartiQL reference). */
+/** Parser for the subset of PartiQL that DynamoDB supports (developer guide, PartiQL reference). */
 
 import type { AttributeValue } from "../document.ts";
 import type { Condition, Path, UpdateAction } from "../expression.ts";
-import { clashOf } from "../paths-apart.ts";
+import { findPathConflict } from "../path-conflicts.ts";
 import { readDocument } from "../read-value.ts";
 import { ValidationError } from "../validation-error.ts";
-import { members, readPath } from "./read-operand.ts";
+import { readMapMembers, readPath } from "./read-operand.ts";
 import { readSet } from "./read-set.ts";
 import { readCondition } from "./read-where.ts";
 import type { Order, Returning, Select, Statement } from "./statement.ts";
 import { StatementReader } from "./statement-reader.ts";
 
-/** Throws a ValidationError with the API's message. `parameters`: for the question marks, in their order. */
+/**
+ * Parses a statement, or throws a ValidationError with the API's message. `parameters` holds the
+ * values of the `?` placeholders, in order.
+ */
 export function parseStatement(
   text: string,
   parameters: readonly AttributeValue[] = [],
@@ -97,7 +100,7 @@ function readInsert(reader: StatementReader): Statement {
       "Unsupported format in item expression. Please use struct format {...} to express item values for insert statement.",
     );
   }
-  return { kind: "insert", table, item: readDocument(members(reader)) };
+  return { kind: "insert", table, item: readDocument(readMapMembers(reader)) };
 }
 
 function readUpdate(reader: StatementReader): Statement {
@@ -112,7 +115,7 @@ function readUpdate(reader: StatementReader): Statement {
     } else break;
   }
   if (actions.length === 0) reader.refuse("Expected data manipulation");
-  const clash = clashOf(actions.map(({ path }) => path));
+  const clash = findPathConflict(actions.map(({ path }) => path));
   if (clash !== undefined) throw new ValidationError(clash);
   const where = readWhere(reader);
   return { kind: "update", table, actions, where, returning: readReturning(reader) };

@@ -1,4 +1,4 @@
-/** Paths, literals and parameters of statements. */
+/** Parses the paths, literals and parameters of PartiQL statements. */
 
 import type { AttributeValue } from "../document.ts";
 import type { Path } from "../expression.ts";
@@ -24,11 +24,11 @@ export function readPath(reader: StatementReader): Path {
 const readName = (reader: StatementReader): string | undefined =>
   reader.tookKind("word") ?? reader.tookKind("quoted");
 
-/** A literal or a parameter; undefined: something else is next. */
-export function readGiven(reader: StatementReader): AttributeValue | undefined {
+/** Reads a literal or a parameter. Returns undefined if the next token is neither. */
+export function readLiteralOrParameter(reader: StatementReader): AttributeValue | undefined {
   if (reader.sees("?")) return reader.parameter();
   const literal = readLiteral(reader);
-  // Numbers, sets and nesting are held against the same rules as in any request.
+  // Numbers, sets and nesting are validated by the same rules as in any other request.
   return literal === undefined ? undefined : readValue(literal);
 }
 
@@ -39,35 +39,38 @@ function readLiteral(reader: StatementReader): AttributeValue | undefined {
   if (reader.took("TRUE")) return { BOOL: true };
   if (reader.took("FALSE")) return { BOOL: false };
   if (reader.took("NULL")) return { NULL: true };
-  if (reader.sees("-") || reader.sees("+")) return signedNumber(reader);
-  if (reader.took("[")) return { L: elements(reader, "]") };
-  if (reader.took("<<")) return setOf(reader);
-  return reader.took("{") ? { M: members(reader) } : undefined;
+  if (reader.sees("-") || reader.sees("+")) return readSignedNumber(reader);
+  if (reader.took("[")) return { L: readElements(reader, "]") };
+  if (reader.took("<<")) return readSetLiteral(reader);
+  return reader.took("{") ? { M: readMapMembers(reader) } : undefined;
 }
 
-function signedNumber(reader: StatementReader): AttributeValue {
+function readSignedNumber(reader: StatementReader): AttributeValue {
   const sign = reader.took("-") ? "-" : "";
   if (sign === "") reader.expect("+");
   return { N: sign + (reader.tookKind("number") ?? reader.refuse("Unexpected term")) };
 }
 
-const inner = (reader: StatementReader): AttributeValue =>
+const readNestedValue = (reader: StatementReader): AttributeValue =>
   reader.sees("?")
     ? reader.parameter()
     : (reader.within(() => readLiteral(reader)) ?? reader.refuse("Unexpected term"));
 
-function elements(reader: StatementReader, end: string): AttributeValue[] {
+function readElements(reader: StatementReader, end: string): AttributeValue[] {
   const found: AttributeValue[] = [];
   if (reader.took(end)) return found;
-  do found.push(inner(reader));
+  do found.push(readNestedValue(reader));
   while (reader.took(","));
   reader.expect(end);
   return found;
 }
 
-/** Of strings or of numbers; one without elements is one of strings, and refused as such. */
-function setOf(reader: StatementReader): AttributeValue {
-  const found = elements(reader, ">>");
+/**
+ * Reads a string set or a number set. An empty set is treated as a string set, which validation
+ * then rejects.
+ */
+function readSetLiteral(reader: StatementReader): AttributeValue {
+  const found = readElements(reader, ">>");
   const numbers = found.flatMap((value) => ("N" in value ? value.N : []));
   if (numbers.length > 0 && numbers.length === found.length) return { NS: numbers };
   const texts = found.flatMap((value) => ("S" in value ? value.S : []));
@@ -77,8 +80,8 @@ function setOf(reader: StatementReader): AttributeValue {
   );
 }
 
-/** Behind the first brace. */
-export function members(reader: StatementReader): Record<string, AttributeValue> {
+/** Reads the members of a map. The opening brace has already been consumed. */
+export function readMapMembers(reader: StatementReader): Record<string, AttributeValue> {
   const found: Record<string, AttributeValue> = {};
   if (reader.took("}")) return found;
   do {
@@ -87,7 +90,7 @@ export function members(reader: StatementReader): Record<string, AttributeValue>
       return reader.refuseHere("Tuple keys must be of type String. Actual type: Id under root");
     }
     reader.expect(":");
-    setAttribute(found, name, inner(reader));
+    setAttribute(found, name, readNestedValue(reader));
   } while (reader.took(","));
   reader.expect("}");
   return found;

@@ -1,41 +1,48 @@
-/** `SET path = value` in a statement: sums, joined lists, and sets that gain or lose elements. */
+/**
+ * Parses `SET path = value` in a PartiQL statement, including arithmetic, `list_append`, `set_add`
+ * and `set_delete`.
+ */
 
 import type { AttributeValue } from "../document.ts";
 import type { NewValue, Path, UpdateAction } from "../expression.ts";
-import { pathText } from "../expression-reader.ts";
-import { readGiven, readPath } from "./read-operand.ts";
+import { formatDocumentPath } from "../expression-reader.ts";
+import { readLiteralOrParameter, readPath } from "./read-operand.ts";
 import type { StatementReader } from "./statement-reader.ts";
 
-/** `set_add` and `set_delete`: what expressions have as ADD and DELETE. */
-interface ChangedSet {
+/**
+ * `set_add` and `set_delete`, the PartiQL equivalents of ADD and DELETE in an update expression.
+ */
+interface SetChange {
   readonly kind: "add" | "delete";
   readonly path: Path;
   readonly value: AttributeValue;
 }
 
-const isChangedSet = (term: NewValue | ChangedSet): term is ChangedSet =>
+const isSetChange = (term: NewValue | SetChange): term is SetChange =>
   term.kind === "add" || term.kind === "delete";
 
 export function readSet(reader: StatementReader): UpdateAction {
   const path = readPath(reader);
   reader.expect("=");
   const left = readTerm(reader);
-  if (isChangedSet(left)) {
-    if (pathText(left.path) === pathText(path)) return left;
-    return reader.refuse(`set_${left.kind} changes the set that it is given`);
+  if (isSetChange(left)) {
+    if (formatDocumentPath(left.path) === formatDocumentPath(path)) return left;
+    return reader.refuse(
+      `set_${left.kind} must be assigned to the same set that is its first argument`,
+    );
   }
   const sign = reader.took("+") ? "+" : reader.took("-") ? "-" : undefined;
   if (sign === undefined) return { kind: "set", path, value: left };
-  return { kind: "set", path, value: { kind: sign, left, right: readPart(reader) } };
+  return { kind: "set", path, value: { kind: sign, left, right: readValueTerm(reader) } };
 }
 
-function readPart(reader: StatementReader): NewValue {
+function readValueTerm(reader: StatementReader): NewValue {
   const term = readTerm(reader);
-  return isChangedSet(term) ? reader.refuse("Unexpected term") : term;
+  return isSetChange(term) ? reader.refuse("Unexpected term") : term;
 }
 
-function readTerm(reader: StatementReader): NewValue | ChangedSet {
-  const value = readGiven(reader);
+function readTerm(reader: StatementReader): NewValue | SetChange {
+  const value = readLiteralOrParameter(reader);
   if (value !== undefined) return { kind: "value", value };
   const isWord = reader.kind === "word";
   const path = readPath(reader);
@@ -45,23 +52,23 @@ function readTerm(reader: StatementReader): NewValue | ChangedSet {
   return found;
 }
 
-function readCall(reader: StatementReader, name: string): NewValue | ChangedSet {
+function readCall(reader: StatementReader, name: string): NewValue | SetChange {
   switch (name) {
     case "list_append": {
-      const left = readPart(reader);
+      const left = readValueTerm(reader);
       reader.expect(",");
-      return { kind: name, left, right: readPart(reader) };
+      return { kind: name, left, right: readValueTerm(reader) };
     }
     case "if_not_exists": {
       const path = readPath(reader);
       reader.expect(",");
-      return { kind: name, path, otherwise: readPart(reader) };
+      return { kind: name, path, otherwise: readValueTerm(reader) };
     }
     case "set_add":
     case "set_delete": {
       const path = readPath(reader);
       reader.expect(",");
-      const value = readGiven(reader) ?? reader.refuse("Unexpected term");
+      const value = readLiteralOrParameter(reader) ?? reader.refuse("Unexpected term");
       return { kind: name === "set_add" ? "add" : "delete", path, value };
     }
     default:

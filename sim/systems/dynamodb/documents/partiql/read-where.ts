@@ -1,13 +1,15 @@
-/** `WHERE`: conditions as expressions have them, written in the way of SQL. */
+/**
+ * Parses a PartiQL `WHERE` clause into the same `Condition` tree that condition expressions use.
+ */
 
 import type { Comparator, Condition, Operand } from "../expression.ts";
-import { readGiven, readPath } from "./read-operand.ts";
+import { readLiteralOrParameter, readPath } from "./read-operand.ts";
 import type { StatementReader } from "./statement-reader.ts";
 
 export const readCondition = (reader: StatementReader): Condition =>
-  chain(reader, "OR", "or", () => chain(reader, "AND", "and", () => negation(reader)));
+  readChain(reader, "OR", "or", () => readChain(reader, "AND", "and", () => readNegation(reader)));
 
-function chain(
+function readChain(
   reader: StatementReader,
   keyword: string,
   kind: "or" | "and",
@@ -18,11 +20,11 @@ function chain(
   return conditions.length === 1 ? conditions[0]! : { kind, conditions };
 }
 
-function negation(reader: StatementReader): Condition {
+function readNegation(reader: StatementReader): Condition {
   if (reader.took("NOT")) {
-    return { kind: "not", condition: reader.within(() => negation(reader)) };
+    return { kind: "not", condition: reader.within(() => readNegation(reader)) };
   }
-  if (!reader.took("(")) return predicate(reader);
+  if (!reader.took("(")) return readPredicate(reader);
   const condition = reader.within(() => readCondition(reader));
   reader.expect(")");
   return condition;
@@ -38,42 +40,42 @@ const comparators: Readonly<Record<string, Comparator>> = {
   ">=": ">=",
 };
 
-function predicate(reader: StatementReader): Condition {
-  const left = operand(reader);
+function readPredicate(reader: StatementReader): Condition {
+  const left = readOperandOrCondition(reader);
   if (!isOperand(left)) return left;
-  if (reader.took("IS")) return state(reader, left);
+  if (reader.took("IS")) return readIsPredicate(reader, left);
   const isNegated = reader.took("NOT");
-  const condition = comparison(reader, left, isNegated);
+  const condition = readComparison(reader, left, isNegated);
   return isNegated ? { kind: "not", condition } : condition;
 }
 
 const isOperand = (term: Operand | Condition): term is Operand =>
   term.kind === "path" || term.kind === "value" || term.kind === "size";
 
-function comparison(reader: StatementReader, left: Operand, isNegated: boolean): Condition {
+function readComparison(reader: StatementReader, left: Operand, isNegated: boolean): Condition {
   if (reader.took("BETWEEN")) {
-    const low = value(reader);
+    const low = readValueOperand(reader);
     reader.expect("AND");
-    return { kind: "between", operand: left, low, high: value(reader) };
+    return { kind: "between", operand: left, low, high: readValueOperand(reader) };
   }
-  if (reader.took("IN")) return { kind: "in", operand: left, among: members(reader) };
+  if (reader.took("IN")) return { kind: "in", operand: left, among: readInList(reader) };
   const comparator = reader.kind === "sign" ? comparators[reader.word] : undefined;
   if (comparator === undefined || isNegated) return reader.refuse("Unexpected term");
   reader.take();
-  return { kind: "compare", comparator, left, right: value(reader) };
+  return { kind: "compare", comparator, left, right: readValueOperand(reader) };
 }
 
-function members(reader: StatementReader): Operand[] {
+function readInList(reader: StatementReader): Operand[] {
   const end = reader.took("(") ? ")" : "]";
   if (end === "]") reader.expect("[");
-  const among = [value(reader)];
-  while (reader.took(",")) among.push(value(reader));
+  const among = [readValueOperand(reader)];
+  while (reader.took(",")) among.push(readValueOperand(reader));
   reader.expect(end);
   return among;
 }
 
 /** `IS [NOT] MISSING` and `IS [NOT] NULL`. */
-function state(reader: StatementReader, left: Operand): Condition {
+function readIsPredicate(reader: StatementReader, left: Operand): Condition {
   const isNegated = reader.took("NOT");
   if (reader.took("NULL")) {
     const right: Operand = { kind: "value", value: { NULL: true } };
@@ -84,26 +86,26 @@ function state(reader: StatementReader, left: Operand): Condition {
   return { kind: isNegated ? "attribute_exists" : "attribute_not_exists", path: left.path };
 }
 
-function value(reader: StatementReader): Operand {
-  const found = operand(reader);
+function readValueOperand(reader: StatementReader): Operand {
+  const found = readOperandOrCondition(reader);
   return isOperand(found) ? found : reader.refuse("Unexpected term");
 }
 
-/** An operand, or a function that is a condition. */
-function operand(reader: StatementReader): Operand | Condition {
-  const given = readGiven(reader);
-  if (given !== undefined) return { kind: "value", value: given };
+/** Reads an operand, or a function call that is itself a condition. */
+function readOperandOrCondition(reader: StatementReader): Operand | Condition {
+  const literal = readLiteralOrParameter(reader);
+  if (literal !== undefined) return { kind: "value", value: literal };
   const isWord = reader.kind === "word";
   const path = readPath(reader);
   const [name] = path;
   if (!isWord || path.length > 1 || !reader.took("(")) return { kind: "path", path };
-  return call(reader, String(name).toLowerCase());
+  return readFunctionCall(reader, String(name).toLowerCase());
 }
 
-function call(reader: StatementReader, name: string): Operand | Condition {
-  const first = reader.within(() => value(reader));
+function readFunctionCall(reader: StatementReader, name: string): Operand | Condition {
+  const first = reader.within(() => readValueOperand(reader));
   const others: Operand[] = [];
-  while (reader.took(",")) others.push(value(reader));
+  while (reader.took(",")) others.push(readValueOperand(reader));
   reader.expect(")");
   const [second] = others;
   if (name === "size" && second === undefined) return { kind: "size", of: first };

@@ -1,15 +1,15 @@
 /**
- * The words and signs of a statement, one after another, and the parameters that its question marks stand
- * for. Keywords are words like any other: only their place tells.
+ * Tokenizer for PartiQL statements, which also supplies the values of `?` parameters. Keywords are
+ * ordinary word tokens; the parser recognizes them by position.
  */
 
 import type { AttributeValue } from "../document.ts";
 import { ValidationError } from "../validation-error.ts";
 
-type Kind = "word" | "quoted" | "string" | "number" | "sign" | "end";
+type StatementTokenKind = "word" | "quoted" | "string" | "number" | "sign" | "end";
 
-/** Each begins where the last ended, and reads its part once. */
-const patterns: readonly (readonly [kind: Kind, pattern: RegExp])[] = [
+/** Sticky patterns: each matches where the previous token ended, without rescanning the input. */
+const patterns: readonly (readonly [kind: StatementTokenKind, pattern: RegExp])[] = [
   ["word", /[A-Za-z_$][\w$]*/y],
   ["string", /'[^']*(?:''[^']*)*'/y],
   ["quoted", /"[^"]*(?:""[^"]*)*"/y],
@@ -18,16 +18,16 @@ const patterns: readonly (readonly [kind: Kind, pattern: RegExp])[] = [
 ];
 const space = /\s*/y;
 
-/** Levels of parentheses, lists and NOTs; more than any statement that can be answered has. */
-const mostLevels = 200;
+/** Maximum nesting of parentheses, lists and NOTs. No valid statement is nested this deeply. */
+const maxNestingDepth = 200;
 
 export class StatementReader {
   private readonly text: string;
   private readonly parameters: readonly AttributeValue[];
   private used = 0;
   private depth = 0;
-  kind: Kind = "end";
-  /** The next token as it is written. */
+  kind: StatementTokenKind = "end";
+  /** The source text of the next token. */
   word = "";
   private start = 0;
 
@@ -55,7 +55,7 @@ export class StatementReader {
     }
   }
 
-  /** Whether this sign, or this keyword in capitals, is next. */
+  /** True if the next token is this symbol or keyword. Pass keywords in uppercase. */
   sees(word: string): boolean {
     if (this.kind === "sign") return this.word === word;
     return this.kind === "word" && this.word.toUpperCase() === word;
@@ -67,13 +67,13 @@ export class StatementReader {
     return true;
   }
 
-  /** `otherwise`: what the API says if something else is there. */
+  /** Consumes `word`, or throws with `otherwise`, the API's message for an unexpected token. */
   expect(word: string, otherwise = `Expected ${word}`): void {
     if (!this.took(word)) this.refuse(otherwise);
   }
 
-  /** The next token, without its quotes, if it is of this kind. */
-  tookKind(kind: Kind): string | undefined {
+  /** Consumes the next token if it has this kind, and returns it without quotes. */
+  tookKind(kind: StatementTokenKind): string | undefined {
     if (this.kind !== kind) return undefined;
     const { word } = this;
     this.take();
@@ -82,7 +82,7 @@ export class StatementReader {
     return word.slice(1, -1).replaceAll(quote + quote, quote);
   }
 
-  /** What the next question mark stands for. */
+  /** Consumes a `?` and returns its parameter value. */
   parameter(): AttributeValue {
     this.expect("?");
     const value = this.parameters[this.used];
@@ -91,20 +91,20 @@ export class StatementReader {
     throw new ValidationError("Number of parameters in request and statement don't match.");
   }
 
-  /** What `read` finds one level further in. */
-  within<Inside>(read: () => Inside): Inside {
+  /** Runs `read` one nesting level deeper and returns its result. */
+  within<Result>(read: () => Result): Result {
     this.depth += 1;
-    if (this.depth > mostLevels) this.refuse(`More than ${mostLevels} levels are nested`);
-    const inside = read();
+    if (this.depth > maxNestingDepth) this.refuse(`More than ${maxNestingDepth} levels are nested`);
+    const result = read();
     this.depth -= 1;
-    return inside;
+    return result;
   }
 
   refuse(reason: string): never {
     throw new ValidationError(`Statement wasn't well formed, can't be processed: ${reason}`);
   }
 
-  /** Refuses what is next: where it stands, counted from 1, and how long it is. */
+  /** Rejects the next token, reporting its line and column (both 1-based) and its length. */
   refuseHere(problem: string): never {
     const before = this.text.slice(0, this.start).split("\n");
     const column = before.at(-1)!.length + 1;

@@ -1,4 +1,4 @@
-/** What statements ask of items by their keys, in the terms of the other operations. */
+/** Translates PartiQL statements into the equivalent queries, scans and single-item writes. */
 
 import type { DocumentChange } from "../change.ts";
 import type { AttributeValue, Document } from "../document.ts";
@@ -7,90 +7,100 @@ import { setAttribute, valueAt } from "../path.ts";
 import { ValidationError } from "../validation-error.ts";
 import type { Delete, Insert, Select, Update } from "./statement.ts";
 
-/** Attributes of the primary key of a table or an index. */
+/** Names of the primary key attributes of a table or an index. */
 export interface KeyNames {
   readonly partition: readonly string[];
   readonly sort: readonly string[];
 }
 
 export interface Selection {
-  /** Of a query each, as `KeyConditionExpression` would say it; none: the table is scanned. */
+  /**
+   * One key condition per query, as in `KeyConditionExpression`. If empty, the table is scanned.
+   */
   readonly keyConditions: readonly Condition[];
   readonly filter: Condition | undefined;
 }
 
-/** Partition keys named by `=` or `IN` make queries of a selection. */
-export function selectionOf({ where }: Select, { partition, sort }: KeyNames): Selection {
-  const conditions = partsOf(where);
-  const taken = new Set<Condition>();
+/**
+ * Plans a SELECT. It runs as queries if `=` or `IN` specifies the partition key, and as a scan
+ * otherwise.
+ */
+export function planSelect({ where }: Select, { partition, sort }: KeyNames): Selection {
+  const conditions = listConjuncts(where);
+  const usedAsKey = new Set<Condition>();
   let keyConditions: readonly (readonly Condition[])[] = [[]];
   for (const name of partition) {
-    const found = conditions.find((condition) => valuesNamed(condition, name) !== undefined);
+    const found = conditions.find((condition) => findAllowedValues(condition, name) !== undefined);
     if (found === undefined) return { keyConditions: [], filter: where };
-    taken.add(found);
-    const equalities = valuesNamed(found, name)!.map((value) => equality(name, value));
+    usedAsKey.add(found);
+    const equalities = findAllowedValues(found, name)!.map((value) => createEquality(name, value));
     keyConditions = keyConditions.flatMap((before) => equalities.map((one) => [...before, one]));
   }
-  const ofSort: Condition[] = [];
+  const sortConditions: Condition[] = [];
   for (const name of sort) {
-    const found = conditions.find((condition) => isRangeOf(condition, name));
+    const found = conditions.find((condition) => isSortKeyCondition(condition, name));
     if (found === undefined) break;
-    taken.add(found);
-    ofSort.push(found);
+    usedAsKey.add(found);
+    sortConditions.push(found);
   }
   return {
-    keyConditions: keyConditions.map((ofPartition) => joined([...ofPartition, ...ofSort])!),
-    filter: joined(conditions.filter((condition) => !taken.has(condition))),
+    keyConditions: keyConditions.map(
+      (partitionConditions) => joinWithAnd([...partitionConditions, ...sortConditions])!,
+    ),
+    filter: joinWithAnd(conditions.filter((condition) => !usedAsKey.has(condition))),
   };
 }
 
-/** The key of the one item that a statement writes, and the write. `keys`: of the table. */
-export function writeOf(
+/**
+ * Returns the key of the single item that a statement writes, and the write itself. `keys` names
+ * the table's key attributes.
+ */
+export function planStatementWrite(
   statement: Insert | Update | Delete,
   keys: KeyNames,
 ): { readonly key: Document; readonly change: DocumentChange } {
   const names = [...keys.partition, ...keys.sort];
-  const isThere = [names[0]!];
+  const keyPath = [names[0]!];
   if (statement.kind === "insert") {
     const { item } = statement;
     return {
-      key: keyOf(names, (name) => valueAt(item, [name])),
+      key: buildKey(names, (name) => valueAt(item, [name])),
       change: {
-        condition: { kind: "attribute_not_exists", path: isThere },
+        condition: { kind: "attribute_not_exists", path: keyPath },
         write: { kind: "put", item },
       },
     };
   }
-  const { key, others } = itemNamed(statement.where, names);
+  const { key, others } = extractItemKey(statement.where, names);
   if (statement.kind === "update") {
-    const condition = joined([{ kind: "attribute_exists", path: isThere }, ...others])!;
+    const condition = joinWithAnd([{ kind: "attribute_exists", path: keyPath }, ...others])!;
     return {
       key,
       change: { condition, write: { kind: "update", key, actions: statement.actions } },
     };
   }
-  const condition = joined(others);
+  const condition = joinWithAnd(others);
   if (condition === undefined) return { key, change: { write: { kind: "delete" } } };
-  // What is not there is deleted without a question.
-  const isGone: Condition = { kind: "attribute_not_exists", path: isThere };
+  // Deleting a missing item succeeds regardless of the condition.
+  const isMissing: Condition = { kind: "attribute_not_exists", path: keyPath };
   return {
     key,
     change: {
-      condition: { kind: "or", conditions: [isGone, condition] },
+      condition: { kind: "or", conditions: [isMissing, condition] },
       write: { kind: "delete" },
     },
   };
 }
 
-/** A condition that names one item by its whole key, and what it says besides. */
-export function itemNamed(
+/** Splits a WHERE clause into the full primary key of one item and the remaining conditions. */
+export function extractItemKey(
   where: Condition | undefined,
   names: readonly string[],
 ): { readonly key: Document; readonly others: readonly Condition[] } {
-  const others = [...partsOf(where)];
-  const key = keyOf(names, (name) => {
-    const at = others.findIndex((condition) => valuesNamed(condition, name)?.length === 1);
-    if (at !== -1) return valuesNamed(others.splice(at, 1)[0]!, name)![0];
+  const others = [...listConjuncts(where)];
+  const key = buildKey(names, (name) => {
+    const at = others.findIndex((condition) => findAllowedValues(condition, name)?.length === 1);
+    if (at !== -1) return findAllowedValues(others.splice(at, 1)[0]!, name)![0];
     throw new ValidationError(
       "Where clause does not contain a mandatory equality on all key attributes",
     );
@@ -98,7 +108,7 @@ export function itemNamed(
   return { key, others };
 }
 
-function keyOf(
+function buildKey(
   names: readonly string[],
   attribute: (name: string) => AttributeValue | undefined,
 ): Document {
@@ -110,26 +120,32 @@ function keyOf(
   return key;
 }
 
-/** What must all hold. */
-function partsOf(condition: Condition | undefined): readonly Condition[] {
+/** Flattens nested ANDs into a list of conditions that must all be true. */
+function listConjuncts(condition: Condition | undefined): readonly Condition[] {
   if (condition === undefined) return [];
-  return condition.kind === "and" ? condition.conditions.flatMap(partsOf) : [condition];
+  return condition.kind === "and" ? condition.conditions.flatMap(listConjuncts) : [condition];
 }
 
-const joined = (conditions: readonly Condition[]): Condition | undefined =>
+const joinWithAnd = (conditions: readonly Condition[]): Condition | undefined =>
   conditions.length > 1 ? { kind: "and", conditions } : conditions[0];
 
 const isNamed = (path: Path, name: string): boolean => path.length === 1 && path[0] === name;
 
-const equality = (name: string, value: AttributeValue): Condition => ({
+const createEquality = (name: string, value: AttributeValue): Condition => ({
   kind: "compare",
   comparator: "=",
   left: { kind: "path", path: [name] },
   right: { kind: "value", value },
 });
 
-/** The values that the attribute may have by this condition; undefined: it names none. */
-function valuesNamed(condition: Condition, name: string): readonly AttributeValue[] | undefined {
+/**
+ * Returns the values that an `=` or `IN` condition allows for the attribute, or undefined for any
+ * other condition.
+ */
+function findAllowedValues(
+  condition: Condition,
+  name: string,
+): readonly AttributeValue[] | undefined {
   if (condition.kind === "in") {
     const { operand, among } = condition;
     if (operand.kind !== "path" || !isNamed(operand.path, name)) return undefined;
@@ -143,8 +159,8 @@ function valuesNamed(condition: Condition, name: string): readonly AttributeValu
   return value.kind === "value" ? [value.value] : undefined;
 }
 
-/** Whether a query can go by this condition on a sort key. */
-function isRangeOf(condition: Condition, name: string): boolean {
+/** True if a query can use this condition as its sort key condition. */
+function isSortKeyCondition(condition: Condition, name: string): boolean {
   switch (condition.kind) {
     case "compare":
       return (
@@ -171,18 +187,21 @@ function isRangeOf(condition: Condition, name: string): boolean {
   }
 }
 
-/** An item as `SELECT` shows it: each path under its last name, with positions behind it. */
-export function selected(item: Document, paths: readonly Path[] | undefined): Document {
+/**
+ * Projects an item as `SELECT` returns it: each path appears under its last attribute name,
+ * followed by any list indexes.
+ */
+export function projectSelectedPaths(item: Document, paths: readonly Path[] | undefined): Document {
   if (paths === undefined) return item;
-  const shown: Record<string, AttributeValue> = {};
+  const result: Record<string, AttributeValue> = {};
   for (const path of paths) {
     const value = valueAt(item, path);
-    if (value !== undefined) setAttribute(shown, shownName(path), value);
+    if (value !== undefined) setAttribute(result, formatResultName(path), value);
   }
-  return shown;
+  return result;
 }
 
-function shownName(path: Path): string {
+function formatResultName(path: Path): string {
   const from = path.findLastIndex((step) => typeof step === "string");
   return path
     .slice(from)

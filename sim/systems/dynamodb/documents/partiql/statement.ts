@@ -1,4 +1,7 @@
-/** Statements of PartiQL as plain data, with the conditions, actions and paths that expressions have. */
+/**
+ * Syntax tree of PartiQL statements. It shares its condition, action and path types with DynamoDB
+ * expressions.
+ */
 
 import type { Document } from "../document.ts";
 import type { Condition, Path, UpdateAction } from "../expression.ts";
@@ -10,7 +13,7 @@ export interface Select {
   readonly kind: "select";
   readonly table: string;
   readonly index: string | undefined;
-  /** Undefined: all attributes. */
+  /** Undefined selects all attributes. */
   readonly paths: readonly Path[] | undefined;
   readonly where: Condition | undefined;
   readonly order: readonly Order[];
@@ -21,14 +24,14 @@ export interface Order {
   readonly isDescending: boolean;
 }
 
-/** `INSERT INTO "table" VALUE item`: there must be none with its key. */
+/** `INSERT INTO "table" VALUE item`. Fails if an item with the same key exists. */
 export interface Insert {
   readonly kind: "insert";
   readonly table: string;
   readonly item: Document;
 }
 
-/** `UPDATE "table" SET … REMOVE … WHERE where RETURNING …`: the item must be there. */
+/** `UPDATE "table" SET … REMOVE … WHERE where RETURNING …`. The item must exist. */
 export interface Update {
   readonly kind: "update";
   readonly table: string;
@@ -45,7 +48,7 @@ export interface Delete {
   readonly returning: Returning | undefined;
 }
 
-/** `EXISTS(SELECT …)`, a check that only transactions have. */
+/** `EXISTS(SELECT …)`, a condition check that is only allowed in transactions. */
 export interface Exists {
   readonly kind: "exists";
   readonly select: Select;

@@ -4,18 +4,18 @@ import type { Ballot } from "../../../../parts/ballot.ts";
 import { fromEntries } from "../../../../parts/ordered-map.ts";
 import type { Lsn } from "../../../../parts/replicated-log.ts";
 import type { Item, LogRecord } from "../../messages/records.ts";
-import { checksumOf, sumOf } from "./checksum.ts";
+import { checksumItems, checksumLogRecords } from "./checksum.ts";
 
 type Entries = readonly (readonly [key: string, value: string | number, lsn: number])[];
 
 const sum = (entries: Entries): number =>
-  sumOf(
+  checksumItems(
     fromEntries<Item>(
       entries.map(([key, value, lsn]) => [key, { value, bytes: 1, lsn: lsn as Lsn }]),
     ),
   );
 
-test("replicas with the same items agree, in whatever order they got them", (t) => {
+test("replicas with the same items have the same checksum regardless of insertion order", (t) => {
   const items: Entries = [
     ["a", 1, 1],
     ["b", "x", 2],
@@ -25,7 +25,7 @@ test("replicas with the same items agree, in whatever order they got them", (t) 
   t.is(sum([]), 0);
 });
 
-test("one key, value, type or position that differs shows", (t) => {
+test("a difference in one key, value, type or position changes the checksum", (t) => {
   const others: readonly Entries[] = [
     [["a", 1, 1]],
     [["b", 1, 1]],
@@ -50,9 +50,12 @@ const record = (changes: Partial<LogRecord> = {}): LogRecord => ({
   ...changes,
 });
 
-test("a segment's checksum is of its contents in order, whatever ballot they are logged under", (t) => {
+test("a segment's checksum depends on its contents and their order, but not on ballots", (t) => {
   const [first, second] = [record(), record({ lsn: 8 as Lsn, value: "x" })];
-  t.is(checksumOf([first, second]), checksumOf([record({ ballot: 5 as Ballot }), second]));
+  t.is(
+    checksumLogRecords([first, second]),
+    checksumLogRecords([record({ ballot: 5 as Ballot }), second]),
+  );
   const others = [
     [first, second],
     [second, first],
@@ -61,5 +64,5 @@ test("a segment's checksum is of its contents in order, whatever ballot they are
     [record({ request: -9 as RequestId }), second],
     [record({ value: undefined }), second],
   ];
-  t.is(new Set(others.map(checksumOf)).size, others.length);
+  t.is(new Set(others.map(checksumLogRecords)).size, others.length);
 });

@@ -1,4 +1,4 @@
-/** Checksums by which replicas and archives are compared (ATC '22, §5.2, §5.3). */
+/** Checksums for comparing replicas and archives (ATC '22, §5.2, §5.3). */
 
 import type { Value } from "../../../../parts/condition.ts";
 import type { OrderedMap } from "../../../../parts/ordered-map.ts";
@@ -6,7 +6,7 @@ import type { Item, LogRecord } from "../../messages/records.ts";
 
 const prime = 0x01000193;
 
-/** FNV-1a over 32 bits at a time: two UTF-16 code units of a text, and its length at the end. */
+/** FNV-1a over 32 bits (two UTF-16 code units) at a time, with the length mixed in at the end. */
 function hashText(text: string, seed: number): number {
   const { length } = text;
   let hash = seed;
@@ -17,7 +17,7 @@ function hashText(text: string, seed: number): number {
   return Math.imul(hash ^ (hash >>> 15) ^ length, prime);
 }
 
-/** A whole number of up to 53 bits. */
+/** Hashes an integer of up to 53 bits. */
 const hashNumber = (count: number, seed: number): number =>
   Math.imul(Math.imul(seed ^ count, prime) ^ Math.floor(count / 0x1_0000_0000), prime);
 
@@ -26,8 +26,8 @@ const hashValue = (value: Value | undefined, seed: number): number =>
     ? hashNumber(value as number, seed ^ 1)
     : hashText(String(value), seed ^ (typeof value === "string" ? 2 : 3));
 
-/** Over all items, whatever their order. */
-export function sumOf(items: OrderedMap<Item>): number {
+/** Returns a checksum of all items that does not depend on their order. */
+export function checksumItems(items: OrderedMap<Item>): number {
   let sum = 0;
   for (const bucket of items.buckets) {
     for (const [key, { value, lsn }] of bucket) {
@@ -37,8 +37,8 @@ export function sumOf(items: OrderedMap<Item>): number {
   return sum >>> 0;
 }
 
-/** Over the contents of records in their order, whatever ballot they are logged under. */
-export function checksumOf(records: readonly LogRecord[]): number {
+/** Returns a checksum of the records' contents in order, ignoring their ballots. */
+export function checksumLogRecords(records: readonly LogRecord[]): number {
   let hash = prime;
   for (const { lsn, key, value, request, order } of records) {
     hash = hashText(key, hashNumber(lsn, hash));

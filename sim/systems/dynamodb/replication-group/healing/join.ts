@@ -1,13 +1,14 @@
 /**
- * A replica that is being built (ATC '22, §5.1): a log replica from the recent log alone, in seconds;
- * a storage replica from the B-tree and the log, in minutes.
+ * Builds a new replica (ATC '22, §5.1). A log replica copies only the recent log, which takes
+ * seconds. A storage replica copies the B-tree and the log, which takes minutes.
  *
- * The paper does not say how the copy goes. Ours: the newcomer asks the leader for one part after
- * the other, at the rate that `logRepairRate` or `repairRate` gives, so that a copy never fills a
- * link. Every part brings committed records too. Items are read while others are written, so the
- * copy as a whole is of no one moment; but the log from its beginning on is replayed over it, and
- * each record holds the whole item. When nothing is lacking the newcomer writes it all down and asks
- * to be taken in. It asks whoever leads by then: what is committed is the same everywhere.
+ * The paper does not describe the transfer. In this model, the new replica requests one part at a
+ * time from the leader, paced by `logRepairRate` or `repairRate` so that the transfer never
+ * saturates a link. Each part also carries committed records. Writes continue during the transfer,
+ * so the copied items are not from a single point in time. Replaying the log from the start of the
+ * transfer makes them consistent, because each record holds a complete item. The replica then
+ * writes a checkpoint and asks to be added to the group. It can continue with a new leader, because
+ * committed data is the same on all members.
  */
 
 import type { Address } from "../../../../kernel/role.ts";
@@ -20,14 +21,14 @@ import { append, emptyLog, type Lsn } from "../../../../parts/replicated-log.ts"
 import type { JoinPart } from "../../messages/healing.ts";
 import type { ReplicaEffects } from "../../messages.ts";
 import { writeCheckpoint } from "../apply.ts";
-import { inGroup } from "../group.ts";
+import { createGroupContext } from "../group.ts";
 import { adoptGroup } from "../membership.ts";
-import type { Joining } from "../parts-of-state.ts";
 import { buggy, type ReplicaState } from "../state.ts";
+import type { JoinProgress } from "../state-types.ts";
 
 /**
- * It begins with an empty disk. One that had begun before may have lost what it promised with its
- * disk: it leaves, and the group, which sees that it is silent, has another one built.
+ * Starts joining with an empty disk. A replica that has restarted may have lost its promises along
+ * with its disk, so it removes itself. The group sees that it is unresponsive and requests another.
  */
 export function beginJoining(
   state: ReplicaState,
@@ -36,7 +37,7 @@ export function beginJoining(
   effects: ReplicaEffects,
 ): void {
   state.role = "joining";
-  if (restarted) return giveUp(state, effects);
+  if (restarted) return discardReplica(state, effects);
   state.joining = {
     cursor: state.setup.kind === "log" ? undefined : "",
     weighed: 0,
@@ -50,10 +51,10 @@ export function beginJoining(
     ready: false,
   };
   effects.mark("join-begun");
-  ask(state, state.joining, at, effects);
+  sendJoinRequest(state, state.joining, at, effects);
 }
 
-/** Asks for the next part, or to be taken in; again if nobody answers. */
+/** Requests the next part or membership, and retries if there is no response. */
 export function onJoinTimer(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   const { joining } = state;
   if (joining === undefined) return;
@@ -63,27 +64,32 @@ export function onJoinTimer(state: ReplicaState, at: LocalTime, effects: Replica
     state.setup.config.joinPatience
   ) {
     effects.mark("join-given-up");
-    return giveUp(state, effects);
+    return discardReplica(state, effects);
   }
-  // Nobody has answered since: somebody else may lead by now.
+  // The last request got no response, so the leader may have changed.
   if (joining.asked > joining.answered) joining.source = undefined;
-  ask(state, joining, at, effects);
+  sendJoinRequest(state, joining, at, effects);
 }
 
-function ask(state: ReplicaState, joining: Joining, at: LocalTime, effects: ReplicaEffects): void {
+function sendJoinRequest(
+  state: ReplicaState,
+  joining: JoinProgress,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
   const { part, cursor, weighed, ready, upTo, source } = joining;
   const wanted = state.setup.kind ?? "storage";
   const have = upTo === undefined ? undefined : state.log.last;
   joining.asked = at;
-  const question = { kind: "join", wanted, part, cursor, weighed, have, ready } as const;
+  const request = { kind: "join", wanted, part, cursor, weighed, have, ready } as const;
   for (const member of source === undefined ? state.peers : [source]) {
-    effects.send(member, question);
+    effects.send(member, request);
   }
   const { recoveryRetry } = state.setup.config;
   effects.setTimer("join", recoveryRetry, recoveryRetry);
 }
 
-/** Takes a part of the copy in, and asks for the next one when the rate allows. */
+/** Stores a part of the snapshot and schedules the next request according to the rate limit. */
 export function onJoinPart(
   state: ReplicaState,
   from: Address,
@@ -93,7 +99,7 @@ export function onJoinPart(
 ): void {
   const { joining } = state;
   if (joining === undefined || joining.ready || message.part !== joining.part) return;
-  if (message.beginning !== undefined) begin(state, joining, message.beginning);
+  if (message.beginning !== undefined) beginTransfer(state, joining, message.beginning);
   if (joining.upTo === undefined) return;
   joining.answered = at;
   joining.source = from;
@@ -106,21 +112,25 @@ export function onJoinPart(
     if (record.lsn !== state.log.last + 1) continue;
     append(state.log, record);
   }
-  const whole = joining.cursor === undefined && joining.allWeighed;
-  if (whole && state.log.last >= message.committed) return finish(state, joining, at, effects);
-  const pause = Math.max(0, paceOf(state, message.bytes) - between(joining.asked, at)) as Duration;
+  const hasAllData = joining.cursor === undefined && joining.allWeighed;
+  if (hasAllData && state.log.last >= message.committed)
+    return finishTransfer(state, joining, at, effects);
+  const pause = Math.max(
+    0,
+    computeTransferTime(state, message.bytes) - between(joining.asked, at),
+  ) as Duration;
   effects.setTimer("join", pause, pause);
 }
 
-/** How long a part of so many bytes may take at least. */
-function paceOf({ setup }: ReplicaState, bytes: number): number {
+/** Returns the minimum time in µs to transfer this many bytes at the repair rate. */
+function computeTransferTime({ setup }: ReplicaState, bytes: number): number {
   const { logRepairRate, repairRate } = setup.config;
   return Math.ceil((bytes / (setup.kind === "log" ? logRepairRate : repairRate)) * 1_000_000);
 }
 
-function begin(
+function beginTransfer(
   state: ReplicaState,
-  joining: Joining,
+  joining: JoinProgress,
   { upTo, group, older }: NonNullable<JoinPart["beginning"]>,
 ): void {
   joining.upTo = upTo;
@@ -129,10 +139,10 @@ function begin(
   for (const record of older) append(state.log, record);
 }
 
-/** Replays the log over the items, and writes everything down. */
-function finish(
+/** Replays the log over the copied items and writes a checkpoint. */
+function finishTransfer(
   state: ReplicaState,
-  joining: Joining,
+  joining: JoinProgress,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
@@ -143,15 +153,15 @@ function finish(
   adoptGroup(state, group);
   const { last } = state.log;
   if (buggy(state, "copy-without-the-tail")) state.committed = last;
-  noteOrders(state, upTo);
-  applyUpTo(inGroup(state, at, effects), last);
+  registerGroupCommands(state, upTo);
+  applyUpTo(createGroupContext(state, at, effects), last);
   state.matched = last;
   joining.ready = true;
   writeCheckpoint(state, effects);
 }
 
-/** Changes of the group that were logged behind the beginning of the copy. */
-function noteOrders(state: ReplicaState, upTo: Lsn): void {
+/** Registers the group commands that were logged after the snapshot started. */
+function registerGroupCommands(state: ReplicaState, upTo: Lsn): void {
   for (const segment of state.log.segments) {
     for (const record of segment) {
       if (record.lsn > upTo && record.order !== undefined) noteLogged(state, record);
@@ -159,31 +169,34 @@ function noteOrders(state: ReplicaState, upTo: Lsn): void {
   }
 }
 
-/** All is on disk: it may be counted on, and says so until it is. */
-export function beReady(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+/**
+ * Everything is on disk, so the replica becomes a follower and requests membership until it is
+ * added.
+ */
+export function markReadyToJoin(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   if (state.joining === undefined) return;
   effects.mark("join-ready");
   state.role = "follower";
   armDetection(state, effects);
-  ask(state, state.joining, at, effects);
+  sendJoinRequest(state, state.joining, at, effects);
 }
 
-/** The group does not lack it any more: somebody came back. */
-export function onCalledOff(state: ReplicaState, effects: ReplicaEffects): void {
+/** The group no longer needs this replica, because a missing member has returned. */
+export function onJoinCanceled(state: ReplicaState, effects: ReplicaEffects): void {
   if (state.joining === undefined) return;
   effects.mark("repair-called-off");
-  giveUp(state, effects);
+  discardReplica(state, effects);
 }
 
-/** The group has taken it in. */
+/** Called once the replica has been added to the group. */
 export function endJoining(state: ReplicaState, effects: ReplicaEffects): void {
   state.joining = undefined;
   effects.cancelTimer("join");
   effects.mark(state.setup.kind === "log" ? "log-replica-joined" : "replica-healed");
 }
 
-/** Of no more use: its storage node forgets it, disk and all. */
-export function giveUp(state: ReplicaState, effects: ReplicaEffects): void {
+/** Tells the storage node to delete this replica and its disk. */
+export function discardReplica(state: ReplicaState, effects: ReplicaEffects): void {
   const { node, partition } = state.setup;
   if (node === undefined || partition === undefined) return;
   state.joining = undefined;

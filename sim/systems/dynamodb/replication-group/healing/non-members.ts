@@ -1,21 +1,26 @@
 /**
- * Those who do not belong to the group. A replica that was removed while it was away does not know
- * it: it misses its leader and stands, and its high ballot would depose a healthy one. So members
- * promise nothing to it, and tell it by which record it was removed; it leaves its node then.
+ * Handles messages from replicas that are not members of the group. A replica that was removed
+ * while it was unreachable does not know that. It starts an election, and its high ballot would
+ * depose a healthy leader. Members therefore make no promises to it and report the record that
+ * removed it, after which it deletes itself.
  *
- * Only candidates and askers are turned away. A leader that is not known here is obeyed by its
- * ballot all the same: it may have joined by a record that has not come yet.
+ * Only election, health check and recovery requests are rejected. An unknown leader is still
+ * accepted based on its ballot, because it may have joined through a record that has not arrived
+ * yet.
  */
 
 import type { Address } from "../../../../kernel/role.ts";
 import { committedMembership } from "../../../../parts/consensus/membership.ts";
-import type { Removed } from "../../messages/healing.ts";
+import type { RemovedFromGroup } from "../../messages/healing.ts";
 import type { ReplicaEffects, ReplicaMessage } from "../../messages.ts";
 import { isLeading, type ReplicaState } from "../state.ts";
-import { giveUp } from "./join.ts";
+import { discardReplica } from "./join.ts";
 
-/** Whether this comes from somebody who may not say such a thing; if so, tells them. */
-export function turnedAway(
+/**
+ * Rejects a request that only members may send, and notifies a removed sender. Returns true if the
+ * message was rejected.
+ */
+export function rejectIfNonMember(
   state: ReplicaState,
   from: Address,
   { kind }: ReplicaMessage,
@@ -29,15 +34,15 @@ export function turnedAway(
   return true;
 }
 
-/** By a record that it does not have itself it belongs to the group no more. */
+/** The replica learns that a record missing from its own log has removed it from the group. */
 export function onRemoved(
   state: ReplicaState,
-  { lsn, members }: Removed,
+  { lsn, members }: RemovedFromGroup,
   effects: ReplicaEffects,
 ): void {
   const newest = state.memberships[state.memberships.length - 1]!;
   if (lsn <= newest.lsn || members.includes(state.self) || isLeading(state)) return;
   if (state.joining !== undefined) return;
   effects.mark("removed-replica-leaves");
-  giveUp(state, effects);
+  discardReplica(state, effects);
 }

@@ -1,39 +1,40 @@
 /**
- * Scrub: all storage replicas of a group are compared with each other (ATC '22, §5.3), so that a
- * mistake that no log shows, of hardware or of software, is found while there are others to copy
- * from. The comparison is of checksums as of one position of the log, where a record asks for them.
+ * Scrubbing compares all storage replicas of a group (ATC '22, §5.3), so that silent hardware or
+ * software corruption is found while good copies still exist. A scrub record in the log makes every
+ * replica compute a checksum at the same position.
  *
- * The paper says what is compared, not what follows. Ours: what most of three have is right; who
- * differs is rebuilt by a full copy, and a leader that differs hands its leadership over first.
+ * The paper says what is compared but not how a mismatch is repaired. In this model, the majority's
+ * checksum is taken as correct, and a replica that differs is rebuilt from a snapshot. A leader
+ * that differs transfers leadership first.
  */
 
 import type { Address } from "../../../../kernel/role.ts";
 import type { LocalTime } from "../../../../kernel/time.ts";
-import { whyNotChange } from "../../../../parts/consensus/membership.ts";
-import type { Scrubbed } from "../../messages/healing.ts";
+import { findMembershipChangeBlocker } from "../../../../parts/consensus/membership.ts";
+import type { ScrubResult } from "../../messages/healing.ts";
 import type { ReplicaEffects } from "../../messages.ts";
+import { logGroupCommand } from "../group-commands.ts";
 import { onDrain } from "../hand-over.ts";
-import { logOrder } from "../orders.ts";
 import type { ReplicaState } from "../state.ts";
-import { sendCopy } from "./copying.ts";
+import { sendReplicaSnapshot } from "./snapshot-transfer.ts";
 
-export function armScrub({ setup }: ReplicaState, effects: ReplicaEffects): void {
+export function scheduleScrub({ setup }: ReplicaState, effects: ReplicaEffects): void {
   const { scrubPeriod } = setup.config;
   if (setup.kind !== "log") effects.setTimer("scrub", scrubPeriod, scrubPeriod);
 }
 
 export function onScrubTimer(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
-  armScrub(state, effects);
-  if (whyNotChange(state) !== undefined || state.successor !== undefined) return;
+  scheduleScrub(state, effects);
+  if (findMembershipChangeBlocker(state) !== undefined || state.successor !== undefined) return;
   effects.mark("scrub-begun");
-  logOrder(state, { kind: "scrub" }, at, effects);
+  logGroupCommand(state, { kind: "scrub" }, at, effects);
 }
 
-/** A member's checksum has come: with all of them, they are compared. */
+/** Records a member's checksum, and compares the checksums once all have arrived. */
 export function onScrubbed(
   state: ReplicaState,
   from: Address,
-  { lsn, sum }: Scrubbed,
+  { lsn, sum }: ScrubResult,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
@@ -41,33 +42,33 @@ export function onScrubbed(
   const scrub = upkeep?.scrub;
   if (state.role !== "leader" || upkeep === undefined || scrub?.lsn !== lsn) return;
   scrub.sums.set(from, sum);
-  const wanted = state.members.filter((member) => !state.logMembers.includes(member));
-  if (!wanted.every((member) => scrub.sums.has(member))) return;
+  const storageMembers = state.members.filter((member) => !state.logMembers.includes(member));
+  if (!storageMembers.every((member) => scrub.sums.has(member))) return;
   upkeep.scrub = undefined;
-  const right = mostCommon([...scrub.sums.values()]);
-  const wrong = wanted.filter((member) => scrub.sums.get(member) !== right);
-  if (wrong.length === 0) return effects.mark("scrub-agrees");
+  const majoritySum = findMostCommon([...scrub.sums.values()]);
+  const mismatched = storageMembers.filter((member) => scrub.sums.get(member) !== majoritySum);
+  if (mismatched.length === 0) return effects.mark("scrub-agrees");
   effects.mark("scrub-mismatch");
-  if (wrong.includes(state.self)) {
-    // The next leader's scrub finds it, and rebuilds it.
+  if (mismatched.includes(state.self)) {
+    // The next leader's scrub will detect the mismatch and rebuild this replica.
     onDrain(state, at, effects);
     state.draining = false;
     return;
   }
-  for (const member of wrong) {
+  for (const member of mismatched) {
     effects.mark("replica-rebuilt");
-    sendCopy(state, member, effects, true);
+    sendReplicaSnapshot(state, member, effects, true);
   }
 }
 
-/** The value that most have; of several the first. */
-function mostCommon(sums: readonly number[]): number | undefined {
+/** Returns the most frequent value. Ties go to the first. */
+function findMostCommon(sums: readonly number[]): number | undefined {
   let best: number | undefined;
-  let most = 0;
+  let bestCount = 0;
   for (const sum of sums) {
     const count = sums.filter((other) => other === sum).length;
-    if (count <= most) continue;
-    most = count;
+    if (count <= bestCount) continue;
+    bestCount = count;
     best = sum;
   }
   return best;

@@ -1,4 +1,7 @@
-/** The leader's half of building a replica: it gives the parts of the copy that it is asked for. */
+/**
+ * The leader's side of building a replica: it sends the parts of the snapshot that the joining
+ * replica requests.
+ */
 
 import type { Address } from "../../../../kernel/role.ts";
 import { visitBetween } from "../../../../parts/ordered-map.ts";
@@ -6,71 +9,85 @@ import { recordsBetween } from "../../../../parts/replicated-log.ts";
 import type { Join, JoinPart } from "../../messages/healing.ts";
 import type { Item } from "../../messages/records.ts";
 import type { ReplicaEffects } from "../../messages.ts";
-import { followedByAll } from "../followed.ts";
-import { groupOf } from "../membership.ts";
+import { getMinConsumerPosition } from "../consumer-positions.ts";
+import { captureGroupState } from "../membership.ts";
 import type { ReplicaState } from "../state.ts";
 
-/** Most records that one part brings along. */
-const recordsInPart = 4096;
+/** Maximum number of log records in one part. */
+const maxRecordsPerPart = 4096;
 
-interface Items {
+interface ItemChunk {
   readonly items: readonly (readonly [string, Item])[];
-  /** First key that did not fit; undefined: none is left. */
+  /** The first key that did not fit, or undefined if no items remain. */
   readonly cursor: string | undefined;
   readonly bytes: number;
 }
 
-export function givePart(
+export function sendSnapshotPart(
   state: ReplicaState,
   to: Address,
-  asked: Join,
+  request: Join,
   effects: ReplicaEffects,
 ): void {
   const { committed, setup, ballast, log } = state;
   const { repairChunk, unarchivedLog } = setup.config;
-  const { items, cursor, bytes } = itemsFrom(state, asked.cursor, repairChunk);
-  const weight = asked.wanted === "log" ? unarchivedLog : ballast;
-  const more = Math.max(0, Math.min(weight - asked.weighed, repairChunk - bytes));
-  const weighed = asked.weighed + more;
-  const have = asked.have ?? committed;
-  const begun = asked.have !== undefined && asked.have + 1 >= log.first;
-  const records = recordsBetween(log, have + 1, Math.min(committed, have + recordsInPart));
+  const { items, cursor, bytes } = readItemChunk(state, request.cursor, repairChunk);
+  const totalBulkBytes = request.wanted === "log" ? unarchivedLog : ballast;
+  const bulkBytes = Math.max(0, Math.min(totalBulkBytes - request.weighed, repairChunk - bytes));
+  const weighed = request.weighed + bulkBytes;
+  const lastReceived = request.have ?? committed;
+  const canContinue = request.have !== undefined && request.have + 1 >= log.first;
+  const records = recordsBetween(
+    log,
+    lastReceived + 1,
+    Math.min(committed, lastReceived + maxRecordsPerPart),
+  );
   const part: JoinPart = {
     kind: "join-part",
-    part: asked.part,
-    bytes: bytes + more,
+    part: request.part,
+    bytes: bytes + bulkBytes,
     items,
     cursor,
     weighed,
-    allWeighed: weighed >= weight,
-    records: begun ? records : [],
+    allWeighed: weighed >= totalBulkBytes,
+    records: canContinue ? records : [],
     committed,
   };
-  effects.send(to, begun ? part : { ...part, beginning: beginning(state, asked) }, bytes + more);
+  effects.send(
+    to,
+    canContinue ? part : { ...part, beginning: createTransferStart(state, request) },
+    bytes + bulkBytes,
+  );
 }
 
-/** The log from here on, and what is at hand of it for others who lag. */
-const beginning = (state: ReplicaState, { wanted }: Join): NonNullable<JoinPart["beginning"]> => ({
+/**
+ * Describes the start of the transfer: the commit position, the group state, and older records that
+ * lagging members or consumers may need.
+ */
+const createTransferStart = (
+  state: ReplicaState,
+  { wanted }: Join,
+): NonNullable<JoinPart["beginning"]> => ({
   upTo: state.committed,
-  group: groupOf(state),
-  older: recordsBetween(state.log, olderFrom(state, wanted), state.committed),
+  group: captureGroupState(state),
+  older: recordsBetween(state.log, findFirstOlderLsn(state, wanted), state.committed),
 });
 
 /** A storage replica needs the last committed record, and those that GSIs and the stream still lack. */
-function olderFrom(state: ReplicaState, wanted: Join["wanted"]): number {
+function findFirstOlderLsn(state: ReplicaState, wanted: Join["wanted"]): number {
   const { log, committed } = state;
   if (wanted === "log") return log.first;
-  return Math.max(log.first, Math.min(committed, (followedByAll(state) ?? committed) + 1));
+  return Math.max(log.first, Math.min(committed, (getMinConsumerPosition(state) ?? committed) + 1));
 }
 
-/** Items from `from` on, as many as fit. */
-function itemsFrom(state: ReplicaState, from: string | undefined, most: number): Items {
+/** Returns the items starting at `from`, until they reach `maxBytes`. */
+function readItemChunk(state: ReplicaState, from: string | undefined, maxBytes: number): ItemChunk {
   const items: (readonly [string, Item])[] = [];
   if (from === undefined) return { items, cursor: undefined, bytes: 0 };
   let bytes = 0;
   let cursor: string | undefined;
   visitBetween(state.items, from, undefined, (key, item) => {
-    if (bytes >= most) {
+    if (bytes >= maxBytes) {
       cursor = key;
       return false;
     }

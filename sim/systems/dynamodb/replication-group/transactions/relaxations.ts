@@ -1,108 +1,132 @@
 /**
- * What may be done with an item that waits for a transaction: §4 of ATC '23, which does not say what
- * of it is in use. Each is a setting, off unless it was seen at work.
+ * Optimizations from §4 of ATC '23 that allow operations on an item that a transaction has
+ * prepared. The paper does not say which are in production. Each is a setting that is off unless it
+ * has been observed in DynamoDB.
  */
 
 import type { Config } from "../../config.ts";
-import type { Extras } from "../../messages/records.ts";
+import type { ItemExtras } from "../../messages/records.ts";
 import type { PartAction, PreparedPart, Timestamp } from "../../messages/transactions.ts";
-import { singleAfter } from "../../transactions/timestamps.ts";
-import type { Found, Outcome, SingleWrite } from "../outcome.ts";
+import { getSingleWriteTimestampAfter } from "../../transactions/timestamps.ts";
+import type { CurrentItem, Outcome, SingleWrite } from "../outcome.ts";
+import { isBlind } from "./prepared-parts.ts";
 import { readsLeaveTimestamps } from "./read-timestamps.ts";
-import { nextTimestamp, type Stamping, stamped } from "./stamping.ts";
-import { isBlind } from "./waiting-parts.ts";
+import { computeNextTimestamp, type TimestampContext, withTimestamp } from "./write-timestamps.ts";
 
-type Written = Extract<Outcome, { kind: "write" }>;
+type WriteOutcome = Extract<Outcome, { kind: "write" }>;
 
 /**
- * A single write that goes before the transaction, or behind it, in place of being refused;
- * undefined: it may do neither.
+ * Orders a single write before or after the prepared transaction instead of rejecting it. Returns
+ * undefined if neither is allowed.
  *
- * @param outcome what the write would make of the item, were it not prepared
+ * @param outcome the outcome that the write would have if the item were not prepared
  */
-export function passingWrite(
+export function reorderAroundPrepared(
   write: SingleWrite,
-  outcome: Written,
-  found: Found,
-  waitsFor: PreparedPart,
-  stamping: Stamping,
+  outcome: WriteOutcome,
+  found: CurrentItem,
+  prepared: PreparedPart,
+  stamping: TimestampContext,
 ): Outcome | undefined {
-  const before = timestampBefore(outcome, found, waitsFor, stamping);
-  if (before !== undefined) return passed(outcome, before, waitsFor, false);
-  const behind = timestampBehind(write, found, waitsFor, stamping);
-  return behind === undefined ? undefined : passed(outcome, behind, waitsFor, true);
+  const before = findTimestampBefore(outcome, found, prepared, stamping);
+  if (before !== undefined) return createReorderedOutcome(outcome, before, prepared, false);
+  const later = findTimestampAfter(write, found, prepared, stamping);
+  return later === undefined ? undefined : createReorderedOutcome(outcome, later, prepared, true);
 }
 
-/** Before it: unless it has checked what this write may change. */
-function timestampBefore(
-  { value }: Written,
-  found: Found,
+/**
+ * A write can go before the transaction unless the transaction has checked something that the write
+ * could change.
+ */
+function findTimestampBefore(
+  { value }: WriteOutcome,
+  found: CurrentItem,
   { action, stamp }: PreparedPart,
-  stamping: Stamping,
+  stamping: TimestampContext,
 ): Timestamp | undefined {
-  const hasLooked =
+  const dependsOnItem =
     action.kind === "change-document"
       ? !isBlind(action)
       : action.condition !== undefined || action.kind === "condition-check";
   const fits = action.kind !== "update" || typeof value !== "string";
-  const earlier = nextTimestamp(found, stamping);
-  const may = stamping.config.singleWritesPassBefore && !hasLooked && fits && earlier < stamp;
-  return may ? earlier : undefined;
+  const earlier = computeNextTimestamp(found, stamping);
+  const isAllowed =
+    stamping.config.singleWritesPassBefore && !dependsOnItem && fits && earlier < stamp;
+  return isAllowed ? earlier : undefined;
 }
 
 /**
- * Behind it: what asks nothing of the item needs no answer to what the transaction will do. And behind
- * the last write, which may be later than a transaction that was let in late.
+ * A blind write can go after the transaction, because it does not depend on the transaction's
+ * result. It must also follow the last write, which can be later than a transaction that was
+ * accepted late.
  */
-function timestampBehind(
+function findTimestampAfter(
   write: SingleWrite,
-  found: Found,
+  found: CurrentItem,
   { stamp }: PreparedPart,
-  stamping: Stamping,
+  stamping: TimestampContext,
 ): Timestamp | undefined {
   if (!stamping.config.singleWritesPassBehind || !isBlind(write)) return undefined;
-  return Math.max(singleAfter(stamp), nextTimestamp(found, stamping)) as Timestamp;
+  return Math.max(
+    getSingleWriteTimestampAfter(stamp),
+    computeNextTimestamp(found, stamping),
+  ) as Timestamp;
 }
 
-/** The item as the write leaves it; it still waits. One that is gone remembers what came behind. */
-function passed(
-  { value, bytes, extras }: Written,
+/**
+ * Returns the item after the write, still prepared. An item deleted after the transaction keeps the
+ * timestamp of the delete.
+ */
+function createReorderedOutcome(
+  { value, bytes, extras }: WriteOutcome,
   stamp: Timestamp,
   transaction: PreparedPart,
-  isBehind: boolean,
+  isOrderedAfter: boolean,
 ): Outcome {
   if (value !== undefined) {
-    return { kind: "write", value, bytes, extras: { ...stamped(extras, stamp), transaction } };
+    return {
+      kind: "write",
+      value,
+      bytes,
+      extras: { ...withTimestamp(extras, stamp), transaction },
+    };
   }
-  const left: Extras = isBehind ? { stamp, transaction } : { transaction };
-  return { kind: "write", value, bytes: 0, extras: left, deleteStamp: stamp };
+  const remaining: ItemExtras = isOrderedAfter ? { stamp, transaction } : { transaction };
+  return { kind: "write", value, bytes: 0, extras: remaining, deleteStamp: stamp };
 }
 
-/** Whether something has come behind the transaction: then its own write is not done any more. */
+/**
+ * True if a later write has been applied to the item, in which case the transaction's own write is
+ * skipped.
+ */
 export const isOvertaken = (
-  { extras }: Found,
+  { extras }: CurrentItem,
   { stamp }: PreparedPart,
-  { config }: Stamping,
+  { config }: TimestampContext,
 ): boolean =>
   !config.bugs.includes("last-to-end-wins") &&
   (config.singleWritesPassBehind || readsLeaveTimestamps(config)) &&
   extras?.stamp !== undefined &&
   extras.stamp > stamp;
 
-/** Whether an item may wait for all of them at once. */
-export const mayWaitTogether = (parts: readonly PreparedPart[], { config }: Stamping): boolean =>
+/** True if all of these transactions may have the item prepared at the same time. */
+export const mayWaitTogether = (
+  parts: readonly PreparedPart[],
+  { config }: TimestampContext,
+): boolean =>
   parts.length === 1 ||
   (config.transactionsWaitTogether && parts.every(({ action }) => isBlind(action)));
 
 /**
- * Whether a transaction may come though the item has been written with a later timestamp: nobody must
- * have looked at the item since its own. The paper asks this of the last write; those before it count
- * as well. Where an item was deleted the partition's coarse timestamp does not tell which.
+ * True if a transaction can be accepted although the item has a later timestamp. No write after the
+ * transaction's timestamp may have depended on the item's value. The paper requires this only of
+ * the last write, but earlier ones matter too. A deleted item never qualifies, because the
+ * partition's delete timestamp is too coarse.
  */
-export const mayBeOlder = (
-  { value, extras }: Found,
+export const mayAcceptOlderTransaction = (
+  { value, extras }: CurrentItem,
   { action, stamp }: PreparedPart,
-  { config, deleteStamp }: Stamping,
+  { config, deleteStamp }: TimestampContext,
 ): boolean =>
   config.olderTransactionsPass &&
   value !== undefined &&
@@ -112,13 +136,13 @@ export const mayBeOlder = (
   stamp > deleteStamp &&
   stamp > (extras?.lookedAt ?? 0);
 
-/** What the item remembers of that, where it matters. */
-export function lookedAt(
+/** Returns the item's new `lookedAt` timestamp, if older transactions can be accepted. */
+export function updateLookedAt(
   action: PartAction | SingleWrite,
   stamp: Timestamp,
-  before: Extras | undefined,
+  before: ItemExtras | undefined,
   { olderTransactionsPass }: Config,
-): Pick<Extras, "lookedAt"> {
+): Pick<ItemExtras, "lookedAt"> {
   if (!olderTransactionsPass) return {};
   if (!isBlind(action)) return { lookedAt: stamp };
   return before?.lookedAt === undefined ? {} : { lookedAt: before.lookedAt };

@@ -1,8 +1,8 @@
 /**
- * A write transaction whose items are all in one partition, in one round: its leader checks and writes
- * them at once (a relaxation of ATC '23, §4, which gives no steps). The records go into the log one
- * behind the other. Each has those behind it with it, so that a new leader that finds a part of them
- * writes the others before it serves anybody.
+ * Runs a write transaction in one round when all of its items are in one partition: the leader
+ * checks and writes them in a single step (an optimization from ATC '23, §4, which gives no
+ * details). The records are logged consecutively. Each record also carries the ones after it, so a
+ * new leader that finds only some of them can log the rest before it serves requests.
  */
 
 import type { Rejected, Response } from "../../../../client/operation.ts";
@@ -10,98 +10,109 @@ import type { Address } from "../../../../kernel/role.ts";
 import type { LocalTime } from "../../../../kernel/time.ts";
 import { contains } from "../../../../parts/key-range.ts";
 import type { Lsn } from "../../../../parts/replicated-log.ts";
-import { type Charge, sumOf } from "../../charge.ts";
-import { versioned } from "../../global-tables/versioning.ts";
-import { fullIndex } from "../../index-propagation/back-pressure.ts";
-import { growthBy, isCollectionFull } from "../../index-propagation/collection-limit.ts";
-import { hasLocals } from "../../index-propagation/local-indexes.ts";
+import { type Charge, sumCharges } from "../../charge.ts";
+import { assignGlobalVersion } from "../../global-tables/last-writer-wins.ts";
+import { findIndexBackPressure } from "../../index-propagation/back-pressure.ts";
+import {
+  computeCollectionGrowth,
+  isCollectionFull,
+} from "../../index-propagation/collection-limit.ts";
+import { hasLsis } from "../../index-propagation/local-indexes.ts";
 import type { LogRecord } from "../../messages/records.ts";
-import type { PreparedPart, TransactionId, WriteTogether } from "../../messages/transactions.ts";
+import type {
+  PreparedPart,
+  SinglePartitionWrite,
+  TransactionId,
+} from "../../messages/transactions.ts";
 import type { ReplicaEffects } from "../../messages.ts";
-import { reasonOf } from "../../transactions/part-answers.ts";
-import { isLeaving, refuse, whyRefuse } from "../lease.ts";
-import { answerOnceCommitted, logAll, newest, recordOf } from "../log-write.ts";
-import type { Found, Outcome } from "../outcome.ts";
-import { outcomeOf } from "../outcomes.ts";
+import { toCancellationReason } from "../../transactions/part-results.ts";
+import { findReasonNotToServe, isKeySplittingOff, rejectAsNotLeader } from "../lease.ts";
+import { createLogRecord, getLatestItem, logRecords, respondOnceCommitted } from "../log-write.ts";
+import type { CurrentItem, Outcome } from "../outcome.ts";
 import { buggy, nextLsn, type ReplicaState } from "../state.ts";
-import { chargeOf, unitsOf } from "../write-units.ts";
-import { noteStalled } from "./stalled.ts";
-import { madeOf, stampingOf } from "./stamping.ts";
+import { evaluateWrite } from "../write-evaluation.ts";
+import { computeTableWriteUnits, computeWriteCharge } from "../write-units.ts";
+import { reportIfStalled } from "./inline-recovery.ts";
+import { getTimestampContext, getValueLsn } from "./write-timestamps.ts";
 
-/** One item, judged. */
-interface Judged {
+/** The result of evaluating one action. */
+interface EvaluatedAction {
   readonly key: string;
-  readonly found: Found;
+  readonly found: CurrentItem;
   readonly part: PreparedPart;
   readonly outcome: Outcome;
 }
 
-export function onWriteTogether(
+export function onSinglePartitionWrite(
   state: ReplicaState,
   from: Address,
-  asked: WriteTogether,
+  write: SinglePartitionWrite,
   at: LocalTime,
   effects: ReplicaEffects,
 ): void {
-  const { request, key: first, actions } = asked;
-  if (whyRefuse(state, at) !== undefined || actions.some(({ key }) => isLeaving(state, key))) {
-    return refuse(state, from, request, effects);
+  const { request, key: first, actions } = write;
+  if (
+    findReasonNotToServe(state, at) !== undefined ||
+    actions.some(({ key }) => isKeySplittingOff(state, key))
+  ) {
+    return rejectAsNotLeader(state, from, request, effects);
   }
   if (!contains(state.range, first)) return effects.send(from, { kind: "out-of-range", request });
-  // A collection may be cut between two of its items; and a full queue is told item by item.
-  const isWhole = actions.every(({ key }) => contains(state.range, key));
-  if (!isWhole || fullIndex(state) !== undefined) {
+  // A split can separate the items of one collection, and a full GSI queue is reported per item.
+  // Both cases need the two-phase protocol.
+  const isAllInRange = actions.every(({ key }) => contains(state.range, key));
+  if (!isAllInRange || findIndexBackPressure(state) !== undefined) {
     return effects.send(from, { kind: "rejected", request, reason: "unsupported" });
   }
-  const judged = withinCollection(
+  const evaluated = enforceCollectionLimit(
     state,
-    actions.map((each) => judge(state, asked, each)),
+    actions.map((entry) => evaluateAction(state, write, entry)),
   );
-  for (const { key, found } of judged) noteStalled(state, { key }, found, at, effects);
-  const seen = Math.max(...judged.map(({ found }) => found.lsn)) as Lsn;
-  if (judged.some(({ outcome }) => outcome.kind === "refused")) {
-    const reasons = judged.map(({ outcome }) =>
-      outcome.kind === "refused" ? reasonOf(outcome) : "None",
+  for (const { key, found } of evaluated) reportIfStalled(state, { key }, found, at, effects);
+  const lastReadLsn = Math.max(...evaluated.map(({ found }) => found.lsn)) as Lsn;
+  if (evaluated.some(({ outcome }) => outcome.kind === "refused")) {
+    const reasons = evaluated.map(({ outcome }) =>
+      outcome.kind === "refused" ? toCancellationReason(outcome) : "None",
     );
     const reason = "transaction-canceled";
-    const units = judged.reduce((sum, each) => sum + preparing(asked, each), 0);
-    const refused = { kind: "rejected", request, reason, reasons, units } as const;
-    const details = detailsOf(judged);
-    const response = details === undefined ? refused : { details, ...refused };
-    return answerOnceCommitted(state, from, seen, response, effects);
+    const units = evaluated.reduce((sum, entry) => sum + computePrepareUnits(write, entry), 0);
+    const rejection = { kind: "rejected", request, reason, reasons, units } as const;
+    const details = collectFailureDetails(evaluated);
+    const response = details === undefined ? rejection : { details, ...rejection };
+    return respondOnceCommitted(state, from, lastReadLsn, response, effects);
   }
   effects.mark("transaction-done-at-once");
-  const records = recordsOf(state, asked, judged, at);
-  logAll(state, records, effects);
+  const records = createRecords(state, write, evaluated, at);
+  logRecords(state, records, effects);
   const { lsn } = records[records.length - 1]!;
-  state.pending.push({ lsn, to: from, response: answerOf(state, asked, judged, records) });
+  state.pending.push({ lsn, to: from, response: createResponse(state, write, evaluated, records) });
 }
 
-function detailsOf(judged: readonly Judged[]): Rejected["details"] {
-  const isChange = judged.some(({ part }) => part.action.kind === "change-document");
+function collectFailureDetails(evaluated: readonly EvaluatedAction[]): Rejected["details"] {
+  const isChange = evaluated.some(({ part }) => part.action.kind === "change-document");
   if (!isChange) return undefined;
-  return judged.map(({ found, outcome }) => {
+  return evaluated.map(({ found, outcome }) => {
     if (outcome.kind !== "refused") return {};
     const { reason, message } = outcome;
-    const shown = reason === "condition-failed" ? found.value : undefined;
+    const oldValue = reason === "condition-failed" ? found.value : undefined;
     return {
-      ...(shown === undefined ? {} : { found: shown }),
+      ...(oldValue === undefined ? {} : { found: oldValue }),
       ...(message === undefined ? {} : { message }),
     };
   });
 }
 
-/** As if it were prepared and committed with nothing in between. */
-function judge(
+/** Evaluates an action as a prepare followed immediately by a commit. */
+function evaluateAction(
   state: ReplicaState,
-  { request, table, stamp }: WriteTogether,
-  { key, action }: WriteTogether["actions"][number],
-): Judged {
-  const found = newest(state, key);
+  { request, table, stamp }: SinglePartitionWrite,
+  { key, action }: SinglePartitionWrite["actions"][number],
+): EvaluatedAction {
+  const found = getLatestItem(state, key);
   const part: PreparedPart = { id: `at-once/${request}` as TransactionId, stamp, action };
-  const stamping = stampingOf(state, key);
-  const asked = { request, key, table, part };
-  const prepared = outcomeOf({ kind: "prepare-part", ...asked }, found, stamping);
+  const stamping = getTimestampContext(state, key);
+  const write = { request, key, table, part };
+  const prepared = evaluateWrite({ kind: "prepare-part", ...write }, found, stamping);
   if (prepared.kind !== "write") return { key, found, part, outcome: prepared };
   const { value, bytes, extras } = prepared;
   const waiting = { value, bytes, lsn: found.lsn, ...(extras === undefined ? {} : { extras }) };
@@ -109,38 +120,44 @@ function judge(
     key,
     found,
     part,
-    outcome: outcomeOf({ kind: "commit-part", ...asked }, waiting, stamping),
+    outcome: evaluateWrite({ kind: "commit-part", ...write }, waiting, stamping),
   };
 }
 
-/** All have one partition key: what the first of them add leaves less room for the others. */
-function withinCollection(state: ReplicaState, judged: readonly Judged[]): readonly Judged[] {
+/**
+ * Enforces the item collection limit. All items share one partition key, so earlier actions reduce
+ * the space left for later ones.
+ */
+function enforceCollectionLimit(
+  state: ReplicaState,
+  evaluated: readonly EvaluatedAction[],
+): readonly EvaluatedAction[] {
   let grown = 0;
-  return judged.map((each) => {
-    const { key, found, outcome } = each;
-    if (outcome.kind !== "write" || !hasLocals(state)) return each;
+  return evaluated.map((entry) => {
+    const { key, found, outcome } = entry;
+    if (outcome.kind !== "write" || !hasLsis(state)) return entry;
     if (isCollectionFull(state, key, found, outcome, grown)) {
-      return { ...each, outcome: { kind: "refused", reason: "item-collection-size-limit" } };
+      return { ...entry, outcome: { kind: "refused", reason: "item-collection-size-limit" } };
     }
-    grown += growthBy(state, key, found, outcome);
-    return each;
+    grown += computeCollectionGrowth(state, key, found, outcome);
+    return entry;
   });
 }
 
-function recordsOf(
+function createRecords(
   state: ReplicaState,
-  { request }: WriteTogether,
-  judged: readonly Judged[],
+  { request }: SinglePartitionWrite,
+  evaluated: readonly EvaluatedAction[],
   at: LocalTime,
 ): readonly LogRecord[] {
   const start = nextLsn(state);
-  const records = judged.flatMap(({ key, found, outcome }, index) =>
+  const records = evaluated.flatMap(({ key, found, outcome }, index) =>
     outcome.kind === "write"
       ? [
-          recordOf(
+          createLogRecord(
             state,
             { key, request },
-            versioned(state, outcome, found, at),
+            assignGlobalVersion(state, outcome, found, at),
             found,
             (start + index) as Lsn,
           ),
@@ -153,37 +170,48 @@ function recordsOf(
   });
 }
 
-function answerOf(
+function createResponse(
   state: ReplicaState,
-  asked: WriteTogether,
-  judged: readonly Judged[],
+  write: SinglePartitionWrite,
+  evaluated: readonly EvaluatedAction[],
   records: readonly LogRecord[],
 ): Response {
-  const { request } = asked;
-  const charges = judged.flatMap((each, index): Charge[] => {
-    const { key, part, found } = each;
-    const commit = { kind: "commit-part", request, key, table: asked.table, part } as const;
-    return [{ units: preparing(asked, each) }, chargeOf(state, commit, found, records[index]!)];
+  const { request } = write;
+  const charges = evaluated.flatMap((entry, index): Charge[] => {
+    const { key, part, found } = entry;
+    const commit = { kind: "commit-part", request, key, table: write.table, part } as const;
+    return [
+      { units: computePrepareUnits(write, entry) },
+      computeWriteCharge(state, commit, found, records[index]!),
+    ];
   });
   const parts = records.map((record, index) => {
-    const { found, part, outcome } = judged[index]!;
-    const version = ("version" in outcome ? outcome.version : undefined) ?? madeOf(record);
+    const { found, part, outcome } = evaluated[index]!;
+    const version = ("version" in outcome ? outcome.version : undefined) ?? getValueLsn(record);
     const done = { value: record.value, version };
     const isChange = part.action.kind === "change-document" && found.value !== undefined;
     return isChange ? { ...done, before: found.value } : done;
   });
-  return { kind: "done", request, value: undefined, version: 0, parts, ...sumOf(charges) };
+  return { kind: "done", request, value: undefined, version: 0, parts, ...sumCharges(charges) };
 }
 
-const preparing = ({ request, table }: WriteTogether, { key, part, found }: Judged): number =>
-  unitsOf({ kind: "prepare-part", request, key, table, part }, found, 0);
+const computePrepareUnits = (
+  { request, table }: SinglePartitionWrite,
+  { key, part, found }: EvaluatedAction,
+): number => computeTableWriteUnits({ kind: "prepare-part", request, key, table, part }, found, 0);
 
-/** As a new leader: what the last record that it knows of says should follow, and does not. */
-export function unfinished(state: ReplicaState, last: LogRecord | undefined): readonly LogRecord[] {
+/**
+ * For a new leader: returns the rest of a transaction that the last record in its log started but
+ * did not finish.
+ */
+export function listUnfinishedTransactionRecords(
+  state: ReplicaState,
+  last: LogRecord | undefined,
+): readonly LogRecord[] {
   const rest = last?.rest ?? [];
   if (buggy(state, "half-a-transaction-inherited")) return [];
   return rest.map((record, index) => {
-    const behind = rest.slice(index + 1);
-    return behind.length === 0 ? record : { rest: behind, ...record };
+    const following = rest.slice(index + 1);
+    return following.length === 0 ? record : { rest: following, ...record };
   });
 }

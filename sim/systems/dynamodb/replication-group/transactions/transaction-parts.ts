@@ -1,10 +1,10 @@
 /**
- * What prepare, commit and cancel make of an item: Listings 3 and 4 of Idziorek et al., USENIX ATC
- * '23. An item that does not exist is prepared as a placeholder, which has no value and is no item
- * to anybody else.
+ * Applies prepare, commit and cancel to an item (Listings 3 and 4 of Idziorek et al., USENIX ATC
+ * '23). Preparing a missing item creates a placeholder, which has no value and is invisible to
+ * other requests.
  *
- * A prepare that comes twice finds its own transaction, and is done; a commit or cancel that comes
- * twice, or late, finds none of its own, and changes nothing (§3.5).
+ * All three are idempotent (§3.5). A duplicate prepare finds its own transaction and succeeds. A
+ * duplicate or late commit or cancel finds no matching prepare and changes nothing.
  */
 
 import { assertNever } from "../../../../kernel/assert.ts";
@@ -16,143 +16,182 @@ import type {
   TransactionId,
   WritePart,
 } from "../../messages/transactions.ts";
-import { documentOutcome } from "../document-writes.ts";
-import type { Found, Outcome } from "../outcome.ts";
-import { isOvertaken, lookedAt, mayBeOlder, mayWaitTogether } from "./relaxations.ts";
-import { lastTimestamp, madeOf, type Stamping, stamped } from "./stamping.ts";
-import { waitingFor, waitingParts } from "./waiting-parts.ts";
+import { evaluateDocumentChange } from "../document-writes.ts";
+import type { CurrentItem, Outcome } from "../outcome.ts";
+import { listPreparedParts, withPreparedParts } from "./prepared-parts.ts";
+import {
+  isOvertaken,
+  mayAcceptOlderTransaction,
+  mayWaitTogether,
+  updateLookedAt,
+} from "./relaxations.ts";
+import {
+  getLastWriteTimestamp,
+  getValueLsn,
+  type TimestampContext,
+  withTimestamp,
+} from "./write-timestamps.ts";
 
-type Written = Extract<Outcome, { kind: "write" }>;
+type WriteOutcome = Extract<Outcome, { kind: "write" }>;
 
-export function partOutcome(write: WritePart, found: Found, stamping: Stamping): Outcome {
+export function evaluateTransactionPart(
+  write: WritePart,
+  found: CurrentItem,
+  stamping: TimestampContext,
+): Outcome {
   switch (write.kind) {
     case "prepare-part":
-      return prepared(write.part, found, stamping);
+      return evaluatePrepare(write.part, found, stamping);
     case "commit-part":
-      return committed(write.part, found, stamping);
+      return evaluateCommit(write.part, found, stamping);
     case "cancel-part":
-      if (!waitingParts(found.extras).some(({ id }) => id === write.id)) return { kind: "nothing" };
-      return cancelled(found, write.id, stamping);
+      if (!listPreparedParts(found.extras).some(({ id }) => id === write.id))
+        return { kind: "nothing" };
+      return evaluateCancel(found, write.id, stamping);
     default:
       return assertNever(write);
   }
 }
 
-const refused = (reason: Extract<Outcome, { kind: "refused" }>["reason"]): Outcome => ({
+const reject = (reason: Extract<Outcome, { kind: "refused" }>["reason"]): Outcome => ({
   kind: "refused",
   reason,
 });
 
-/** Listing 3. Nothing of the item changes, but that it waits for this transaction. */
-function prepared(part: PreparedPart, found: Found, stamping: Stamping): Outcome {
+/** Listing 3. Records the transaction on the item and leaves the value unchanged. */
+function evaluatePrepare(
+  part: PreparedPart,
+  found: CurrentItem,
+  stamping: TimestampContext,
+): Outcome {
   const { action, id, stamp } = part;
   const { value, bytes, extras } = found;
-  const waiting = waitingParts(extras);
+  const waiting = listPreparedParts(extras);
   if (waiting.some((other) => other.id === id)) return { kind: "nothing" };
-  if (!mayWaitTogether([...waiting, part], stamping)) return refused("transaction-conflict");
-  const isLate = stamp <= lastTimestamp(found, stamping);
-  if (isLate && !mayComeLate(found, part, stamping)) return refused("transaction-conflict");
+  if (!mayWaitTogether([...waiting, part], stamping)) return reject("transaction-conflict");
+  const isLate = stamp <= getLastWriteTimestamp(found, stamping);
+  if (isLate && !mayComeLate(found, part, stamping)) return reject("transaction-conflict");
   if (stamping.readStamp !== undefined && stamp <= stamping.readStamp) {
-    return refused("transaction-conflict");
+    return reject("transaction-conflict");
   }
   const outcome =
-    action.kind === "change-document" ? documentOutcome(action.change, found) : undefined;
+    action.kind === "change-document" ? evaluateDocumentChange(action.change, found) : undefined;
   if (outcome?.kind === "refused") return outcome;
   const { condition } = action;
-  if (condition !== undefined && !satisfies(condition, value)) return refused("condition-failed");
+  if (condition !== undefined && !satisfies(condition, value)) return reject("condition-failed");
   const isTooLarge = "bytes" in action && action.bytes > itemSizeLimit;
   if (isTooLarge || (action.kind === "update" && typeof value === "string")) {
-    return refused("unsupported");
+    return reject("unsupported");
   }
-  const made = value === undefined ? {} : { made: madeOf(found) };
-  const left = { ...waitingFor(extras, [...waiting, part]), ...made };
-  return { kind: "write", value, bytes, extras: left };
+  const made = value === undefined ? {} : { made: getValueLsn(found) };
+  const newExtras = { ...withPreparedParts(extras, [...waiting, part]), ...made };
+  return { kind: "write", value, bytes, extras: newExtras };
 }
 
-/** Rule 3 and what stands in its place where there is no item, unless it is passed or left out. */
-const mayComeLate = (found: Found, part: PreparedPart, stamping: Stamping): boolean =>
-  mayBeOlder(found, part, stamping) ||
+/**
+ * True if a transaction older than the item's last write (or the partition's last delete) may
+ * bypass rule 3, through a relaxation or an injected bug.
+ */
+const mayComeLate = (found: CurrentItem, part: PreparedPart, stamping: TimestampContext): boolean =>
+  mayAcceptOlderTransaction(found, part, stamping) ||
   stamping.config.bugs.includes(
     found.value === undefined ? "delete-stamp-not-checked" : "stamp-not-checked",
   );
 
-/** Listing 4. Items that were only checked get the timestamp, too. */
-function committed(part: PreparedPart, found: Found, stamping: Stamping): Outcome {
+/** Listing 4. Items that only had a condition check also get the transaction's timestamp. */
+function evaluateCommit(
+  part: PreparedPart,
+  found: CurrentItem,
+  stamping: TimestampContext,
+): Outcome {
   const { extras } = found;
   const { bugs } = stamping.config;
-  const isPrepared = waitingParts(extras).some(({ id }) => id === part.id);
+  const isPrepared = listPreparedParts(extras).some(({ id }) => id === part.id);
   if (!isPrepared && !bugs.includes("commit-without-prepare")) {
-    // What a document was before it was changed is not known any more: nor is its version told.
-    const isMine = extras?.stamp === part.stamp && part.action.kind !== "change-document";
-    return { kind: "nothing", version: isMine ? madeOf(found) : 0 };
+    // The old value of a changed document is no longer known, so its version is not reported
+    // either.
+    const isLastWriter = extras?.stamp === part.stamp && part.action.kind !== "change-document";
+    return { kind: "nothing", version: isLastWriter ? getValueLsn(found) : 0 };
   }
-  const others = waitingParts(extras).filter(({ id }) => id !== part.id);
+  const others = listPreparedParts(extras).filter(({ id }) => id !== part.id);
   return isPrepared && isOvertaken(found, part, stamping)
-    ? overtaken(found, others)
-    : stillWaiting(withLooked(carriedOut(part, found), part, found, stamping), others);
+    ? skipOvertakenWrite(found, others)
+    : withRemainingPrepares(withLookedAt(applyAction(part, found), part, found, stamping), others);
 }
 
-function withLooked(
-  outcome: Written,
+function withLookedAt(
+  outcome: WriteOutcome,
   { action, stamp }: PreparedPart,
-  { extras }: Found,
-  { config }: Stamping,
-): Written {
+  { extras }: CurrentItem,
+  { config }: TimestampContext,
+): WriteOutcome {
   if (outcome.extras === undefined) return outcome;
-  return { ...outcome, extras: { ...outcome.extras, ...lookedAt(action, stamp, extras, config) } };
+  return {
+    ...outcome,
+    extras: { ...outcome.extras, ...updateLookedAt(action, stamp, extras, config) },
+  };
 }
 
-/** What is written, with the transactions that go on waiting. Where no item is left, they need one. */
-function stillWaiting(outcome: Written, others: readonly PreparedPart[]): Outcome {
+/**
+ * Adds the other prepared transactions back to the written item. A deleted item needs a placeholder
+ * for them.
+ */
+function withRemainingPrepares(outcome: WriteOutcome, others: readonly PreparedPart[]): Outcome {
   if (others.length === 0) return outcome;
   const { deleteStamp } = outcome;
   const stamp = deleteStamp === undefined ? {} : { stamp: deleteStamp };
-  return { ...outcome, extras: { ...waitingFor(outcome.extras, others), ...stamp } };
+  return { ...outcome, extras: { ...withPreparedParts(outcome.extras, others), ...stamp } };
 }
 
-/** A later write stands: this one makes no version. */
-function overtaken(found: Found, others: readonly PreparedPart[]): Outcome {
-  return { ...asItWas(found, others), version: 0 };
+/** A later write has superseded this one, so the commit creates no version. */
+function skipOvertakenWrite(found: CurrentItem, others: readonly PreparedPart[]): Outcome {
+  return { ...keepValue(found, others), version: 0 };
 }
 
-function carriedOut({ action, stamp }: PreparedPart, found: Found): Written {
+function applyAction({ action, stamp }: PreparedPart, found: CurrentItem): WriteOutcome {
   const { value, extras } = found;
   switch (action.kind) {
     case "put": {
       const { attributes } = action;
-      const named = attributes === undefined ? undefined : { attributes };
-      const left = stamped(named, stamp);
-      return { kind: "write", value: action.value, bytes: action.bytes, extras: left };
+      const attributeExtras = attributes === undefined ? undefined : { attributes };
+      const newExtras = withTimestamp(attributeExtras, stamp);
+      return { kind: "write", value: action.value, bytes: action.bytes, extras: newExtras };
     }
     case "update": {
       const sum = Number(value ?? 0) + action.add;
-      return { kind: "write", value: sum, bytes: action.bytes, extras: stamped(extras, stamp) };
+      return {
+        kind: "write",
+        value: sum,
+        bytes: action.bytes,
+        extras: withTimestamp(extras, stamp),
+      };
     }
     case "delete":
-      return gone(stamp);
+      return deleteItem(stamp);
     case "condition-check":
-      return checked(found, stamp);
+      return applyConditionCheck(found, stamp);
     case "change-document": {
-      const outcome = documentOutcome(action.change, found);
-      // It was looked at when it was prepared: only a check has nothing to write.
-      if (outcome.kind !== "write") return checked(found, stamp);
-      if (outcome.value === undefined) return gone(stamp);
-      return { ...outcome, extras: stamped(undefined, stamp) };
+      const outcome = evaluateDocumentChange(action.change, found);
+      // The change was validated during the prepare, so only a condition check has nothing to
+      // write.
+      if (outcome.kind !== "write") return applyConditionCheck(found, stamp);
+      if (outcome.value === undefined) return deleteItem(stamp);
+      return { ...outcome, extras: withTimestamp(undefined, stamp) };
     }
     default:
       return assertNever(action);
   }
 }
 
-function checked(found: Found, stamp: Timestamp): Written {
+function applyConditionCheck(found: CurrentItem, stamp: Timestamp): WriteOutcome {
   const { value, bytes, extras } = found;
-  if (value === undefined) return gone(stamp);
-  const left = { ...stamped(extras, stamp), made: madeOf(found) };
-  return { kind: "write", value, bytes, extras: left };
+  if (value === undefined) return deleteItem(stamp);
+  const newExtras = { ...withTimestamp(extras, stamp), made: getValueLsn(found) };
+  return { kind: "write", value, bytes, extras: newExtras };
 }
 
-/** No tombstone: the partition remembers the timestamp. */
-const gone = (deleteStamp: Timestamp): Written => ({
+/** Deletes the item without a tombstone. The partition records the timestamp instead. */
+const deleteItem = (deleteStamp: Timestamp): WriteOutcome => ({
   kind: "write",
   value: undefined,
   bytes: 0,
@@ -160,22 +199,26 @@ const gone = (deleteStamp: Timestamp): Written => ({
   deleteStamp,
 });
 
-/** The item as it was; a placeholder goes. */
-function cancelled(found: Found, id: TransactionId, { config: { bugs } }: Stamping): Outcome {
+/** Restores the item to its state before the prepare. A placeholder is removed. */
+function evaluateCancel(
+  found: CurrentItem,
+  id: TransactionId,
+  { config: { bugs } }: TimestampContext,
+): Outcome {
   const isKept = found.value === undefined && bugs.includes("placeholder-outlives-cancel");
   if (isKept) return { kind: "nothing" };
-  return asItWas(
+  return keepValue(
     found,
-    waitingParts(found.extras).filter((part) => part.id !== id),
+    listPreparedParts(found.extras).filter((part) => part.id !== id),
   );
 }
 
-/** Nothing of it has changed, but for whom it waits. */
-function asItWas(found: Found, others: readonly PreparedPart[]): Written {
+/** Keeps the item's value and changes only its list of prepared transactions. */
+function keepValue(found: CurrentItem, others: readonly PreparedPart[]): WriteOutcome {
   const { value, bytes, extras } = found;
   if (value === undefined && others.length === 0) {
     return { kind: "write", value, bytes: 0, extras: undefined };
   }
-  const made = value === undefined ? {} : { made: madeOf(found) };
-  return { kind: "write", value, bytes, extras: { ...waitingFor(extras, others), ...made } };
+  const made = value === undefined ? {} : { made: getValueLsn(found) };
+  return { kind: "write", value, bytes, extras: { ...withPreparedParts(extras, others), ...made } };
 }

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { RequestId, Update } from "../../../../client/operation.ts";
 import type { PreparedPart, Timestamp, TransactionId } from "../../messages/transactions.ts";
-import { leading, responses } from "../leading.test-helper.ts";
-import { sendBackWaiting } from "./waiting-writes.ts";
+import { createLeaderHarness, responses } from "../leader-harness.ts";
+import { rejectBlockedWrites } from "./waiting-writes.ts";
 
 const item = { table: "orders", key: "k" };
 const update = (request: number): Update => ({
@@ -20,17 +20,17 @@ const part: PreparedPart = {
   action: { kind: "put", value: 40, bytes: 10 },
 };
 
-/** An item that waits for a transaction, and an update that has come since. */
-function waiting(changes: Parameters<typeof leading>[0]) {
-  const group = leading(changes);
+/** Prepares an item for a transaction and then sends an update to it. */
+function createBlockedUpdate(changes: Parameters<typeof createLeaderHarness>[0]) {
+  const group = createLeaderHarness(changes);
   group.answer(update(1));
   group.answer({ kind: "prepare-part", request: 2 as RequestId, ...item, part });
   const answer = group.answer(update(3));
   return { group, answer };
 }
 
-test("a single write waits for the transaction, and adds to what that has written", (t) => {
-  const { group, answer } = waiting({ singleWritesWait: true });
+test("a queued single write waits for the transaction and adds to its result", (t) => {
+  const { group, answer } = createBlockedUpdate({ singleWritesWait: true });
   t.is(answer, undefined);
   group.ask({ kind: "commit-part", request: 4 as RequestId, ...item, part });
   t.like(responses(group.settle()), [
@@ -39,22 +39,22 @@ test("a single write waits for the transaction, and adds to what that has writte
   ]);
 });
 
-test("it is done as well when the transaction is cancelled", (t) => {
-  const { group } = waiting({ singleWritesWait: true });
+test("a queued write also runs if the transaction is canceled", (t) => {
+  const { group } = createBlockedUpdate({ singleWritesWait: true });
   group.ask({ kind: "cancel-part", request: 4 as RequestId, ...item, id });
   t.like(responses(group.settle())[1], { request: 3, kind: "done", value: 2 });
 });
 
-test("unless it is to wait, it is refused", (t) => {
-  const { answer } = waiting({});
+test("a conflicting write is rejected if queuing is disabled", (t) => {
+  const { answer } = createBlockedUpdate({});
   t.like(answer, { kind: "rejected", reason: "transaction-conflict" });
 });
 
-test("whoever leads no more sends back what waits: nothing was done", (t) => {
-  const { group } = waiting({ singleWritesWait: true });
+test("a leader that steps down rejects its queued writes without applying them", (t) => {
+  const { group } = createBlockedUpdate({ singleWritesWait: true });
   const sent: unknown[] = [];
   const effects = { mark() {}, send: (_to: unknown, message: unknown) => sent.push(message) };
-  sendBackWaiting(group.state, effects as never);
+  rejectBlockedWrites(group.state, effects as never);
   t.like(sent[0], { kind: "not-leader", request: 3 });
   t.is(group.state.waitingWrites?.size, 0);
 });

@@ -1,57 +1,60 @@
 /**
- * Single writes that wait for a transaction to be done with their item, in place of being refused: a
- * relaxation of ATC '23, §4. They are in the leader's memory alone: whoever loses leadership sends
- * them back, and nothing has been done of them.
+ * Queues single writes until a transaction releases their item, instead of rejecting them (an
+ * optimization from ATC '23, §4). The queue is only in the leader's memory. A leader that steps
+ * down rejects the queued writes, none of which has taken effect.
  */
 
 import type { Address } from "../../../../kernel/role.ts";
 import type { ReplicaEffects } from "../../messages.ts";
-import { refuse } from "../lease.ts";
-import type { Found, SingleWrite } from "../outcome.ts";
-import type { WaitingWrite } from "../parts-of-state.ts";
+import { rejectAsNotLeader } from "../lease.ts";
+import type { CurrentItem, SingleWrite } from "../outcome.ts";
 import { buggy, type ReplicaState } from "../state.ts";
+import type { WaitingWrite } from "../state-types.ts";
 
-/** In the order in which they came. */
-export function letWait(
+/** Queues a write behind the item's transaction, in arrival order. */
+export function queueBlockedWrite(
   state: ReplicaState,
   from: Address,
   write: SingleWrite,
-  found: Found,
+  found: CurrentItem,
   effects: ReplicaEffects,
 ): void {
   effects.mark("write-waits-for-a-transaction");
   state.waitingWrites ??= new Map();
   const waiting = state.waitingWrites.get(write.key) ?? [];
-  const kept = buggy(state, "waits-with-what-it-found") ? decided(write, found) : write;
-  waiting.push({ from, write: kept });
+  const queued = buggy(state, "waits-with-what-it-found") ? precomputeUpdate(write, found) : write;
+  waiting.push({ from, write: queued });
   state.waitingWrites.set(write.key, waiting);
 }
 
-/** The mistake: what it will write is settled before the transaction has written. */
-function decided(write: SingleWrite, { value }: Found): SingleWrite {
+/** Injected bug: computes the update's result before the transaction has written. */
+function precomputeUpdate(write: SingleWrite, { value }: CurrentItem): SingleWrite {
   if (write.kind !== "update" || typeof value === "string") return write;
   const { add, ...others } = write;
   return { ...others, kind: "put", value: (value ?? 0) + add };
 }
 
-/** Those that waited for the item: its transaction has just been logged as done, or as cancelled. */
-export function noLongerWaiting(state: ReplicaState, key: string): readonly WaitingWrite[] {
+/**
+ * Removes and returns the writes queued for an item whose transaction has just logged its commit or
+ * cancel.
+ */
+export function takeBlockedWrites(state: ReplicaState, key: string): readonly WaitingWrite[] {
   const waiting = state.waitingWrites?.get(key);
-  if (waiting === undefined) return none;
+  if (waiting === undefined) return noWrites;
   state.waitingWrites?.delete(key);
   return waiting;
 }
 
-const none: readonly WaitingWrite[] = [];
+const noWrites: readonly WaitingWrite[] = [];
 
-/** Sends all of them back: this replica does not lead any more, or not all of their keys. */
-export function sendBackWaiting(state: ReplicaState, effects: ReplicaEffects): void {
+/** Rejects all queued writes, because the replica has stepped down or some keys have moved. */
+export function rejectBlockedWrites(state: ReplicaState, effects: ReplicaEffects): void {
   for (const waiting of state.waitingWrites?.values() ?? []) {
-    for (const { from, write } of waiting) refuse(state, from, write.request, effects);
+    for (const { from, write } of waiting) rejectAsNotLeader(state, from, write.request, effects);
   }
   state.waitingWrites?.clear();
 }
 
-/** Whether a write may wait where it would be refused. */
+/** True if a write that would be rejected for this reason can be queued instead. */
 export const mayWait = ({ setup }: ReplicaState, reason: string): boolean =>
   reason === "transaction-conflict" && setup.config.singleWritesWait;

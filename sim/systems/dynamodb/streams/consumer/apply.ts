@@ -1,38 +1,42 @@
-/** What a consumer's code does with the records of a batch. */
+/** Simulates the application code that processes a batch of stream records. */
 
 import { parseItemKey } from "../../../../parts/primary-key.ts";
 import type { StreamRecord } from "../messages.ts";
 import type { ConsumerState, Totals } from "./state.ts";
 
-/** Whether the code fails on these records. */
+/** True if the application code fails on these records. */
 export const failsOn = (
   { setup: { spec } }: ConsumerState,
   records: readonly StreamRecord[],
-): boolean => spec.poison !== undefined && firstFailure(spec.poison, records) !== -1;
+): boolean => spec.poison !== undefined && findFirstFailure(spec.poison, records) !== -1;
 
-const firstFailure = (poison: string, records: readonly StreamRecord[]): number =>
+const findFirstFailure = (poison: string, records: readonly StreamRecord[]): number =>
   records.findIndex(({ key }) => parseItemKey(key).partition === poison);
 
-/** What the code is through with: all that it was given, or, if it says so, those before one that fails. */
-export function throughWith(
+/**
+ * Returns the records that the code completes: all of them or, if it reports partial batch
+ * failures, those before the first failure.
+ */
+export function getCompletedRecords(
   { setup: { spec } }: ConsumerState,
   records: readonly StreamRecord[],
 ): readonly StreamRecord[] {
   if (spec.partial !== true || spec.poison === undefined) return records;
-  const failed = firstFailure(spec.poison, records);
+  const failed = findFirstFailure(spec.poison, records);
   return failed > 0 ? records.slice(0, failed) : records;
 }
 
-/** Takes the records into what the consumer keeps. */
+/** Applies the records to the consumer's state. */
 export function applyRecords(state: ConsumerState, records: readonly StreamRecord[]): void {
-  if (state.setup.spec.kind === "aggregate") state.totals = records.reduce(added, state.totals);
+  if (state.setup.spec.kind === "aggregate")
+    state.totals = records.reduce(addToTotals, state.totals);
   else state.archived += records.length;
 }
 
-/** A record shows the item before and after: their difference is what it adds. */
-function added({ items, sum }: Totals, { event, before, after }: StreamRecord): Totals {
-  const more = event === "INSERT" ? 1 : event === "REMOVE" ? -1 : 0;
-  return { items: items + more, sum: sum + numberIn(after?.value) - numberIn(before?.value) };
+/** Updates the totals by the difference between a record's old and new images. */
+function addToTotals({ items, sum }: Totals, { event, before, after }: StreamRecord): Totals {
+  const itemDelta = event === "INSERT" ? 1 : event === "REMOVE" ? -1 : 0;
+  return { items: items + itemDelta, sum: sum + toNumber(after?.value) - toNumber(before?.value) };
 }
 
-const numberIn = (value: unknown): number => (typeof value === "number" ? value : 0);
+const toNumber = (value: unknown): number => (typeof value === "number" ? value : 0);

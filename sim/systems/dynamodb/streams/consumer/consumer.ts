@@ -1,34 +1,35 @@
 /**
- * A consumer of a stream: finds the shards, reads each of them in its own time and the parent before
- * its children, and applies batches to what it keeps (Lambda developer guide, with DynamoDB; the
- * lease table of a client library is left out: one worker reads all shards).
+ * A stream consumer discovers shards, reads each one independently with parents before children,
+ * and applies batches to its state (Lambda developer guide, with DynamoDB). One worker reads all
+ * shards, so a client library's lease table is not modeled.
  *
- * What it keeps and how far it has come are written to disk together: so a crash makes it read some
- * records again, and apply none of them twice. Which code answers which event: read this first.
+ * The consumer persists its state and its position together. After a crash it reads some records
+ * again but applies none twice. This file dispatches events to their handlers and is the best place
+ * to start reading.
  */
 
 import type { Role } from "../../../../kernel/role.ts";
 import type { LocalTime } from "../../../../kernel/time.ts";
 import { describe } from "../../describe.ts";
 import {
-  freshReplicating,
+  createReplicatorState,
   isReplicateTimer,
   onReplicated,
   onReplicateTimer,
-} from "../../global-tables/replicating.ts";
+} from "../../global-tables/replicator.ts";
 import type { DynamoMessage } from "../../messages.ts";
 import { isResponse } from "../../request-path/requests.ts";
-import { isRoot } from "../homes.ts";
 import type { ShardInfo } from "../messages.ts";
-import { onIterator, onRecords, onRefused, poll } from "./polling.ts";
+import { isRootShard } from "../shard-placement.ts";
+import { onBatchReplicated, onWorkDone } from "./batch-processing.ts";
+import { onIterator, onReadRejected, onRecords, pollShards } from "./polling.ts";
 import type {
   ConsumerEffects,
   ConsumerRecord,
   ConsumerSetup,
   ConsumerState,
-  Reading,
+  ShardReader,
 } from "./state.ts";
-import { onBatchReplicated, onWorkDone } from "./working.ts";
 
 export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, ConsumerSetup> = {
   name: "stream-consumer",
@@ -43,14 +44,14 @@ export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, 
       totals: last?.totals ?? { items: 0, sum: 0 },
       archived: last?.archived ?? 0,
       aside: last?.aside ?? [],
-      replicating: freshReplicating(at),
+      replicating: createReplicatorState(at),
     };
     for (const [id, done, over] of last?.shards ?? []) {
-      state.readings.set(id, { ...freshReading(id, undefined), done, over });
+      state.readings.set(id, { ...createShardReader(id, undefined), done, over });
     }
     if (last !== undefined) effects.mark("consumer-resumed");
-    onSync(state, effects);
-    poll(state, at, effects);
+    syncShards(state, effects);
+    pollShards(state, at, effects);
     return state;
   },
 
@@ -60,7 +61,7 @@ export const streamConsumer: Role<ConsumerState, DynamoMessage, ConsumerRecord, 
   },
 };
 
-const freshReading = (id: string, parent: string | undefined): Reading => ({
+const createShardReader = (id: string, parent: string | undefined): ShardReader => ({
   id,
   parent,
   done: undefined,
@@ -76,8 +77,8 @@ function onTimer(
   at: LocalTime,
   effects: ConsumerEffects,
 ): void {
-  if (timer === "sync") return onSync(state, effects);
-  if (timer === "poll") return poll(state, at, effects);
+  if (timer === "sync") return syncShards(state, effects);
+  if (timer === "poll") return pollShards(state, at, effects);
   if (isReplicateTimer(timer)) return onReplicateTimer(state, timer, effects);
   onWorkDone(state, timer, effects);
 }
@@ -99,26 +100,28 @@ function onMessage(
     case "stream-records":
       return onRecords(state, message, at, effects);
     case "stream-refused":
-      return onRefused(state, message, effects);
+      return onReadRejected(state, message, effects);
     default:
-      throw new RangeError(`a consumer of a stream has no use for "${message.kind}"`);
+      throw new RangeError(`a stream consumer received an unexpected "${message.kind}" message`);
   }
 }
 
-/** Asks for the shards there are. */
-function onSync({ setup }: ConsumerState, effects: ConsumerEffects): void {
+/** Requests the current list of shards. */
+function syncShards({ setup }: ConsumerState, effects: ConsumerEffects): void {
   const { spec, servers, config } = setup;
   for (const server of servers) effects.send(server, { kind: "list-shards", table: spec.table });
   effects.setTimer("sync", config.streamShardSync, config.streamShardSync);
 }
 
-/** A shard that has a parent is not begun before it is known which. */
+/**
+ * Registers new shards. A shard that has a parent is not started until the parent's ID is known.
+ */
 function onShards(state: ConsumerState, shards: readonly ShardInfo[]): void {
-  for (const { id, parent, isFirst = isRoot(id) } of shards) {
+  for (const { id, parent, isFirst = isRootShard(id) } of shards) {
     const known = state.readings.get(id);
     if (known?.parent !== undefined) continue;
     if (parent === undefined && !isFirst && state.setup.spec.mistake !== "no-lineage") continue;
-    if (known === undefined) state.readings.set(id, freshReading(id, parent));
+    if (known === undefined) state.readings.set(id, createShardReader(id, parent));
     else if (parent !== undefined) state.readings.set(id, { ...known, parent });
   }
 }

@@ -4,7 +4,7 @@ import type { LocalTime } from "../../../../kernel/time.ts";
 import { itemKey } from "../../../../parts/primary-key.ts";
 import type { Lsn } from "../../../../parts/replicated-log.ts";
 import { configure } from "../../config.ts";
-import { alone } from "../../request-path/alone.test-helper.ts";
+import { createRoleHarness } from "../../request-path/role-harness.ts";
 import type { StreamRecord } from "../messages.ts";
 import { streamConsumer } from "./consumer.ts";
 import type { ConsumerSpec } from "./spec.ts";
@@ -21,10 +21,10 @@ const record = (sequence: number, key: string, sort?: number): StreamRecord => (
 
 const ofTenItems = Array.from({ length: 40 }, (_, place) => record(place + 1, `k${place % 10}`));
 
-/** It has just been given 40 records of ten items, or others. */
-function consumer(changes: Partial<ConsumerSpec>, records = ofTenItems) {
+/** Creates a consumer that has just received `records` (by default, 40 records of ten items). */
+function createConsumer(changes: Partial<ConsumerSpec>, records = ofTenItems) {
   const spec = { name: "c", table: "t", zone: "a", kind: "aggregate", batch: 10, ...changes };
-  const self = alone(streamConsumer as never, {
+  const self = createRoleHarness(streamConsumer as never, {
     config: configure(),
     spec,
     servers: ["streams-a" as Address],
@@ -35,10 +35,10 @@ function consumer(changes: Partial<ConsumerSpec>, records = ofTenItems) {
   const next = { ...iterator, after: 40 as Lsn };
   const given = { kind: "stream-records", shard: "p:0", asked: 0 as Lsn, records, next } as const;
   let waiting = timersOf(self.tell("streams-a", given));
-  /** All that runs at present comes to its end: how often that takes until nothing does. */
-  const finish = (most = 20): number => {
+  /** Completes all running work repeatedly until none remains, and returns the number of rounds. */
+  const finish = (maxRounds = 20): number => {
     let rounds = 0;
-    for (; waiting.length > 0 && rounds < most; rounds += 1) {
+    for (; waiting.length > 0 && rounds < maxRounds; rounds += 1) {
       waiting = waiting.flatMap((timer) => timersOf(self.fire(timer, 0)));
     }
     return rounds;
@@ -46,11 +46,11 @@ function consumer(changes: Partial<ConsumerSpec>, records = ofTenItems) {
   return { state: self.state as ConsumerState, finish, started: waiting.length };
 }
 
-const timersOf = (asked: ReturnType<ReturnType<typeof alone>["fire"]>): string[] =>
+const timersOf = (asked: ReturnType<ReturnType<typeof createRoleHarness>["fire"]>): string[] =>
   asked.flatMap((effect) => (effect.kind === "set-timer" ? [effect.timer] : []));
 
-test("batches of different items are worked on at a time, and taken in together", (t) => {
-  const { state, finish, started } = consumer({ parallel: 4 });
+test("batches of different items are processed concurrently and applied together", (t) => {
+  const { state, finish, started } = createConsumer({ parallel: 4 });
   t.true(started > 1);
   t.is(state.totals.sum, 0);
   t.true(finish() < 4, "ten records at a time would take four rounds one by one");
@@ -58,18 +58,18 @@ test("batches of different items are worked on at a time, and taken in together"
   t.is(state.readings.get("p:0")?.done, 40 as Lsn);
 });
 
-test("changes of one partition key are worked on one batch at a time, whatever their sort keys", (t) => {
+test("changes with one partition key are processed one batch at a time, regardless of sort key", (t) => {
   const all = (key: (place: number) => string) =>
     Array.from({ length: 100 }, (_, place) => record(place + 1, key(place), place));
   t.is(
-    consumer(
+    createConsumer(
       { parallel: 10 },
       all(() => "one"),
     ).started,
     1,
   );
   t.is(
-    consumer(
+    createConsumer(
       { parallel: 10 },
       all((place) => `k${place}`),
     ).started,
@@ -77,8 +77,8 @@ test("changes of one partition key are worked on one batch at a time, whatever t
   );
 });
 
-test("all changes of an item are in one lane, in their order", (t) => {
-  const { state } = consumer({ parallel: 4 });
+test("all changes to an item stay in one lane and in order", (t) => {
+  const { state } = createConsumer({ parallel: 4 });
   const lanes = state.readings.get("p:0")?.batch?.lanes ?? [];
   const keys = lanes.flatMap(({ records }) => [...new Set(records.map(({ key }) => key))]);
   t.is(keys.length, 10);
@@ -91,8 +91,8 @@ test("all changes of an item are in one lane, in their order", (t) => {
   }
 });
 
-test("what a lane fails on is put aside, and the others' work counts", (t) => {
-  const { state, finish } = consumer({ parallel: 4, poison: "k3", retries: 1, bisect: true });
+test("records that fail in one lane are set aside, and the other lanes' work is kept", (t) => {
+  const { state, finish } = createConsumer({ parallel: 4, poison: "k3", retries: 1, bisect: true });
   finish(100);
   t.deepEqual(
     state.aside.toSorted((one, other) => one - other),
@@ -101,8 +101,8 @@ test("what a lane fails on is put aside, and the others' work counts", (t) => {
   t.is(state.totals.sum, 36);
 });
 
-test("nothing is noted as done while a lane has not come through", (t) => {
-  const { state, finish } = consumer({ parallel: 4, poison: "k3" });
+test("nothing is checkpointed until every lane has finished", (t) => {
+  const { state, finish } = createConsumer({ parallel: 4, poison: "k3" });
   finish(5);
   t.is(state.readings.get("p:0")?.done, undefined);
   t.is(state.totals.sum, 0);

@@ -1,32 +1,32 @@
 /**
- * Several batches of one shard at a time (Lambda developer guide, parallelization factor): records are
- * dealt out to lanes by partition key, so that changes of items that share one stay in one lane and in
- * order. What a lane fails on holds up that lane alone. Nothing is noted as done before all lanes are:
- * how far a shard has come is one position.
+ * Processes several batches from one shard concurrently (Lambda developer guide, parallelization
+ * factor). Records are assigned to lanes by partition key, so changes with the same key stay in
+ * order. A failure blocks only its own lane. The shard's position is a single number, so it is
+ * checkpointed only when all lanes have finished.
  */
 
 import type { Duration } from "../../../../kernel/time.ts";
 import { keyHash } from "../../../../parts/key-hash.ts";
-import { collectionOf } from "../../../../parts/primary-key.ts";
+import { getItemCollectionKey } from "../../../../parts/primary-key.ts";
 import type { StreamRecord } from "../messages.ts";
-import { failsOn, throughWith } from "./apply.ts";
-import type { ConsumerEffects, ConsumerState, Lane, Reading } from "./state.ts";
+import { failsOn, getCompletedRecords } from "./apply.ts";
+import type { ConsumerEffects, ConsumerState, Lane, ShardReader } from "./state.ts";
 
-/** Records of one batch, unless its owner says otherwise (Lambda developer guide). */
-export const usualBatch = 100;
+/** Default number of records per batch (Lambda developer guide). */
+export const defaultBatchSize = 100;
 
-/** The lane of a partition key: the same whenever it comes. */
-const laneOf = ({ key }: StreamRecord, lanes: number): number =>
-  Number.parseInt(keyHash(collectionOf(key)).slice(0, 8), 16) % lanes;
+/** Returns the lane for a record. A partition key always maps to the same lane. */
+const chooseLane = ({ key }: StreamRecord, lanes: number): number =>
+  Number.parseInt(keyHash(getItemCollectionKey(key)).slice(0, 8), 16) % lanes;
 
-export function dealOut(
+export function assignToLanes(
   { setup }: ConsumerState,
   records: readonly StreamRecord[],
 ): readonly Lane[] {
-  const { parallel = 1, batch = usualBatch } = setup.spec;
+  const { parallel = 1, batch = defaultBatchSize } = setup.spec;
   const { consumerRetry: wait } = setup.config;
-  return Array.from({ length: parallel }, (_, number) => ({
-    records: records.filter((record) => laneOf(record, parallel) === number),
+  return Array.from({ length: parallel }, (_, laneIndex) => ({
+    records: records.filter((record) => chooseLane(record, parallel) === laneIndex),
     done: 0,
     size: batch,
     failures: 0,
@@ -35,72 +35,78 @@ export function dealOut(
   }));
 }
 
-export function workInLanes(
+export function startLanes(
   state: ConsumerState,
-  { id, batch }: Reading,
+  { id, batch }: ShardReader,
   effects: ConsumerEffects,
 ): void {
-  batch?.lanes?.forEach((lane, number) => {
-    if (lane.records.length > 0) work(state, id, number, effects);
+  batch?.lanes?.forEach((lane, laneIndex) => {
+    if (lane.records.length > 0) scheduleLaneWork(state, id, laneIndex, effects);
   });
 }
 
-function work(
+function scheduleLaneWork(
   { setup }: ConsumerState,
   shard: string,
   lane: number,
   effects: ConsumerEffects,
   wait = 0,
 ): void {
-  const lasts = (wait + setup.config.consumerWork) as Duration;
-  effects.setTimer(`lane-${lane} ${shard}`, lasts, lasts);
+  const delay = (wait + setup.config.consumerWork) as Duration;
+  effects.setTimer(`lane-${lane} ${shard}`, delay, delay);
 }
 
-/** The code has run on a lane's next records. Whether all lanes are through. */
+/** Handles the completion of a lane's current records. Returns true if all lanes have finished. */
 export function onLaneDone(
   state: ConsumerState,
-  { id, batch }: Reading,
-  number: number,
+  { id, batch }: ShardReader,
+  laneIndex: number,
   effects: ConsumerEffects,
 ): boolean {
-  const lane = batch?.lanes?.[number];
+  const lane = batch?.lanes?.[laneIndex];
   if (batch?.lanes === undefined || lane === undefined) return false;
-  const tried = throughWith(state, lane.records.slice(lane.done, lane.done + lane.size));
-  const isDone = !failsOn(state, tried) || isPutAside(state, lane, tried, effects);
+  const attempted = getCompletedRecords(
+    state,
+    lane.records.slice(lane.done, lane.done + lane.size),
+  );
+  const isDone = !failsOn(state, attempted) || handleLaneFailure(state, lane, attempted, effects);
   if (isDone) {
-    lane.done += tried.length;
+    lane.done += attempted.length;
     lane.failures = 0;
     lane.wait = state.setup.config.consumerRetry;
-    lane.size = state.setup.spec.batch ?? usualBatch;
+    lane.size = state.setup.spec.batch ?? defaultBatchSize;
   }
   if (lane.done < lane.records.length)
-    work(state, id, number, effects, isDone ? 0 : waitOf(state, lane));
+    scheduleLaneWork(state, id, laneIndex, effects, isDone ? 0 : takeRetryDelay(state, lane));
   return batch.lanes.every((one) => one.done === one.records.length);
 }
 
-/** As for a batch by itself: halved, tried again, or put aside, as its owner asked. */
-function isPutAside(
+/**
+ * Handles a failure as for a single batch: bisects, retries or sets the records aside, as
+ * configured. Returns true if they were set aside.
+ */
+function handleLaneFailure(
   { setup }: ConsumerState,
   lane: Lane,
-  tried: readonly StreamRecord[],
+  attempted: readonly StreamRecord[],
   effects: ConsumerEffects,
 ): boolean {
   const { bisect = false, retries = Number.POSITIVE_INFINITY } = setup.spec;
   effects.mark("batch-failed");
   lane.failures += 1;
-  if (bisect && tried.length > 1) {
-    lane.size = Math.ceil(tried.length / 2);
+  if (bisect && attempted.length > 1) {
+    lane.size = Math.ceil(attempted.length / 2);
     lane.failures = 0;
     return false;
   }
   if (lane.failures <= retries) return false;
   effects.mark("records-put-aside");
-  lane.aside = [...lane.aside, ...tried.map(({ sequence }) => sequence)];
+  lane.aside = [...lane.aside, ...attempted.map(({ sequence }) => sequence)];
   return true;
 }
 
-/** A half is tried at once, what failed whole after a wait that doubles. */
-function waitOf({ setup }: ConsumerState, lane: Lane): Duration {
+/** A bisected half is retried immediately. Other retries use exponential backoff. */
+function takeRetryDelay({ setup }: ConsumerState, lane: Lane): Duration {
   if (lane.failures === 0) return 0 as Duration;
   const { wait } = lane;
   lane.wait = Math.min(2 * wait, setup.config.consumerRetryMost) as Duration;

@@ -2,8 +2,8 @@ import test from "ava";
 import type { LocalTime } from "../../../../kernel/time.ts";
 import type { Lsn } from "../../../../parts/replicated-log.ts";
 import type { ShardIterator } from "../messages.ts";
-import { onIterator, onRefused } from "./polling.ts";
-import type { ConsumerEffects, ConsumerState, Reading } from "./state.ts";
+import { onIterator, onReadRejected } from "./polling.ts";
+import type { ConsumerEffects, ConsumerState, ShardReader } from "./state.ts";
 
 const shard = "p:0";
 const iteratorAfter = (after: number): ShardIterator => ({
@@ -13,7 +13,7 @@ const iteratorAfter = (after: number): ShardIterator => ({
 });
 
 function createConsumer(done: number, iterator?: ShardIterator) {
-  const reading = { done, iterator } as Reading;
+  const reading = { done, iterator } as ShardReader;
   return { reading, state: { readings: new Map([[shard, reading]]) } as ConsumerState };
 }
 
@@ -30,7 +30,7 @@ test("a consumer returns to the trim horizon only if its current position was tr
   const { reading, state } = createConsumer(5, iteratorAfter(5));
   const effects = { note: () => undefined } as unknown as ConsumerEffects;
   const progress = [0, 5].map((asked) => {
-    onRefused(
+    onReadRejected(
       state,
       { kind: "stream-refused", shard, reason: "trimmed", asked: asked as Lsn },
       effects,

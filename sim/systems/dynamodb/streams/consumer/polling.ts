@@ -1,53 +1,58 @@
-/** How a consumer gets the records of its shards: it asks each of them at intervals. */
+/** A consumer polls each of its shards for records at a fixed interval. */
 
 import { between, type LocalTime, seconds } from "../../../../kernel/time.ts";
 import type { StreamReadRefused } from "../facts.ts";
-import { homeOf, partitionOf } from "../homes.ts";
-import type { IteratorGiven, StreamRecords, StreamRefused } from "../messages.ts";
-import { mayGather, wantedBy } from "./gathering.ts";
-import { usualBatch } from "./lanes.ts";
-import type { ConsumerEffects, ConsumerState, Reading } from "./state.ts";
-import { beginBatch, finishShard } from "./working.ts";
+import type { IteratorResponse, StreamReadRejected, StreamRecords } from "../messages.ts";
+import { findShardServer, parseShardPartition } from "../shard-placement.ts";
+import { beginBatch, finishShard } from "./batch-processing.ts";
+import { applyEventFilter, shouldWaitForMore } from "./batch-selection.ts";
+import { defaultBatchSize } from "./lanes.ts";
+import type { ConsumerEffects, ConsumerState, ShardReader } from "./state.ts";
 
-/** What has not been answered for so long is asked again. */
-const patience = seconds(1);
+/** A request that gets no response within this time is repeated. */
+const requestTimeout = seconds(1);
 
-/** Asks every shard that may be read and is not worked on. */
-export function poll(state: ConsumerState, at: LocalTime, effects: ConsumerEffects): void {
+/** Polls every readable shard that has no batch in progress. */
+export function pollShards(state: ConsumerState, at: LocalTime, effects: ConsumerEffects): void {
   const { streamPoll } = state.setup.config;
   effects.setTimer("poll", streamPoll, streamPoll);
   for (const reading of state.readings.values()) {
     if (reading.over || reading.batch !== undefined || !isReady(state, reading)) continue;
-    if (reading.asked !== undefined && between(reading.asked, at) < patience) continue;
+    if (reading.asked !== undefined && between(reading.asked, at) < requestTimeout) continue;
     reading.asked = at;
-    askShard(state, reading, effects);
+    pollShard(state, reading, effects);
   }
 }
 
-/** A child is not read before its parent is over: its items' earlier changes are there. */
-function isReady({ readings, setup }: ConsumerState, { parent, done }: Reading): boolean {
+/**
+ * A child shard is not read until its parent is finished, because the parent holds earlier changes
+ * to the same items.
+ */
+function isReady({ readings, setup }: ConsumerState, { parent, done }: ShardReader): boolean {
   if (parent === undefined || done !== undefined || setup.spec.mistake === "no-lineage")
     return true;
   return readings.get(parent)?.over === true;
 }
 
-function askShard({ setup }: ConsumerState, reading: Reading, effects: ConsumerEffects): void {
+function pollShard({ setup }: ConsumerState, reading: ShardReader, effects: ConsumerEffects): void {
   const { id: shard, iterator, done, parent } = reading;
-  const server = homeOf(partitionOf(shard), setup.servers);
+  const server = findShardServer(parseShardPartition(shard), setup.servers);
   if (iterator !== undefined) {
-    const { batch = usualBatch, parallel = 1 } = setup.spec;
+    const { batch = defaultBatchSize, parallel = 1 } = setup.spec;
     const limit = batch * parallel;
     const asked = { kind: "get-records", iterator, limit } as const;
     const isReplicator = setup.replication !== undefined;
     return effects.send(server, isReplicator ? { ...asked, isReplicator } : asked);
   }
-  const first = parent === undefined ? (setup.spec.from ?? "trim-horizon") : "trim-horizon";
+  const startPosition = parent === undefined ? (setup.spec.from ?? "trim-horizon") : "trim-horizon";
   const type =
-    done === undefined ? { kind: first } : { kind: "after-sequence" as const, sequence: done };
+    done === undefined
+      ? { kind: startPosition }
+      : { kind: "after-sequence" as const, sequence: done };
   effects.send(server, { kind: "get-iterator", shard, type });
 }
 
-export function onIterator(state: ConsumerState, { shard, iterator }: IteratorGiven): void {
+export function onIterator(state: ConsumerState, { shard, iterator }: IteratorResponse): void {
   const reading = state.readings.get(shard);
   // A late or duplicate response must not move the consumer, or it would repeat or skip records.
   if (reading === undefined || reading.iterator !== undefined) return;
@@ -58,17 +63,21 @@ export function onIterator(state: ConsumerState, { shard, iterator }: IteratorGi
 
 export function onRecords(
   state: ConsumerState,
-  { shard, asked, records: read, next }: StreamRecords,
+  { shard, asked, records: received, next }: StreamRecords,
   at: LocalTime,
   effects: ConsumerEffects,
 ): void {
   const reading = state.readings.get(shard);
-  // An answer to a question asked before this one was.
+  // Ignore a response to an earlier request.
   if (reading?.iterator?.after !== asked || reading.batch !== undefined || reading.over) return;
   reading.asked = undefined;
-  const records = wantedBy(state, read);
-  // They are read again, with what has come by then.
-  if (next !== undefined && records.length > 0 && mayGather(state, reading, read.length, at))
+  const records = applyEventFilter(state, received);
+  // The records will be read again, along with any that have arrived by then.
+  if (
+    next !== undefined &&
+    records.length > 0 &&
+    shouldWaitForMore(state, reading, received.length, at)
+  )
     return;
   delete reading.gathering;
   if (records.length > 0) return beginBatch(state, reading, { records, next }, effects);
@@ -76,10 +85,13 @@ export function onRecords(
   else reading.iterator = next;
 }
 
-/** Too many readers, or too often: later. An iterator that is too old is asked for anew. */
-export function onRefused(
+/**
+ * Handles a rejected read. A throttled read is retried later. Otherwise the consumer requests a new
+ * iterator.
+ */
+export function onReadRejected(
   state: ConsumerState,
-  { shard, reason, asked }: StreamRefused,
+  { shard, reason, asked }: StreamReadRejected,
   effects: ConsumerEffects,
 ): void {
   const reading = state.readings.get(shard);
@@ -91,6 +103,6 @@ export function onRefused(
   effects.note(fact);
   if (reason === "limit-exceeded") return;
   reading.iterator = undefined;
-  // What was to come next has been thrown away.
+  // The next records have been trimmed, so restart from the trim horizon.
   if (reason === "trimmed") reading.done = undefined;
 }

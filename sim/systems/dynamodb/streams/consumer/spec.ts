@@ -1,50 +1,60 @@
-/** What reads a stream: an application of the customer's, with a worker that polls for it. */
+/** Describes a stream consumer: a customer's application and the worker that polls for it. */
 
 import type { Duration } from "../../../../kernel/time.ts";
 
 export interface ConsumerSpec {
-  /** Its address and its machine are called so. */
+  /** Used as the consumer's address and machine name. */
   readonly name: string;
   readonly table: string;
   readonly zone: string;
   /**
-   * "aggregate": keeps the number of items and the sum of their numbers. "broadcast": passes every
-   * change on. "archive": keeps every change.
+   * "aggregate" tracks the item count and the sum of the items' values. "broadcast" forwards every
+   * change. "archive" stores every change.
    */
   readonly kind: "aggregate" | "broadcast" | "archive";
-  /** Where it begins in shards that are open when it comes. Default "trim-horizon". */
+  /**
+   * The starting position in shards that are open when the consumer starts. Defaults to
+   * "trim-horizon".
+   */
   readonly from?: "trim-horizon" | "latest";
-  /** Records of one batch. Default 100 (Lambda developer guide). */
+  /** Records per batch. Defaults to 100 (Lambda developer guide). */
   readonly batch?: number;
   /**
-   * Batches of one shard that it works on at a time, each of partition keys of its own, so that their
-   * changes stay in order (Lambda developer guide: parallelization factor, at most 10). Default 1.
+   * The number of concurrent batches per shard. Each has its own partition keys, so changes stay in
+   * order (Lambda developer guide: parallelization factor, at most 10). Defaults to 1.
    */
   readonly parallel?: number;
   /**
-   * How long it gathers records of a shard for a batch that is not full (Lambda developer guide: batching window, at
-   * most 300 s). Default: not at all.
+   * How long to wait for more records when a batch is not full (Lambda developer guide: batching
+   * window, at most 300 s). Defaults to no wait.
    */
   readonly window?: Duration;
-  /** The changes that it is called for, by its event filter; "expired": what time to live removes. Default: all. */
+  /** The event filter. "expired" selects TTL deletions. Defaults to all changes. */
   readonly only?: "insert" | "modify" | "remove" | "expired";
-  /** Its code fails on batches that hold an item of this partition key. Default: on none. */
+  /**
+   * The consumer's code fails on any batch that contains this partition key. By default it never
+   * fails.
+   */
   readonly poison?: string;
-  /** How often a failed batch is tried again before it is put aside. Default: endlessly. */
+  /** How many times a failed batch is retried before it is set aside. Defaults to unlimited. */
   readonly retries?: number;
-  /** Whether a failed batch is halved, so that only what fails is put aside. Default false. */
+  /**
+   * Whether a failed batch is split in half, so that only the failing records are set aside.
+   * Defaults to false.
+   */
   readonly bisect?: boolean;
   /**
-   * Whether its code says on which record it has failed, so that those before are done (Lambda developer guide:
-   * ReportBatchItemFailures). Default false.
+   * Whether the code reports which record failed, so that the earlier ones count as done (Lambda
+   * developer guide: ReportBatchItemFailures). Defaults to false.
    */
   readonly partial?: boolean;
-  /** Mistakes of the application, for control runs. */
-  readonly mistake?: ConsumerMistake;
+  /** An application bug to inject, for control runs. */
+  readonly mistake?: ConsumerBug;
 }
 
 /**
- * "checkpoint-first": it notes a batch as done before it applies it. "apply-first": it applies a
- * batch, and notes that apart. "no-lineage": it reads children beside their parents.
+ * "checkpoint-first" checkpoints a batch before applying it. "apply-first" applies a batch and
+ * checkpoints it in a separate write. "no-lineage" reads child shards without waiting for their
+ * parents.
  */
-export type ConsumerMistake = "checkpoint-first" | "apply-first" | "no-lineage";
+export type ConsumerBug = "checkpoint-first" | "apply-first" | "no-lineage";

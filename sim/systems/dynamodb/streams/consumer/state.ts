@@ -1,10 +1,10 @@
-/** What a consumer knows, and what of it is on its disk: plain data. */
+/** A stream consumer's in-memory state and its disk record, as plain data. */
 
 import type { Address, Effects } from "../../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../../kernel/time.ts";
 import type { Lsn } from "../../../../parts/replicated-log.ts";
 import type { Config } from "../../config.ts";
-import type { Replicating, Replication } from "../../global-tables/replication.ts";
+import type { ReplicationRoute, ReplicatorState } from "../../global-tables/replicator-state.ts";
 import type { DynamoMessage } from "../../messages.ts";
 import type { ShardIterator, StreamRecord } from "../messages.ts";
 import type { ConsumerSpec } from "./spec.ts";
@@ -13,84 +13,89 @@ export interface ConsumerSetup {
   readonly config: Config;
   readonly spec: ConsumerSpec;
   readonly servers: readonly Address[];
-  /** It is DynamoDB's own, and replicates a global table. Absent: it is a customer's. */
-  readonly replication?: Replication;
+  /**
+   * Set if this is DynamoDB's internal replicator for a global table instead of a customer's
+   * consumer.
+   */
+  readonly replication?: ReplicationRoute;
 }
 
-/** One shard, as its worker has it. */
-export interface Reading {
+/** The consumer's progress in one shard. */
+export interface ShardReader {
   readonly id: string;
   readonly parent: string | undefined;
-  /** Everything up to here is done, as far as the disk knows; undefined: it has not begun. */
+  /** The checkpointed position. Undefined if the shard has not been started. */
   done: Lsn | undefined;
-  /** Closed, and done to its end. */
+  /** True if the shard is closed and fully processed. */
   over: boolean;
   iterator: ShardIterator | undefined;
-  /** When it was asked for records, or for an iterator, last; undefined: nothing is under way. */
+  /**
+   * When the outstanding request for records or an iterator was sent. Undefined if there is none.
+   */
   asked: LocalTime | undefined;
-  /** The batch that is worked on. */
-  batch: Batch | undefined;
-  /** Since when there are records for the next one, which its batching window still has time for. Absent: none. */
+  /** The batch being processed. */
+  batch: ConsumerBatch | undefined;
+  /** When the batching window for the next batch started. Absent if no records are waiting. */
   gathering?: LocalTime;
 }
 
-export interface Batch {
+export interface ConsumerBatch {
   readonly records: readonly StreamRecord[];
-  /** The shard ends with it. */
+  /** True if this is the shard's last batch. */
   readonly ends: boolean;
   readonly next: ShardIterator | undefined;
-  /** How many of the records are tried at a time: fewer than all after a bisection. */
+  /** The number of records per attempt, which is less than the whole batch after a bisection. */
   size: number;
   failures: number;
-  /** While waiting to be tried again: how long, next time. */
+  /** The backoff before the next retry. */
   wait: Duration;
-  /** Where several are worked on at a time; absent: it is one by itself. */
+  /** Present if the batch is processed in concurrent lanes. */
   readonly lanes?: readonly Lane[];
 }
 
-/** Records of some of the items. */
+/** The records of a subset of the partition keys. */
 export interface Lane {
   readonly records: readonly StreamRecord[];
-  /** How many of them are through. */
+  /** The number of records completed. */
   done: number;
-  /** How many are tried at a time. */
+  /** The number of records per attempt. */
   size: number;
   failures: number;
   wait: Duration;
-  /** Those put aside. */
+  /** Sequence numbers of the records that were set aside. */
   aside: readonly Lsn[];
 }
 
-/** What an aggregate amounts to. */
+/** The result of an "aggregate" consumer. */
 export interface Totals {
   readonly items: number;
   readonly sum: number;
 }
 
-/** What a consumer keeps on its disk: all of it, each time. */
+/** The consumer's checkpoint, which is always written in full. */
 export interface ConsumerRecord {
   readonly kind: "consumer-progress";
   readonly shards: readonly (readonly [id: string, done: Lsn, over: boolean])[];
   readonly totals: Totals;
   readonly archived: number;
-  /** Sequence numbers put aside. */
+  /** Sequence numbers of the records that were set aside. */
   readonly aside: readonly Lsn[];
 }
 
 export interface ConsumerState {
   readonly self: Address;
   readonly setup: ConsumerSetup;
-  readings: Map<string, Reading>;
+  readings: Map<string, ShardReader>;
   totals: Totals;
-  /** Records passed on, or kept. */
+  /** The number of records forwarded or stored. */
   archived: number;
   aside: readonly Lsn[];
-  replicating: Replicating;
+  replicating: ReplicatorState;
 }
 
 export type ConsumerEffects = Effects<DynamoMessage, ConsumerRecord>;
 
-export const progressOf = (state: ConsumerState): ConsumerRecord => ({
+export const createConsumerCheckpoint = (state: ConsumerState): ConsumerRecord => ({
   kind: "consumer-progress",
   shards: [...state.readings.values()].flatMap(({ id, done, over }) =>
     done === undefined ? [] : [[id, done, over] as const],

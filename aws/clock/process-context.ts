@@ -1,0 +1,35 @@
+/** Tracks which simulated process the running code belongs to, using AsyncLocalStorage. */
+
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { ApiResponse } from "../operations/call.ts";
+
+/** A simulated process's access to the simulation. */
+export interface ProcessContext {
+  /** The same object for all processes of one run. */
+  readonly run: object;
+  /** Returns its machine's clock in Unix milliseconds. */
+  now(): number;
+  /**
+   * Calls `then` after this much simulated time, unless the process has ended. Returns a function
+   * that cancels the timer.
+   */
+  after(milliseconds: number, then: () => void): () => void;
+  /** Returns a random integer in [0, count), derived from the seed. */
+  pick(count: number): number;
+  /** Calls a DynamoDB API operation. */
+  call(operation: string, input: unknown): Promise<ApiResponse>;
+}
+
+const contexts = new AsyncLocalStorage<ProcessContext>();
+
+/** Returns undefined if the running code is not part of a simulated program. */
+export const currentProcessContext = (): ProcessContext | undefined => contexts.getStore();
+
+export const runInProcessContext = <Result>(context: ProcessContext, code: () => Result): Result =>
+  contexts.run(context, code);
+
+/** Binds a callback to the current async context. */
+export const bindToCurrentContext = (then: () => void): (() => void) => {
+  const runInSnapshot = AsyncLocalStorage.snapshot();
+  return () => runInSnapshot(then);
+};

@@ -1,0 +1,35 @@
+/**
+ * Adjusts a Region's consistency: AWS's default behavior, added replication lag, or "calm" for test
+ * suites that cannot tolerate stale reads.
+ */
+
+import { type Duration, us } from "../../sim/kernel/time.ts";
+import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
+
+export interface ConsistencyOptions {
+  /** The median lag of replicas and GSIs. Defaults to the normal lag. */
+  readonly lag?: Duration | undefined;
+  /**
+   * Makes all reads strongly consistent, updates indexes synchronously, delivers streams
+   * immediately and disables throttling.
+   */
+  readonly calm?: boolean | undefined;
+}
+
+export function toConsistencySettings({
+  lag,
+  calm,
+}: ConsistencyOptions): Omit<FleetOptions, "tables"> {
+  if (calm) {
+    const immediateStreams = { streamDelay: us(1), streamDelaySlow: us(1) };
+    return {
+      indexFeeding: "synchronous",
+      admission: "none",
+      streamCalls: 1_000_000,
+      ...immediateStreams,
+    };
+  }
+  if (lag === undefined) return {};
+  const [slow, max] = [(lag * 2) as Duration, (lag * 4) as Duration];
+  return { commitNotice: lag, indexDelay: lag, indexDelaySlow: slow, indexDelayMost: max };
+}

@@ -1,0 +1,80 @@
+/** The request options that affect a write's response. */
+
+import type { DocumentChange } from "../../../sim/systems/dynamodb/documents/change.ts";
+import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
+import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
+import { getAttribute } from "../../../sim/systems/dynamodb/documents/path.ts";
+import { conditionFailed, invalid } from "../api-error.ts";
+import type { Context } from "../context.ts";
+import { toApiError } from "../response-errors.ts";
+import type { ApiRequest } from "../shapes/requests.ts";
+import type { Table } from "../tables/table.ts";
+import { consumedCapacityField, describeConsumed } from "./capacity.ts";
+import { parseStoredItem } from "./document-text.ts";
+import type { ItemLocation } from "./keys.ts";
+import { consumedByWrite, type WriteResult } from "./write-capacity.ts";
+
+type Request = Pick<
+  ApiRequest<"PutItem">,
+  | "ReturnConsumedCapacity"
+  | "ReturnItemCollectionMetrics"
+  | "ReturnValues"
+  | "ReturnValuesOnConditionCheckFailure"
+>;
+
+export async function sendWrite(
+  { region }: Context,
+  place: ItemLocation,
+  change: DocumentChange,
+  { ReturnValuesOnConditionCheckFailure: onFailure }: Request,
+): Promise<WriteResult> {
+  const { write } = change;
+  const bytes = write.kind === "put" ? documentSize(write.item) : JSON.stringify(change).length;
+  const response = await region.ask({ kind: "change-document", ...place, change, bytes });
+  if (response.kind === "done") {
+    const { value: after, before, units = 0 } = response;
+    return { place, before, after, units };
+  }
+  if (response.kind === "rejected") {
+    if (response.reason === "condition-failed") {
+      throw conditionFailed(onFailure === "ALL_OLD" ? parseStoredItem(response.found) : undefined);
+    }
+    if (response.reason === "invalid") throw invalid(response.message ?? "");
+  }
+  throw toApiError(response);
+}
+
+/** The data from which a write's response is built. */
+interface CompletedWrite {
+  readonly table: Table;
+  /** The item or its key. */
+  readonly item: Document;
+  readonly left: WriteResult;
+  /** The attributes that `ReturnValues` selected. */
+  readonly returned: Document | undefined;
+}
+
+export function buildWriteResponse(
+  { table, item, left, returned }: CompletedWrite,
+  { ReturnConsumedCapacity, ReturnItemCollectionMetrics }: Request,
+): object {
+  const wantsCapacity = ReturnConsumedCapacity !== undefined && ReturnConsumedCapacity !== "NONE";
+  const consumed = wantsCapacity ? consumedByWrite(table, left) : { table: left.units };
+  return {
+    ...(returned === undefined ? {} : { Attributes: returned }),
+    ...consumedCapacityField(describeConsumed(ReturnConsumedCapacity, table.name, consumed)),
+    ...(ReturnItemCollectionMetrics === "SIZE" && table.locals.length > 0
+      ? { ItemCollectionMetrics: describeItemCollection(table, item) }
+      : {}),
+  };
+}
+
+/**
+ * The size estimate is a range of whole gigabytes, and a simulated collection is always smaller
+ * than 1 GB.
+ */
+export function describeItemCollection({ keys }: Table, item: Document): object {
+  const name = keys[0]!.AttributeName;
+  const ItemCollectionKey = Object.fromEntries([[name, getAttribute(item, name)]]);
+  return { ItemCollectionKey, SizeEstimateRangeGB: [0, 1] };
+}

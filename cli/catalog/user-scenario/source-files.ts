@@ -1,0 +1,18 @@
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+
+/**
+ * Returns the absolute paths of a user's file and of every file that it imports, transitively, by a
+ * relative path.
+ */
+export function listSourceFiles(file: string): readonly string[] {
+  const found = new Set([file]);
+  for (const each of found) {
+    const text = readFileSync(each, "utf8");
+    for (const [, path = ""] of text.matchAll(/\b(?:from|import)\s*\(?\s*["'](\.[^"']+)["']/g)) {
+      const imported = resolve(dirname(each), path);
+      if (existsSync(imported)) found.add(imported);
+    }
+  }
+  return [...found];
+}

@@ -1,0 +1,69 @@
+import type { ObjectVerdict } from "../../../properties/stored/object-verdict.ts";
+import type { TransactionVerdict } from "../../../properties/stored/transaction-verdict.ts";
+import { printable } from "../../terminal/printable.ts";
+import { indented, type Paint, renderFields, verdictSymbols } from "../../terminal/terminal.ts";
+import type { CheckedFile } from "./checked-file.ts";
+
+type LabeledValues = readonly (readonly [name: string, value: string])[];
+
+/**
+ * Renders one line for a checked file or case, followed by any details that explain the verdict.
+ */
+export function renderCheckedFile(
+  { file, case: of, model, outcome }: CheckedFile,
+  paint: Paint,
+  width: number,
+): string {
+  const { verdict, sentence } = outcome;
+  const mark = paint.verdict[verdict](`${verdictSymbols[verdict]} ${verdict}`);
+  const label = of === undefined ? file : `${file}, ${of}`;
+  const head = `${mark}  ${paint.bold(printable(label))}  ${model}: ${printable(sentence)}\n`;
+  const details = "level" in outcome ? listTransactionDetails(outcome) : listObjectDetails(outcome);
+  return details.length === 0 ? head : head + indented(renderFields(details, width - 2));
+}
+
+function listObjectDetails({ impossible, contradiction = [] }: ObjectVerdict): LabeledValues {
+  const stuck: LabeledValues = impossible === undefined ? [] : [["cannot linearize", impossible]];
+  return [...stuck, ...labelFirst("contradiction", contradiction)];
+}
+
+function listTransactionDetails({ levels, anomalies }: TransactionVerdict): LabeledValues {
+  const each = Object.entries(levels).map(([level, verdict]) => {
+    return `${verdictSymbols[verdict]} ${level.replaceAll("-", " ")}`;
+  });
+  const found = anomalies.slice(0, maxAnomalies).map(({ name, called, proof }) => {
+    return `${name}${called === undefined ? "" : ` (${called})`}: ${proof}`;
+  });
+  const more =
+    anomalies.length > maxAnomalies ? [`and ${anomalies.length - maxAnomalies} more`] : [];
+  return [["levels", each.join(", ")], ...labelFirst("anomaly", [...found, ...more])];
+}
+
+/** The maximum number of anomalies to print. `--json` includes all of them. */
+const maxAnomalies = 8;
+
+/** Puts the label next to the first value only. */
+const labelFirst = (name: string, values: readonly string[]): LabeledValues =>
+  values.map((value, index) => [index === 0 ? name : "", value] as const);
+
+/** Summarizes the verdicts, as in "of 3 histories, 1 is broken." */
+export function summarizeVerdicts(
+  checked: readonly CheckedFile[],
+  unreadableCount: number,
+): string {
+  const count = (verdict: string): number =>
+    checked.filter(({ outcome }) => outcome.verdict === verdict).length;
+  const total = checked.length + unreadableCount;
+  const all = `${total} ${total === 1 ? "history" : "histories"}`;
+  const parts = [
+    ...describeCount(count("broken"), "broken"),
+    ...describeCount(count("unknown"), "undecided"),
+    ...(unreadableCount === 0 ? [] : [`${unreadableCount} could not be read`]),
+  ];
+  if (parts.length === 0)
+    return `${all} checked, and ${checked.length === 1 ? "it has no" : "none has any"} violations.`;
+  return `of ${all}, ${parts.join(", ")}.`;
+}
+
+const describeCount = (count: number, label: string): readonly string[] =>
+  count === 0 ? [] : [`${count} ${count === 1 ? "is" : "are"} ${label}`];

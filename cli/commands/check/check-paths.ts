@@ -1,0 +1,116 @@
+import { basename, dirname } from "node:path";
+import {
+  checkDbcop,
+  checkEtcd,
+  checkQuorateHistory,
+  checkText,
+  type HistoryCheckOptions,
+} from "../../../properties/stored/check-text.ts";
+import { readEtcdReport } from "../../../properties/stored/etcd-operations.ts";
+import { detectHistoryFormat } from "../../../properties/stored/format-detection.ts";
+import type { EtcdFile } from "../../../properties/stored/objects/etcd-stores.ts";
+import type { Io } from "../../io.ts";
+import { scratchFile } from "../../run-store/scratch-file.ts";
+import { displayPath } from "../../run-store/store.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { CheckedFile } from "./checked-file.ts";
+import { findHistoryPaths, readAnyHistory, withErrorLocation } from "./history-file.ts";
+
+/** A file that could not be checked, with the reason. */
+export interface RejectedFile {
+  /** The path as the user specified it. */
+  readonly file: string;
+  readonly error: string;
+}
+
+export type PathCheckResult = readonly CheckedFile[] | RejectedFile;
+
+export const isRejectedFile = (found: PathCheckResult): found is RejectedFile => "error" in found;
+
+/**
+ * Checks the histories at the given paths in order. etcd reports come last, because all files of a
+ * report are checked together.
+ */
+export function* checkPaths(
+  io: Io,
+  paths: readonly string[],
+  options: HistoryCheckOptions,
+): Generator<PathCheckResult> {
+  const reports = new Map<string, EtcdFile[]>();
+  for (const each of paths) {
+    for (const path of findHistoryPaths(io, each)) {
+      yield* catchUsageError(each, function* () {
+        const { name, text } = readAnyHistory(io, path);
+        if (text instanceof Uint8Array) {
+          yield runCheck(name, options, () => [checkDbcop(text, options)]);
+        } else if (typeof text !== "string") {
+          yield runCheck(name, options, () => checkChunks(text, options));
+        } else if (
+          withErrorLocation(name, () => options.format ?? detectHistoryFormat(text)) === "etcd"
+        ) {
+          const file = { name, ...withErrorLocation(name, () => readEtcdReport(text)) };
+          reports.set(findReportFolder(path), [
+            ...(reports.get(findReportFolder(path)) ?? []),
+            file,
+          ]);
+        } else yield runCheck(name, options, () => checkText(text, options));
+      });
+    }
+  }
+  for (const [folder, files] of reports) {
+    const name = files.length === 1 ? files[0]!.name : displayPath(io, folder) || ".";
+    yield* catchUsageError(name, function* () {
+      yield runCheck(name, options, () => [checkEtcd(files, options)]);
+    });
+  }
+}
+
+/** Checks a Quorate history of any length without loading it all into memory. */
+function checkChunks(
+  text: Iterable<string>,
+  options: HistoryCheckOptions,
+): ReturnType<typeof checkText> {
+  if ((options.format ?? "quorate") !== "quorate") return checkText([...text].join(""), options);
+  const scratch = scratchFile();
+  try {
+    return checkQuorateHistory(text, options, scratch);
+  } finally {
+    scratch.close();
+  }
+}
+
+/**
+ * Returns the folder of the etcd report that contains a file. A report has one subfolder per
+ * client.
+ */
+function findReportFolder(path: string): string {
+  const folder = dirname(path);
+  return /^client-\d+$/.test(basename(folder)) ? dirname(folder) : folder;
+}
+
+function* catchUsageError(
+  file: string,
+  work: () => Generator<PathCheckResult>,
+): Generator<PathCheckResult> {
+  try {
+    yield* work();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    yield { file, error: error.message };
+  }
+}
+
+function runCheck(
+  name: string,
+  { level }: HistoryCheckOptions,
+  check: () => ReturnType<typeof checkText>,
+): readonly CheckedFile[] {
+  const found = withErrorLocation(name, check);
+  const other = found.find(({ outcome }) => !("level" in outcome));
+  if (level !== undefined && other !== undefined) {
+    throw new UsageError(
+      `--level ${level} does not apply to ${name}, which is a ${other.model} history: expected a history of transactions`,
+    );
+  }
+  return found.map((each) => ({ file: name, ...each }));
+}

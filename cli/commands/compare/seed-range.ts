@@ -1,0 +1,62 @@
+import { createSeedCollector } from "../../../scenarios/comparison/seed-statistics.ts";
+import { type ExitCode, exitCode } from "../../exit-code.ts";
+import type { Io } from "../../io.ts";
+import type { SeedRange } from "../../options/seed.ts";
+import { printable, printableJson } from "../../terminal/printable.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { seedComparisonToJson } from "./comparison-json.ts";
+import { type CompareRequest, formatCompareReplay } from "./request.ts";
+import { compareWithSeed, computeCompareExitCode } from "./single-seed.ts";
+import { renderDifferencesTable, renderSeedsTable } from "./table.ts";
+
+/**
+ * Runs the comparison with every seed in a range, and prints the means with confidence intervals.
+ */
+export function compareSeeds(
+  io: Io,
+  request: CompareRequest,
+  { first, last }: SeedRange,
+): ExitCode {
+  const { flags, scenario } = request;
+  const collector = createSeedCollector();
+  const progress = createProgress(io, true);
+  let code: ExitCode = exitCode.holds;
+  for (let seed = first; seed <= last; seed += 1) {
+    const replay = formatCompareReplay(request, "--seed", String(seed));
+    const comparison = compareWithSeed(request, seed, replay, (text) =>
+      progress.show(() => `seed ${seed} of ${first} to ${last}, ${text()}`),
+    );
+    collector.add(comparison);
+    if (computeCompareExitCode(comparison.systems) !== exitCode.holds) code = exitCode.broken;
+  }
+  progress.done();
+  const found = collector.result();
+  const replay = formatCompareReplay(request, "--seeds", `${first}..${last}`);
+  if (flags.json) {
+    io.out.write(`${printableJson(seedComparisonToJson(found, replay), 2)}\n`);
+    return code;
+  }
+  const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
+  const [baseline, ...others] = found.systems;
+  io.out.write(
+    [
+      renderFields(
+        [
+          ["scenario", scenario.name],
+          ["question", scenario.question],
+          ["seeds", `${first} to ${last}; parentheses show 95 % confidence intervals of the means`],
+        ],
+        width,
+      ),
+      "\n",
+      renderSeedsTable(found, paint, width),
+      others.length === 0
+        ? ""
+        : `\n${paint.bold(`difference from ${baseline!.name}, paired by seed`)}\n`,
+      others.length === 0 ? "" : renderDifferencesTable(others, paint, width),
+      `replay: ${printable(replay)}\n`,
+    ].join(""),
+  );
+  return code;
+}

@@ -1,0 +1,135 @@
+import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
+import { countOf } from "../../../properties/number-text.ts";
+import { describeInapplicableFaults } from "../../../reports/comparison/inapplicable-faults.ts";
+import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
+import { renderComparison } from "../../../reports/comparison/page.ts";
+import { compare } from "../../../scenarios/comparison/compare.ts";
+import { type ExitCode, exitCode } from "../../exit-code.ts";
+import type { Io } from "../../io.ts";
+import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
+import { printable, printableJson } from "../../terminal/printable.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { readVersion } from "../../version.ts";
+import { updateStoreIndex } from "../stored/store-index.ts";
+import { comparisonToJson } from "./comparison-json.ts";
+import { type CompareRequest, formatCompareReplay } from "./request.ts";
+import { formatCompareProgress, runComparison } from "./run-comparison.ts";
+import { renderComparisonTable } from "./table.ts";
+
+/** Runs the comparison with one seed, prints the results and writes the report. */
+export function compareOnce(io: Io, request: CompareRequest): ExitCode {
+  const { scenario, seed, flags } = request;
+  const folder = flags.report ? chooseFolder(io, `compare-${scenario.name}`, flags.out) : undefined;
+  const replay = formatCompareReplay(request, "--seed", String(seed));
+  const progress = createProgress(io, true);
+  const comparison = compareWithSeed(request, seed, replay, progress.show);
+  progress.done();
+  if (folder !== undefined) storeComparison(io, folder, comparison, request, replay);
+  const reportPath = folder === undefined ? undefined : displayPath(io, `${folder}/report.html`);
+  io.out.write(
+    flags.json
+      ? `${printableJson(comparisonToJson(comparison, replay), 2)}\n`
+      : renderText(io, request, comparison, reportPath, replay),
+  );
+  return computeCompareExitCode(comparison.systems);
+}
+
+/**
+ * A weak consistency model is not a failure. The exit code is 1 only if a system violates one of
+ * its own guarantees.
+ */
+export const computeCompareExitCode = (
+  systems: readonly Pick<ComparedSystem, "broken">[],
+): ExitCode => (systems.some(({ broken }) => broken.length > 0) ? exitCode.broken : exitCode.holds);
+
+export const compareWithSeed = (
+  { scenario, contenders }: CompareRequest,
+  seed: number,
+  replay: string,
+  show: (text: () => string) => void,
+): Comparison =>
+  runComparison(scenario, replay, () =>
+    compare(scenario, contenders, {
+      seed,
+      onProgress: (name, done) => show(() => `${name}: ${formatCompareProgress(done)}`),
+    }),
+  );
+
+function storeComparison(
+  io: Io,
+  folder: string,
+  comparison: Comparison,
+  { flags, contenders }: CompareRequest,
+  replay: string,
+): void {
+  const { number, commit } = readVersion();
+  const { scenario, seed } = comparison;
+  const config = {
+    tool: "quorate",
+    version: number,
+    ...(commit === undefined ? {} : { commit }),
+    comparison: { scenario, seed, systems: contenders.map(({ name }) => name) },
+    replay,
+  };
+  writeFolder(io, folder, [
+    { name: "report.html", contents: [renderComparison(comparison, replay)] },
+    {
+      name: "results.json",
+      contents: [`${JSON.stringify(comparisonToJson(comparison, replay), undefined, 2)}\n`],
+    },
+    { name: "config.json", contents: [`${JSON.stringify(config, undefined, 2)}\n`] },
+  ]);
+  if (flags.out !== undefined) return;
+  linkLatest(folder);
+  updateStoreIndex(io);
+}
+
+function renderText(
+  io: Io,
+  { flags, seedFrom }: CompareRequest,
+  { scenario, question, seed, requests, faults, systems }: Comparison,
+  reportPath: string | undefined,
+  replay: string,
+): string {
+  const width = getOutputWidth(io.out);
+  const head: (readonly [string, string])[] = [
+    ["scenario", scenario],
+    ["question", question],
+    ["seed", seedFrom === "given" ? `${seed}` : `${seed} (${seedFrom})`],
+    [
+      "requests",
+      `${countOf(requests.count, "request")}, identical for all systems (hash ${requests.hash})`,
+    ],
+    ...faults.map(({ about, name, from, until }, index): readonly [string, string] => [
+      index === 0 ? "faults" : "",
+      `${name} ${about}, ${from / 1e6} to ${until / 1e6} s`,
+    ]),
+  ];
+  const passed = describeInapplicableFaults(systems);
+  if (passed !== undefined) head.push(["", passed]);
+  const notes = systems.flatMap((system) =>
+    listNotes(system).map((note) => [system.name, note] as const),
+  );
+  return [
+    renderFields(head, width),
+    "\n",
+    renderComparisonTable(systems, createPaint(io.out, io, flags.color), width),
+    notes.length === 0 ? "" : `\n${renderFields(notes, width)}`,
+    reportPath === undefined ? "" : `\nreport: ${reportPath}\n`,
+    `replay: ${printable(replay)}\n`,
+  ].join("");
+}
+
+function listNotes({ linearizable, unsupported, broken }: ComparedSystem): readonly string[] {
+  const { operations } = linearizable;
+  return [
+    ...(operations.length === 0
+      ? []
+      : [`not linearizable: ${operations.map(describeComparedOperation).join("; then ")}`]),
+    ...(unsupported.length === 0
+      ? []
+      : [`does not support ${unsupported.join(", ")}; its metrics cover only the other requests`]),
+    ...broken.map((check) => `violates one of its own guarantees: ${check}`),
+  ];
+}

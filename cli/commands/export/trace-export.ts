@@ -1,0 +1,63 @@
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { formatShivizLines } from "../../../properties/export/shiviz.ts";
+import { countOf } from "../../../properties/number-text.ts";
+import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import type { Io } from "../../io.ts";
+import { displayPath } from "../../run-store/store.ts";
+import { decodeTraceFile, type NamedTraces } from "../../run-store/trace-file.ts";
+import { printable } from "../../terminal/printable.ts";
+import { UsageError } from "../../usage-error.ts";
+import { type ExportContent, selectCase } from "./content.ts";
+
+interface Flags {
+  readonly case?: string;
+  readonly from?: string;
+  readonly until?: string;
+}
+
+/** The maximum number of events to export. */
+const maxEvents = 10_000;
+
+/**
+ * Exports the trace of a run for ShiViz.
+ *
+ * @param history the path of the run's history; the trace is in the same folder
+ * @throws UsageError if the trace is missing or has no events in the requested interval
+ */
+export function exportTrace(io: Io, history: string, flags: Flags): ExportContent {
+  const { name, trace } = selectCase(readTraces(io, history), flags.case);
+  const from = parseTime("--from", flags.from) ?? 0;
+  const until = parseTime("--until", flags.until) ?? Infinity;
+  const lines = [...formatShivizLines(trace, { from, until, most: maxEvents })];
+  if (lines.length === 0)
+    throw new UsageError(`${name} has no events in the requested time interval`);
+  const truncationNote =
+    lines.length === maxEvents ? " (truncated; use --from and --until to select an interval)" : "";
+  return {
+    lines,
+    note: printable(`has ${countOf(lines.length, "event")} of ${name}${truncationNote}`),
+  };
+}
+
+function readTraces(io: Io, history: string): NamedTraces {
+  const file = join(dirname(history), "trace.bin");
+  const name = displayPath(io, file);
+  if (!existsSync(file)) {
+    throw new UsageError(
+      `${name} does not exist: the shiviz format needs the run's trace in the same folder as its history`,
+    );
+  }
+  try {
+    return decodeTraceFile(readFileSync(file));
+  } catch (error) {
+    throw new UsageError(`${name} is corrupt: ${(error as Error).message}`);
+  }
+}
+
+function parseTime(flag: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const time = parseDuration(text);
+  if (time !== undefined) return time;
+  throw new UsageError(`invalid ${flag} "${text}": expected a time such as 9.9s or 150ms`);
+}

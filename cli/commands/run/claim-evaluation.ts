@@ -1,0 +1,187 @@
+/** Evaluates the selected claims by running every scenario that demonstrates one of them. */
+
+import { join } from "node:path";
+import type { Verdict } from "../../../properties/property.ts";
+import type { RunResult } from "../../../properties/result.ts";
+import { claims as statements } from "../../../scenarios/catalog/claims.ts";
+import { worstVerdict } from "../../../scenarios/engine/runner/case-verdict.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import type { Io } from "../../io.ts";
+import type { SelectedClaim } from "../../options/claim-ids.ts";
+import type { SeedRange } from "../../options/seed.ts";
+import { chooseFolder, displayPath } from "../../run-store/store.ts";
+import { createProgress, type Progress } from "../../terminal/progress.ts";
+import {
+  type ClaimEvidence,
+  type ClaimMetric,
+  type ControlRun,
+  collectClaimEvidence,
+} from "./claim-results.ts";
+import { type RunFlags, type RunRequest, readRequest } from "./run-request.ts";
+import { runSeed } from "./run-seed.ts";
+import { storeRun } from "./store-run.ts";
+
+/**
+ * The result of one scenario for one claim. If no scenario demonstrates the claim, the fields that
+ * come from a run are null.
+ */
+export interface ClaimResult {
+  readonly id: string;
+  readonly statement: string;
+  readonly scenario: string | null;
+  readonly seeds: SeedRange | null;
+  readonly figures: readonly ClaimMetric[];
+  readonly sentence: string | null;
+  /** The verdict of the checks that the scenario expects to hold. */
+  readonly verdict: Verdict | "not shown";
+  readonly counterRuns: readonly ControlRun[];
+  readonly replay: string | null;
+  readonly store: string | null;
+}
+
+export interface ClaimsEvaluation {
+  /**
+   * The verdict over all runs, including control runs. A claim that was selected by ID but has no
+   * scenario counts as unknown.
+   */
+  readonly verdict: Verdict;
+  readonly claims: readonly ClaimResult[];
+  /** The claims that were selected through their group's letter but have no scenario. */
+  readonly leftOut: readonly string[];
+}
+
+/** The plan for one scenario: its run request, seeds and output folder. */
+export interface ClaimRunPlan {
+  readonly request: RunRequest;
+  readonly seeds: SeedRange;
+  readonly folder: string | undefined;
+}
+
+interface CompletedPlan extends ClaimRunPlan {
+  readonly evidence: ClaimEvidence;
+}
+
+/**
+ * Creates one plan for each scenario that demonstrates any of the claims.
+ *
+ * @throws UsageError, before anything runs, if the flags are invalid for one of the scenarios
+ */
+export function planClaims(
+  io: Io,
+  selected: readonly SelectedClaim[],
+  scenarios: readonly Scenario[],
+  flags: RunFlags,
+): readonly ClaimRunPlan[] {
+  const ids = new Set(selected.map(({ id }) => id));
+  return scenarios
+    .filter(({ claims }) => claims.some((id) => ids.has(id)))
+    .map((scenario) => createPlan(io, scenario, flags));
+}
+
+/** Runs the plans in order, and continues after a claim fails. */
+export function evaluateClaims(
+  io: Io,
+  selected: readonly SelectedClaim[],
+  plans: readonly ClaimRunPlan[],
+): ClaimsEvaluation {
+  const progress = createProgress(io, !plans[0]?.request.flags.quiet);
+  try {
+    const parts = plans.map((plan, index) => {
+      const label = `${plan.request.scenario.name} (${index + 1} of ${plans.length})`;
+      return { ...plan, evidence: run(io, plan, progress, label) };
+    });
+    return collectResults(io, selected, parts);
+  } finally {
+    progress.done();
+  }
+}
+
+/**
+ * Returns the seed from the command line, else from the environment, else the scenario's first
+ * seed.
+ */
+export const selectClaimSeed = (io: Io, seedFlag: string | undefined, first: string): string =>
+  seedFlag ?? (io.environment.QUORATE_SEED || first);
+
+function createPlan(io: Io, scenario: Scenario, flags: RunFlags): ClaimRunPlan {
+  const seed = selectClaimSeed(io, flags.seed, String(scenario.seeds.first));
+  const ranged = flags.seeds !== undefined;
+  const request = readRequest(io, scenario, ranged ? flags : { ...flags, seed });
+  const one = { first: request.asked.seed, last: request.asked.seed };
+  return {
+    request,
+    seeds: request.seeds ?? one,
+    folder:
+      flags.out === undefined
+        ? undefined
+        : chooseFolder(io, scenario.name, join(flags.out, scenario.name)),
+  };
+}
+
+function run(io: Io, { request, seeds, folder }: ClaimRunPlan, progress: Progress, label: string) {
+  const results: RunResult[] = [];
+  for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
+    const { output } = runSeed(request, {
+      seed,
+      record: folder !== undefined,
+      onProgress: (text) => progress.show(() => `${label}, seed ${seed}, ${text()}`),
+    });
+    if (folder !== undefined) storeRun(io, folder, request, output);
+    results.push(output.recording.result);
+  }
+  return collectClaimEvidence(request.scenario, results);
+}
+
+function collectResults(
+  io: Io,
+  selected: readonly SelectedClaim[],
+  parts: readonly CompletedPlan[],
+): ClaimsEvaluation {
+  const isShown = (id: string): boolean =>
+    parts.some(({ request }) => request.scenario.claims.includes(id));
+  const missing = selected.filter(({ id }) => !isShown(id));
+  const leftOut = missing.filter(({ byId }) => !byId).map(({ id }) => id);
+  const results = selected
+    .filter(({ id }) => !leftOut.includes(id))
+    .flatMap(({ id }) => {
+      const showing = parts.filter(({ request }) => request.scenario.claims.includes(id));
+      return showing.length === 0
+        ? [createUntestedResult(id)]
+        : showing.map((part) => createClaimResult(io, id, part));
+    });
+  const verdicts = parts.map(({ evidence }) => evidence.verdict);
+  const unanswered = missing.length > leftOut.length ? (["unknown"] as const) : [];
+  return { verdict: worstVerdict([...verdicts, ...unanswered]), claims: results, leftOut };
+}
+
+function createClaimResult(
+  io: Io,
+  id: string,
+  { evidence, seeds, folder }: CompletedPlan,
+): ClaimResult {
+  return {
+    id,
+    statement: statements[id]!,
+    scenario: evidence.scenario.name,
+    seeds,
+    figures: evidence.figures(id),
+    sentence: evidence.sentence,
+    verdict: evidence.promised,
+    counterRuns: evidence.counterRuns,
+    replay: evidence.replay,
+    store: folder === undefined ? null : displayPath(io, folder),
+  };
+}
+
+const createUntestedResult = (id: string): ClaimResult => ({
+  id,
+  statement: statements[id]!,
+  scenario: null,
+  seeds: null,
+  figures: [],
+  sentence: null,
+  verdict: "not shown",
+  counterRuns: [],
+  replay: null,
+  store: null,
+});

@@ -1,0 +1,41 @@
+import { countOf } from "../../../properties/number-text.ts";
+import type { MinimalRun, RunResult } from "../../../properties/result.ts";
+import { findMinimalRun } from "../../../scenarios/engine/shrinking/minimal-run.ts";
+import type { Io } from "../../io.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import type { RunRequest } from "./run-request.ts";
+
+/**
+ * The total event budget for shrinking, which takes a few seconds. `quorate shrink` allows 100
+ * times as many.
+ */
+const budget = 200_000;
+
+/**
+ * Shrinks a failed run for its report. Returns undefined if no check failed or the run cannot be
+ * shrunk here.
+ */
+export function shrinkForReport(
+  io: Io,
+  { scenario, asked, input, flags }: RunRequest,
+  result: RunResult,
+): MinimalRun | undefined {
+  // A replayed request log cannot be shrunk.
+  if (result.verdict !== "broken" || flags.shrink === false || input !== undefined)
+    return undefined;
+  const progress = createProgress(io, !flags.quiet);
+  try {
+    return findMinimalRun(scenario, result, {
+      changes: asked.changes,
+      budget,
+      onTrial: (runs) =>
+        progress.show(() => `shrinking the failure: ${countOf(runs, "smaller run")} tried`),
+    });
+  } catch {
+    // A protocol may crash with fewer machines. The original run already has its verdict and still
+    // gets a report.
+    return undefined;
+  } finally {
+    progress.done();
+  }
+}

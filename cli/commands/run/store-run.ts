@@ -1,0 +1,37 @@
+import type { RunOutput } from "../../../scenarios/engine/run.ts";
+import type { Io } from "../../io.ts";
+import { createRunArtifacts } from "../../run-store/artifacts.ts";
+import type { RunFile } from "../../run-store/run-file.ts";
+import { linkLatest, writeFolder } from "../../run-store/store.ts";
+import { readVersion } from "../../version.ts";
+import { updateStoreIndex } from "../stored/store-index.ts";
+import type { RunRequest } from "./run-request.ts";
+
+/**
+ * Writes a recorded run's folder. Unless `--out` was given, also updates the `latest` link and the
+ * list of stored runs.
+ */
+export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): void {
+  const { asked, flags } = request;
+  const { recording, traces } = output;
+  const { configHash, fingerprint, cases } = recording.result;
+  const { number, commit } = readVersion();
+  const run: RunFile = {
+    tool: "quorate",
+    version: number,
+    ...(commit === undefined ? {} : { commit }),
+    ...asked,
+    configHash,
+    fingerprint,
+    cases: cases.map(({ name, fingerprint: caseFingerprint, events }, index) => ({
+      name,
+      fingerprint: caseFingerprint,
+      events,
+      parts: output.fingerprints[index]!.parts,
+    })),
+  };
+  writeFolder(io, folder, createRunArtifacts(recording, traces, run, flags.traceAll === true));
+  if (flags.out !== undefined) return;
+  linkLatest(folder);
+  updateStoreIndex(io);
+}

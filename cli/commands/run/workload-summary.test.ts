@@ -1,0 +1,41 @@
+import test from "ava";
+import { workloadSummaryLines } from "./workload-summary.ts";
+
+const count = (value: number) => ({ value, unit: "count" });
+const ms = (value: number) => ({ value, unit: "ms" });
+
+test("the summary shows served requests, throttled requests by limit, latency and cost", (t) => {
+  const measures = {
+    requests: count(5_950),
+    requestsServed: { value: 2_406 / 5_950, unit: "share" },
+    requestsRefused: count(3_544),
+    refusedTableWriteProvisionedThroughputExceeded: count(945),
+    refusedTableReadProvisionedThroughputExceeded: count(2_599),
+    refusedByIndex: count(7),
+    writeLatencyP50: ms(2.38),
+    writeLatencyP99: ms(1_650),
+    writeLatencyMax: ms(4_530),
+    lost: count(0),
+    overwrittenUpdates: count(1),
+    streamLagP99: ms(9_100),
+    onDemandCostPerMillion: { value: 0.25, unit: "$" },
+  };
+  const plain = workloadSummaryLines(measures).map((line) =>
+    line.map((text) => text.replaceAll(/\s/g, " ")),
+  );
+  t.deepEqual(plain, [
+    ["served", "2,406 of 5,950 requests, 40.4 %"],
+    [
+      "refused",
+      "3,544: 2,599 TableReadProvisionedThroughputExceeded, 945 TableWriteProvisionedThroughputExceeded",
+    ],
+    ["waited", "writes 2.38 ms at the median, 1.65 s at p99, 4.53 s at most"],
+    ["lost", "1 update, overwritten by another Region"],
+    ["stream", "99 % of records read within 9.10 s of their writes"],
+    ["cost", "$0.25 for a million requests on demand"],
+  ]);
+});
+
+test("there is no summary for a run without requests", (t) => {
+  t.deepEqual(workloadSummaryLines({}), []);
+});

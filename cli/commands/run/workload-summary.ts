@@ -1,0 +1,88 @@
+import { countOf, countText, measureText, shareText } from "../../../properties/number-text.ts";
+import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import { renderFields } from "../../terminal/terminal.ts";
+import type { RunRequest } from "./run-request.ts";
+import { requestKinds } from "./verdict-block.ts";
+
+type Measures = CaseResult["measures"];
+type Line = readonly [name: string, value: string];
+
+/**
+ * Summarizes a user-supplied workload: served and rejected requests, latency and cost. The summary
+ * is printed above the checks. It is empty if the scenario runs its own workload.
+ */
+export function renderWorkloadSummary(
+  { scenario, asked, input }: RunRequest,
+  { cases }: RunResult,
+  width: number,
+): string {
+  const isUserWorkload =
+    scenario.about !== undefined || asked.load !== undefined || input !== undefined;
+  const [first] = cases;
+  if (!isUserWorkload || first === undefined || cases.length > 1) return "";
+  const lines = workloadSummaryLines(first.measures);
+  return lines.length === 0 ? "" : `${renderFields(lines, width)}\n`;
+}
+
+export function workloadSummaryLines(measures: Measures): readonly Line[] {
+  const { requests, requestsServed, streamLagP99: lag, onDemandCostPerMillion: price } = measures;
+  if (requests === undefined || requestsServed === undefined) return [];
+  const all = requests.value;
+  const served = Math.round(all * requestsServed.value);
+  return [
+    ["served", `${countText(served)} of ${countText(all)} requests, ${shareText(served / all)}`],
+    ...listUnserved(measures, "refused"),
+    ...listUnserved(measures, "unanswered"),
+    ...listLatencies(measures),
+    ...listLostWrites(measures),
+    ...(lag === undefined
+      ? []
+      : [
+          [
+            "stream",
+            `99 % of records were read within ${measureText(lag)} of being written`,
+          ] as const,
+        ]),
+    ...(price === undefined
+      ? []
+      : [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]),
+  ];
+}
+
+/**
+ * Groups unserved requests by the failure reason of their last attempt, using DynamoDB's names for
+ * errors and limits.
+ */
+function listUnserved(measures: Measures, kind: "refused" | "unanswered"): readonly Line[] {
+  const count = measures[`requests${kind[0]!.toUpperCase()}${kind.slice(1)}`]?.value ?? 0;
+  if (count === 0) return [];
+  const reasons = Object.entries(measures)
+    .filter(([name]) => name.startsWith(kind) && name !== "refusedByIndex")
+    .sort(([, one], [, other]) => other.value - one.value)
+    .map(([name, { value }]) => `${countText(value)} ${name.slice(kind.length)}`);
+  return [[kind === "refused" ? "rejected" : kind, `${countText(count)}: ${reasons.join(", ")}`]];
+}
+
+/** Acknowledged writes that are missing or were overwritten. */
+function listLostWrites({ lost, overwrittenUpdates }: Measures): readonly Line[] {
+  const writes = lost?.value ? [countOf(lost.value, "acknowledged write")] : [];
+  const updates = overwrittenUpdates?.value
+    ? [`${countOf(overwrittenUpdates.value, "update")}, overwritten by another Region`]
+    : [];
+  return [...writes, ...updates].map((text) => ["lost", text]);
+}
+
+/** Latency of the requests that were served, retries included. */
+function listLatencies(measures: Measures): readonly Line[] {
+  return Object.entries(requestKinds)
+    .flatMap(([kind, text]) => {
+      const [median, p99, longest] = ["P50", "P99", "Max"].map(
+        (which) => measures[`${kind}Latency${which}`],
+      );
+      if (median === undefined || p99 === undefined || longest === undefined) return [];
+      return [
+        `${text}: median ${measureText(median)}, p99 ${measureText(p99)}, max ${measureText(longest)}`,
+      ];
+    })
+    .map((text, index) => [index === 0 ? "latency" : "", text]);
+}

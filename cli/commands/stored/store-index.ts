@@ -1,0 +1,51 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { renderStoredPage, storedPageMarker } from "../../../reports/stored/stored-page.ts";
+import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
+import type { Io } from "../../io.ts";
+import { displayPath, withFolderWriteError } from "../../run-store/store.ts";
+import { replaceFile } from "../../run-store/write-file.ts";
+import { UsageError } from "../../usage-error.ts";
+import { listStoredEntries } from "./entries.ts";
+import { tryReadFile } from "./folders.ts";
+
+const listFile = "index.html";
+
+/**
+ * Writes `index.html` into the folder and returns the entries that it lists.
+ *
+ * @throws UsageError if the folder has an `index.html` that Quorate did not write, or has nothing
+ * to list
+ */
+export function writeStoreIndex(io: Io, folder: string): readonly StoredEntry[] {
+  const path = join(folder, listFile);
+  if (existsSync(path) && !isGeneratedIndex(path)) {
+    throw new UsageError(
+      `cannot overwrite ${displayPath(io, path)}, because Quorate did not write it: expected a folder without an ${listFile}`,
+    );
+  }
+  const entries = listStoredEntries(folder);
+  if (entries.length === 0) {
+    throw new UsageError(
+      `no stored runs in ${displayPath(io, folder)}: expected an output folder of \`quorate run\` or \`quorate sweep\``,
+    );
+  }
+  const page = renderStoredPage({ name: displayPath(io, folder), entries });
+  withFolderWriteError(io, folder, () => replaceFile(path, [page]));
+  return entries;
+}
+
+/** Updates the store's list page with newly stored results, if the user has created that page. */
+export function updateStoreIndex(io: Io): void {
+  const store = join(io.directory, "store");
+  if (!isGeneratedIndex(join(store, listFile))) return;
+  try {
+    writeStoreIndex(io, store);
+  } catch (error) {
+    // The run is already stored, and a later update can still list it.
+    if (!(error instanceof UsageError)) throw error;
+  }
+}
+
+const isGeneratedIndex = (path: string): boolean =>
+  tryReadFile(path)?.includes(storedPageMarker) === true;

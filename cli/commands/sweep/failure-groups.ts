@@ -1,0 +1,122 @@
+/**
+ * A group of failures that probably have one cause, because the same property failed in the same
+ * case.
+ */
+
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { formatSearchCommand } from "../../run-store/replay-command.ts";
+import type { SweepPlan, SweepUnit } from "./plan.ts";
+import { sortByScenarioAndSeed } from "./results-file.ts";
+import { formatUnitReplay } from "./run-unit.ts";
+import type { Failure, SeedLine } from "./seed-line.ts";
+
+export interface FailureGroup {
+  readonly kind: "broken" | "unknown" | "crash";
+  readonly scenario: string;
+  /** Empty for a crash, which has no case. The `property` of a crash is its error message. */
+  readonly case: string;
+  readonly property: string;
+  /** The number of runs with this failure. */
+  readonly runs: number;
+  /** The first ten failing seeds. */
+  readonly seeds: readonly number[];
+  /** The run that failed earliest in simulated time, which is the easiest to debug. */
+  readonly shortest: FailureExample;
+  /** A check that failed nearer to the cause. Absent if this check was the nearest in any run. */
+  readonly follows?: string;
+}
+
+interface FailureExample {
+  readonly seed: number;
+  /** Simulated time in microseconds. */
+  readonly at: number;
+  readonly reason: string;
+  readonly replay: string;
+  /** The faults that guided search chose for this run. */
+  readonly faults?: readonly FaultSpec[];
+}
+
+const maxSeeds = 10;
+
+/** Failures come before unknown results, causes before consequences, and short examples before long ones. */
+export function groupFailures(
+  plan: SweepPlan,
+  lines: readonly SeedLine[],
+): readonly FailureGroup[] {
+  const groups = new Map<string, FailureGroup>();
+  for (const line of sortByScenarioAndSeed(lines)) {
+    for (const failure of listRunFailures(line)) {
+      const id = groupId(line.scenario, failure);
+      groups.set(id, withFailure(groups.get(id), line, failure, plan));
+    }
+  }
+  return [...groups.values()].sort(byImportance);
+}
+
+type KindedFailure = Failure & Pick<FailureGroup, "kind">;
+
+/** Returns a key that is the same for all failures in a group. */
+export const groupId = (
+  scenario: string,
+  { kind, case: inCase, property }: Pick<FailureGroup, "kind" | "case" | "property">,
+): string => JSON.stringify([scenario, kind, inCase, property]);
+
+export function listRunFailures({ broken, unknown, crash }: SeedLine): readonly KindedFailure[] {
+  return [
+    ...(crash === undefined
+      ? []
+      : [{ kind: "crash" as const, case: "", property: crash, reason: crash, at: 0 }]),
+    ...broken.map((failure) => ({ kind: "broken" as const, ...failure })),
+    ...unknown.map((failure) => ({ kind: "unknown" as const, ...failure })),
+  ];
+}
+
+function withFailure(
+  known: FailureGroup | undefined,
+  { scenario, seed, faults, broken }: SeedLine,
+  { kind, case: inCase, property, reason, at }: KindedFailure,
+  plan: SweepPlan,
+): FailureGroup {
+  const before = known?.shortest;
+  const example = {
+    seed,
+    at,
+    reason,
+    replay: formatReproCommand({ scenario, seed }, plan),
+    ...(faults === undefined ? {} : { faults }),
+  };
+  const seeds = known?.seeds ?? [];
+  const nearest = broken.find((each) => each.case === inCase)?.property;
+  const isConsequence = kind === "broken" && nearest !== property;
+  const follows = known === undefined ? nearest : known.follows;
+  return {
+    kind,
+    scenario,
+    case: inCase,
+    property,
+    runs: (known?.runs ?? 0) + 1,
+    seeds: seeds.length < maxSeeds ? [...seeds, seed] : seeds,
+    shortest: before !== undefined && before.at <= at ? before : example,
+    ...(isConsequence && follows !== undefined && { follows }),
+  };
+}
+
+/**
+ * Returns the command that reproduces a run. A guided run is reproduced by repeating the search
+ * that chose its faults. Its shrunk file also contains them.
+ */
+export const formatReproCommand = (
+  unit: SweepUnit,
+  { scenarios, seeds, manner, guided }: SweepPlan,
+): string =>
+  guided
+    ? formatSearchCommand(scenarios, { first: seeds.first, last: unit.seed }, manner)
+    : formatUnitReplay(unit, manner);
+
+const kinds: readonly FailureGroup["kind"][] = ["crash", "broken", "unknown"];
+
+const byImportance = (one: FailureGroup, other: FailureGroup): number =>
+  kinds.indexOf(one.kind) - kinds.indexOf(other.kind) ||
+  Number(one.follows !== undefined) - Number(other.follows !== undefined) ||
+  one.shortest.at - other.shortest.at ||
+  other.runs - one.runs;

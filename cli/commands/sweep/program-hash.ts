@@ -1,0 +1,36 @@
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { extname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { listSourceFiles } from "../../catalog/user-scenario/source-files.ts";
+
+/**
+ * Hashes all code that determines a run's result: the simulator, properties, scenarios and the CLI
+ * that writes results. A sweep must not resume from the results of different code.
+ *
+ * @param scenarios the folder that contains the scenarios
+ * @param userFiles the user's own scenario files
+ */
+export function hashProgram(scenarios: URL, userFiles: readonly string[] = []): string {
+  const root = fileURLToPath(new URL("../../../", import.meta.url));
+  const hash = createHash("sha256");
+  const folders = ["sim", "properties", "scenarios", "cli"].map((name) => join(root, name));
+  for (const folder of [...folders, fileURLToPath(scenarios)]) {
+    for (const name of listProgramFiles(folder))
+      hash.update(`${name}\n`).update(readFileSync(join(folder, name)));
+  }
+  for (const file of userFiles.flatMap(listSourceFiles))
+    hash.update(`${file}\n`).update(readFileSync(file));
+  return hash.digest("hex").slice(0, 16);
+}
+
+/**
+ * Lists the program's files under this folder in sorted order, excluding tests and type
+ * declarations.
+ */
+export function listProgramFiles(folder: string): readonly string[] {
+  const extension = extname(import.meta.url);
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(extension) && !/\.(test|test-helper|d)\.[a-z]+$/.test(name))
+    .sort((one, other) => (one < other ? -1 : 1));
+}

@@ -1,0 +1,59 @@
+import type { Io } from "../../../io.ts";
+import type { Pool } from "../pool.ts";
+import type { SeedLine } from "../seed-line.ts";
+import type { Batch, BatchResults } from "./batch.ts";
+
+/** Performs the batches that a worker receives. */
+export interface BatchRunner {
+  judge(batch: Batch): Promise<BatchResults>;
+  /** Returns the number of runs completed so far. */
+  runs(): number;
+  isBusy(): boolean;
+  /**
+   * Returns the milliseconds since the last batch ended, or since startup. Returns 0 while a batch
+   * is running.
+   */
+  idleFor(): number;
+}
+
+/**
+ * Creates a batch runner.
+ *
+ * @param isOpen returns whether the sweep with this session ID still needs results
+ * @param stop when it is aborted, runs in progress finish and the rest of their batches is returned
+ * undone
+ */
+export function createBatchRunner(
+  io: Io,
+  pool: Pool,
+  isOpen: (session: string) => Promise<boolean>,
+  stop: AbortSignal,
+): BatchRunner {
+  let runs = 0;
+  let activeBatches = 0;
+  let lastActiveTime = io.now().getTime();
+  const runBatch = async ({ manner, units }: Batch): Promise<BatchResults> => {
+    const lines: SeedLine[] = [];
+    for (const unit of units) {
+      if (stop.aborted) break;
+      lines.push(await pool.judge({ ...unit, manner, scenarios: io.scenarios.href }));
+      runs += 1;
+    }
+    return lines;
+  };
+  return {
+    async judge(batch) {
+      if (!(await isOpen(batch.session))) return [];
+      activeBatches += 1;
+      try {
+        return await runBatch(batch);
+      } finally {
+        activeBatches -= 1;
+        lastActiveTime = io.now().getTime();
+      }
+    },
+    runs: () => runs,
+    isBusy: () => activeBatches > 0,
+    idleFor: () => (activeBatches > 0 ? 0 : io.now().getTime() - lastActiveTime),
+  };
+}

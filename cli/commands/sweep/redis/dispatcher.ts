@@ -1,0 +1,55 @@
+import { setTimeout as wait } from "node:timers/promises";
+import { describeRedisError } from "./connect.ts";
+import type { BatchStatuses, Exchange } from "./exchange.ts";
+import type { Ledger } from "./ledger.ts";
+
+/** Milliseconds between exchanges with the server. */
+const pollInterval = 50;
+
+/** The number of exchanges (about 3 s) without any worker activity before the user is notified. */
+const maxIdlePolls = 60;
+
+export interface DispatchListener {
+  /** Called when the server becomes unreachable. */
+  onOutage(reason: string): void;
+  /** Called when the server is reachable again. */
+  onReturn(): void;
+  /** Called if no worker has taken any queued batch yet. */
+  onSilence(): void;
+}
+
+/**
+ * Distributes the ledger's runs to workers through the queue until all are done. The ledger is
+ * authoritative: if the server or a worker loses a batch at any time, the batch is submitted again.
+ */
+export async function dispatchBatches(
+  server: Exchange,
+  ledger: Ledger,
+  listener: DispatchListener,
+): Promise<void> {
+  let statuses: BatchStatuses = new Map();
+  let done: readonly string[] = [];
+  let isDisconnected = false;
+  let idlePolls = 0;
+  ledger.handOutMore(statuses);
+  while (ledger.out.size > 0 && !(isDisconnected && !ledger.isWanted())) {
+    try {
+      statuses = await server.exchange(done, ledger.out);
+      if (isDisconnected) listener.onReturn();
+      isDisconnected = false;
+    } catch (error) {
+      if (!isDisconnected) listener.onOutage(describeRedisError(error));
+      isDisconnected = true;
+      await wait(pollInterval);
+      continue;
+    }
+    done = ledger.settle(statuses);
+    ledger.handOutMore(statuses);
+    const isAllWaiting = [...statuses.values()].every(({ kind }) => kind === "waiting");
+    idlePolls = isAllWaiting ? idlePolls + 1 : Number.NEGATIVE_INFINITY;
+    if (idlePolls === maxIdlePolls) listener.onSilence();
+    await wait(pollInterval);
+  }
+  // If the server is unreachable, the last jobs are removed when they expire.
+  await server.exchange(done, new Map()).catch(() => {});
+}

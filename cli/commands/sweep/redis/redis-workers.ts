@@ -1,0 +1,77 @@
+import { randomUUID } from "node:crypto";
+import type { Io } from "../../../io.ts";
+import { printable } from "../../../terminal/printable.ts";
+import { formatVersion, readVersion } from "../../../version.ts";
+import type { SharedOptions } from "../plan.ts";
+import type { SweepWorkers } from "../pool.ts";
+import { hashProgram } from "../program-hash.ts";
+import { formatRedisAddress, type RedisAddress } from "./address.ts";
+import { type Batch, type BatchResults, prefix } from "./batch.ts";
+import { connectToRedis } from "./connect.ts";
+import { type DispatchListener, dispatchBatches } from "./dispatcher.ts";
+import { openExchange } from "./exchange.ts";
+import { createLedger } from "./ledger.ts";
+
+/**
+ * Connects a sweep to the Redis workers that run exactly the same program.
+ *
+ * The sweep's journal is the only durable record, and the queue only transports batches. Any batch
+ * that the server does not have is submitted, so new batches, undelivered batches and batches lost
+ * in a restart are all handled the same way. The queue is named after a hash of the program, so
+ * workers of another version cannot see its runs.
+ *
+ * @throws UsageError if the server is unreachable
+ */
+export async function openRedisWorkers(
+  io: Io,
+  address: RedisAddress,
+  manner: SharedOptions,
+): Promise<SweepWorkers> {
+  const client = await connectToRedis(address, "fail");
+  const { Queue } = await import("bullmq");
+  const program = hashProgram(io.scenarios);
+  const queue = new Queue<Batch, BatchResults>(program, {
+    connection: client,
+    prefix,
+    skipVersionCheck: true,
+    streams: { events: { maxLen: 100 } },
+    defaultJobOptions: {
+      removeOnComplete: { age: retentionSeconds },
+      removeOnFail: { age: retentionSeconds },
+    },
+  });
+  // Errors also reject the call that caused them, so this event can be ignored.
+  queue.on("error", () => {});
+  const session = randomUUID();
+  const version = formatVersion(readVersion());
+  const exchange = openExchange(queue, client, { session, program, version });
+  let parts = 0;
+  return {
+    judgeAll(orders, callbacks) {
+      parts += 1;
+      const ledger = createLedger({ session, part: parts, manner }, orders, callbacks);
+      return dispatchBatches(exchange, ledger, createListener(io, address));
+    },
+    close: () => exchange.close(),
+  };
+}
+
+/** How long, in seconds, the server keeps results that a killed sweep did not collect. */
+const retentionSeconds = 600;
+
+function createListener(io: Io, address: RedisAddress): DispatchListener {
+  const where = formatRedisAddress(address);
+  const notify = (text: string): void => {
+    const clear = io.err.isTerminal ? "\r\u001b[K" : "";
+    io.err.write(`${clear}quorate: ${printable(text)}\n`);
+  };
+  return {
+    onOutage: (reason) =>
+      notify(`lost the connection to ${where} (${reason}); the sweep resumes when it is restored`),
+    onReturn: () => notify(`reconnected to ${where}`),
+    onSilence: () =>
+      notify(
+        `waiting for workers; start one with \`quorate work --redis ${where}\`, using ${formatVersion(readVersion())}`,
+      ),
+  };
+}

@@ -1,0 +1,90 @@
+/** The maximum number of failure groups to print. */
+
+import { describeSearchEvidence } from "../../../properties/evidence.ts";
+import { countOf, countText, instantText } from "../../../properties/number-text.ts";
+import { formatFailureRate } from "../../failure-rate.ts";
+import { printable } from "../../terminal/printable.ts";
+import { type Paint, renderFields, table, verdictSymbols } from "../../terminal/terminal.ts";
+import type { FailureGroup } from "./failure-groups.ts";
+import type { Summary } from "./summary.ts";
+
+const maxGroups = 20;
+
+/** Renders one row per scenario, followed by the evidence. */
+export function renderScenarioTable(
+  { scenarios, evidence }: Summary,
+  paint: Paint,
+  width: number,
+): string {
+  const head = ["scenario", "runs", "broken", "unknown", "failure rate (95 % CI)"];
+  const counts = table(
+    [
+      head.map((text) => ({ text, paint: paint.dim })),
+      ...scenarios.map(({ scenario, runs, broken, unknown, failureShare }) => [
+        { text: scenario },
+        { text: countText(runs) },
+        { text: countText(broken) },
+        { text: countText(unknown) },
+        { text: runs === 0 ? "no runs" : formatFailureRate(broken, failureShare) },
+      ]),
+    ],
+    width,
+  );
+  return evidence === undefined
+    ? counts
+    : `${counts}\n${renderFields(describeSearchEvidence(evidence), width)}`;
+}
+
+/** Renders each kind of failure with its shortest example and the command that reproduces it. */
+export function renderFailureGroups({ verdict, groups, idle }: Summary, paint: Paint): string {
+  const shown = groups.slice(0, maxGroups).map((group) => renderGroup(group, paint));
+  const more = groups.length - shown.length;
+  const rest = more > 0 ? [`\nand ${countText(more)} more kinds of failure\n`] : [];
+  // Control runs that never failed would only distract from real failures.
+  const passingControlRuns = (verdict === "broken" ? [] : idle).map(
+    ({ scenario, case: inCase, property }) =>
+      `\n${paint.verdict.unknown(verdictSymbols.unknown)} ${printable(`${scenario}: ${property} was expected to fail on at least one seed, but never did (${inCase})`)}\n`,
+  );
+  return [...shown, ...rest, ...passingControlRuns].join("");
+}
+
+function renderGroup(
+  { kind, scenario, property, runs, seeds, shortest, ...group }: FailureGroup,
+  paint: Paint,
+) {
+  const verdict = kind === "unknown" ? "unknown" : "broken";
+  const where = group.case === "" ? "" : ` (${group.case})`;
+  const more = runs > seeds.length ? ", …" : "";
+  const after = kind === "crash" ? "" : `, at ${instantText(shortest.at)}`;
+  return [
+    `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${property}`))}${printable(where)}\n`,
+    `  in ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${more}\n`,
+    group.follows === undefined
+      ? ""
+      : `  probably a consequence: ${printable(group.follows)} failed first\n`,
+    `  shortest: seed ${shortest.seed}${after}: ${printable(shortest.reason)}\n`,
+    `  replay: ${printable(shortest.replay)}\n`,
+  ].join("");
+}
+
+/**
+ * Renders the failure rate estimate ("with 95 % confidence, fewer than 0.30 % of all seeds fail a
+ * check") and the verdict.
+ */
+export function renderSweepVerdict(summary: Summary, paint: Paint): string {
+  const { verdict, sentence, runs, planned, broken, failureShare } = summary;
+  const left = planned - runs;
+  return [
+    left > 0
+      ? `${countText(left)} of ${countText(planned)} planned runs are not included in these results\n`
+      : "",
+    verdict === "unknown"
+      ? ""
+      : `with 95 % confidence, ${formatFailureRate(broken, failureShare)} of all seeds fail a check\n`,
+    `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentence)}\n`,
+  ]
+    .map(normalizeSpaces)
+    .join("");
+}
+
+const normalizeSpaces = (text: string): string => text.replaceAll(/[\u00a0\u2009\u202f]/g, " ");

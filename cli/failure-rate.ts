@@ -1,0 +1,27 @@
+import { shareText } from "../properties/number-text.ts";
+import { computeWilsonInterval } from "../reports/wilson.ts";
+
+export interface FailureRateInterval {
+  readonly low: number;
+  readonly high: number;
+}
+
+/**
+ * Returns a 95% confidence interval (Wilson) for the fraction of all seeds that fail, given that
+ * `failed` of `runs` failed. If none failed, uses the rule of three: the upper bound is 3 / `runs`
+ * (Hanley and Lippman-Hand 1983).
+ */
+export function estimateFailureRate(failed: number, runs: number): FailureRateInterval {
+  const interval = computeWilsonInterval(failed, runs);
+  if (interval === undefined) return { low: 0, high: 1 };
+  if (failed === 0) return { low: 0, high: Math.min(1, 3 / runs) };
+  return { low: interval.low, high: interval.high };
+}
+
+/** Formats an interval: "fewer than 0.3 %" if no run failed, otherwise "1.2 % to 4 %". */
+export function formatFailureRate(broken: number, { low, high }: FailureRateInterval): string {
+  if (broken > 0) return `${shareText(low)} to ${shareText(high)}`;
+  // After very many runs, two decimal places would round the bound to zero.
+  const bound = high < 0.0001 ? `${Number((100 * high).toPrecision(1))} %` : shareText(high);
+  return `fewer than ${bound}`;
+}

@@ -1,0 +1,108 @@
+import { replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
+import { withoutControlRuns } from "../../scenarios/engine/overrides/main-cases.ts";
+import { shortenScenario } from "../../scenarios/engine/overrides/shorten-scenario.ts";
+import {
+  underRandomFaults,
+  withRandomPriorities,
+} from "../../scenarios/engine/overrides/under-random-faults.ts";
+import { applyWorkloadOverrides } from "../../scenarios/engine/overrides/workload-overrides.ts";
+import { prepareForOtherWorkload } from "../../scenarios/engine/overrides/workload-replacement.ts";
+import { mapScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
+import {
+  applyTableOverrides,
+  type TableOverrides,
+} from "../../scenarios/inputs/workload/table-overrides.ts";
+import {
+  parseWorkloadFlags,
+  toFlagName,
+} from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { parseDuration } from "../../sim/parts/duration-text.ts";
+import type { RunParameters } from "../run-store/replay-command.ts";
+import type { UserTable } from "../run-store/stored-table.ts";
+import { UsageError, withUsageErrors } from "../usage-error.ts";
+
+type ScenarioOptions = Partial<
+  Pick<
+    RunParameters,
+    "mainOnly" | "for" | "weather" | "schedule" | "pct" | "table" | "load" | "workload"
+  >
+>;
+
+/**
+ * Applies command-line options to a scenario. They can remove control runs, shorten the run, and
+ * change the faults, table or workload.
+ *
+ * @throws UsageError if an option does not apply or no case remains
+ */
+export function applyScenarioOptions(scenario: Scenario, options: ScenarioOptions): Scenario {
+  const { schedule, table, load, workload, for: length } = options;
+  if (
+    scenario.generate !== undefined &&
+    (schedule ?? table ?? load ?? workload ?? length) !== undefined
+  ) {
+    throw new UsageError(
+      `${scenario.name} generates its own machines, workload and duration for each seed, so it does not accept a fault file, workload flags or --for`,
+    );
+  }
+  return mapScenario(scenario, (each) => applyOptions(each, options));
+}
+
+function applyOptions(
+  scenario: Scenario,
+  { mainOnly, for: length, weather, schedule, pct, table, load, workload }: ScenarioOptions,
+): Scenario {
+  const base = mainOnly ? withoutControlRuns(scenario) : scenario;
+  let current = base;
+  const overrides = withUsageErrors(() => parseWorkloadFlags(load ?? {}));
+  if (table !== undefined || hasAny(overrides.table))
+    current = applyTableOptions(current, table, overrides.table);
+  if (hasAny(overrides.load))
+    current = inSentences(() => applyWorkloadOverrides(current, overrides.load));
+  if (workload !== undefined) current = prepareForOtherWorkload(current);
+  if (schedule !== undefined) current = replaceFaults(current, schedule.faults);
+  // Apply the duration first, because random faults are generated within it.
+  if (length !== undefined) current = shortenScenario(current, parseLength(length));
+  if (weather !== undefined) current = underRandomFaults(current, weather);
+  if (pct !== undefined) current = withRandomPriorities(current, pct);
+  // The scenario's answer applies only to its original workload and faults.
+  const { answer: _, ...changed } = current;
+  if (current.cases.length > 0) return current === base ? base : changed;
+  throw new UsageError(
+    `${scenario.name} has only control runs: expected at least one case that should pass`,
+  );
+}
+
+const hasAny = (overrides: object): boolean => Object.keys(overrides).length > 0;
+
+function applyTableOptions(
+  current: Scenario,
+  table: UserTable | undefined,
+  quantities: TableOverrides,
+): Scenario {
+  const { name, about } = current;
+  if (about !== undefined) {
+    return inSentences(() => about(applyTableOverrides(table?.described ?? {}, quantities)));
+  }
+  // A scenario with its own tables decides for itself whether they support transactions.
+  if (table === undefined && Object.keys(quantities).join() === "transactions") return current;
+  const flag = table === undefined ? toFlagName(Object.keys(quantities)[0]!) : "--table";
+  throw new UsageError(`${flag} works only with my-table: ${name} defines its own tables`);
+}
+
+/** Converts a RangeError, which describes invalid user input, into a UsageError. */
+function inSentences(work: () => Scenario): Scenario {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof RangeError ? new UsageError(error.message) : error;
+  }
+}
+
+/** Parses the simulated duration of `--for`. */
+export function parseLength(text: string): NonNullable<ReturnType<typeof parseDuration>> {
+  const length = parseDuration(text);
+  if (length !== undefined && length > 0) return length;
+  throw new UsageError(
+    `invalid --for "${text}": expected a simulated duration such as 5s or 500ms`,
+  );
+}

@@ -1,0 +1,19 @@
+import { formatTableLines } from "../../../scenarios/inputs/tables/table-text.ts";
+import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
+import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import type { RunFile } from "../../run-store/run-file.ts";
+import { withUsageErrors } from "../../usage-error.ts";
+
+/**
+ * Describes the table from `--table` with the table flags applied. Returns no lines if there is no
+ * table file.
+ */
+export const describeUserTable = ({
+  table,
+  load = {},
+}: Pick<RunFile, "table" | "load">): readonly string[] =>
+  table === undefined
+    ? []
+    : formatTableLines(
+        applyTableOverrides(table.described, withUsageErrors(() => parseWorkloadFlags(load)).table),
+      );

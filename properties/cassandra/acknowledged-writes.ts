@@ -1,0 +1,37 @@
+/** Reports the write that a step acknowledged, for custom invariants. */
+
+import type { LocalTime } from "../../sim/kernel/time.ts";
+import type { WriteLevel } from "../../sim/systems/cassandra/levels.ts";
+import type { Row } from "../../sim/systems/cassandra/rows.ts";
+import { createRow } from "../../sim/systems/cassandra/write-path.ts";
+import type { Step, World } from "../property.ts";
+import { getTracker } from "./tracking/cluster-tracker.ts";
+
+export interface WrittenRow {
+  readonly key: string;
+  readonly row: Row;
+  readonly level: WriteLevel;
+}
+
+/** Call it with every step of a node. Most steps acknowledge nothing. */
+export type AcknowledgedReader = (step: Step) => WrittenRow | undefined;
+
+export function readAcknowledged(world: World): AcknowledgedReader {
+  const tracker = getTracker(world);
+  return (step) => {
+    const { state } = tracker.observe(step).who;
+    for (const {
+      tracked: {
+        request,
+        key,
+        level,
+        mutations: [mutation],
+      },
+    } of tracker.completed) {
+      if (mutation === undefined || (request.kind !== "put" && request.kind !== "delete")) continue;
+      const at = mutation.removedAt - (request.kind === "put" ? state.setup.config.timeToLive : 0);
+      return { key, level, row: createRow(state, request, mutation.timestamp, at as LocalTime) };
+    }
+    return undefined;
+  };
+}

@@ -1,0 +1,100 @@
+/** Cassandra-specific metrics: divergent keys, hints and read repairs. */
+
+import type { History } from "../../sim/client/history.ts";
+import { seconds, toSeconds } from "../../sim/kernel/time.ts";
+import { node } from "../../sim/systems/cassandra/node.ts";
+import { getReplicas } from "../../sim/systems/cassandra/placement.ts";
+import { groupWritesByItem } from "../histories/possible-writes.ts";
+import type { Measure, Measures, World } from "../property.ts";
+import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import type { Recorder } from "../system-checks.ts";
+import { countDivergent } from "./copies.ts";
+
+/**
+ * Records these metrics, as well as counts of hints, read repairs and speculative retries:
+ * - `divergentKeys`: the peak number of keys on which replicas differed, sampled once per second.
+ * It includes writes in transit.
+ * - `staleReads`: the share of reads that definitely missed a write acknowledged before they began.
+ * - `keysMostlyMissing`: the peak share of keys that most replicas lack, sampled once per second.
+ * - `nodesAskedEach`: the mean number of nodes contacted per index query.
+ */
+export function recordCassandra(): Recorder {
+  let divergent = 0;
+  let next = seconds(1);
+  let mostlyMissing: number | undefined;
+  let lastPlacement = "";
+  return {
+    observer: {
+      onStep(_step, world) {
+        if (world.now < next) return;
+        next = seconds(Math.floor(toSeconds(world.now)) + 1);
+        divergent = Math.max(divergent, countDivergent(world.playing(node)));
+        const placement = summarizePlacement(world);
+        if (placement === undefined || placement === lastPlacement) return;
+        lastPlacement = placement;
+        mostlyMissing = Math.max(mostlyMissing ?? 0, computeMissingShare(world));
+      },
+    },
+    measures({ history, marks }) {
+      const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
+      return {
+        divergentKeys: { value: divergent, unit: "count" },
+        hintsKept: countMark("hint-kept"),
+        hintsDropped: countMark("hint-dropped"),
+        readRepairs: countMark("read-repair"),
+        speculativeRetries: countMark("speculative-retry"),
+        ...measureStaleReads(history),
+        ...(mostlyMissing === undefined
+          ? {}
+          : { keysMostlyMissing: { value: mostlyMissing, unit: "share" } }),
+        ...measureQueryFanOut(history, marks.get("index-asked") ?? 0),
+      };
+    },
+  };
+}
+
+function measureQueryFanOut({ operations }: History, contacted: number): Measures {
+  const queries = operations.filter(({ kind, error }) => kind === "query" && error === undefined);
+  if (queries.length === 0 || contacted === 0) return {};
+  return { nodesAskedEach: { value: contacted / queries.length, unit: "nodes" } };
+}
+
+/**
+ * If nodes join during the run, returns the ring and each node's row count. The share of missing
+ * keys is recomputed only when this changes.
+ */
+function summarizePlacement(world: World): string | undefined {
+  const views = world.playing(node);
+  const nodeState = views[0]?.state;
+  if (nodeState === undefined || nodeState.setup.cluster.joining.length === 0) return undefined;
+  return [nodeState.ring, ...views.map(({ state }) => state.rows.size)].join(" ");
+}
+
+/** The share of keys that a majority of their replicas lack. */
+function computeMissingShare(world: World): number {
+  const views = world.playing(node);
+  const nodeState = views[0]!.state;
+  const rowsByNode = new Map(views.map(({ address, state }) => [address, state.rows]));
+  const keys = new Set<string>();
+  for (const { state } of views) for (const key of state.rows.keys()) keys.add(key);
+  let missing = 0;
+  for (const key of keys) {
+    const replicas = getReplicas(nodeState, key);
+    let empty = 0;
+    for (const each of replicas) if (!rowsByNode.get(each)?.has(key)) empty += 1;
+    if (2 * empty > replicas.length) missing += 1;
+  }
+  return keys.size === 0 ? 0 : missing / keys.size;
+}
+
+function measureStaleReads({ operations }: History): Measures {
+  const writes = groupWritesByItem(operations);
+  const reads = operations.filter(
+    ({ kind, outcome, phase }) => kind === "get" && outcome === "ok" && phase === "load",
+  );
+  if (reads.length === 0) return {};
+  const stale = reads.filter(
+    (read) => classifyFreshness(read, writes.get(read.key) ?? []) === "stale",
+  );
+  return { staleReads: { value: stale.length / reads.length, unit: "share" } };
+}

@@ -1,0 +1,102 @@
+/** How many replicas each Cassandra consistency level requires, and when two quorums overlap. */
+
+import type { WriteLevel } from "../../../sim/systems/cassandra/levels.ts";
+
+export interface ReplicaCounts {
+  readonly level: WriteLevel;
+  /** The replication factor of each data center. */
+  readonly copies: number;
+  /** For every data center, the number of its nodes that have the write. */
+  readonly seen: ReadonlyMap<string, number>;
+  /** The coordinator's data center. */
+  readonly local: string;
+}
+
+/**
+ * Whether the replica counts satisfy the consistency level, as defined by the table in Cassandra's
+ * manual.
+ */
+export function hasEnoughReplicas({ level, copies, seen, local }: ReplicaCounts): boolean {
+  const all = [...seen.values()].reduce((sum, count) => sum + count, 0);
+  const localCount = seen.get(local) ?? 0;
+  const isMajority = (count: number, total: number): boolean => 2 * count > total;
+  switch (level) {
+    // A hint is sufficient, so no replica needs a copy.
+    case "ANY":
+      return true;
+    case "ONE":
+      return all >= 1;
+    case "TWO":
+      return all >= 2;
+    case "THREE":
+      return all >= 3;
+    case "ALL":
+      return all >= copies * seen.size;
+    case "QUORUM":
+      return isMajority(all, copies * seen.size);
+    case "LOCAL_ONE":
+      return localCount >= 1;
+    case "LOCAL_QUORUM":
+      return isMajority(localCount, copies);
+    case "EACH_QUORUM":
+      return [...seen.values()].every((count) => isMajority(count, copies));
+  }
+}
+
+/**
+ * Whether a read at level `reads` always overlaps a write at level `writes`, in a single data
+ * center.
+ */
+export function doLevelsOverlap(reads: WriteLevel, writes: WriteLevel, copies: number): boolean {
+  const countRequired = (level: WriteLevel): number => {
+    if (level === "ANY") return 0;
+    let count = 1;
+    const seen = (): ReplicaCounts => ({ level, copies, seen: new Map([["", count]]), local: "" });
+    while (count < copies && !hasEnoughReplicas(seen())) count += 1;
+    return count;
+  };
+  return countRequired(reads) + countRequired(writes) > copies;
+}
+
+/** The replicas that respond at one consistency level, in the worst case. */
+export interface Quorum {
+  readonly total: number;
+  readonly byDataCenter: readonly number[];
+}
+
+/** `local` is the index of the coordinator's data center. */
+export function computeQuorum(
+  level: WriteLevel,
+  copies: number,
+  dataCenters: number,
+  local: number,
+): Quorum {
+  const majority = (count: number): number => Math.floor(count / 2) + 1;
+  const all = copies * dataCenters;
+  const total = {
+    ANY: 0,
+    ONE: 1,
+    TWO: 2,
+    THREE: 3,
+    QUORUM: majority(all),
+    ALL: all,
+    LOCAL_ONE: 1,
+    LOCAL_QUORUM: majority(copies),
+    EACH_QUORUM: majority(copies) * dataCenters,
+  }[level];
+  const byDataCenter = Array.from({ length: dataCenters }, (_, index) => {
+    if (level === "EACH_QUORUM") return majority(copies);
+    return level.startsWith("LOCAL") && index === local ? total : 0;
+  });
+  return { total, byDataCenter };
+}
+
+/** A lower bound on the number of replicas that two quorums share. */
+export function countOverlap(one: Quorum, other: Quorum, copies: number): number {
+  const { length } = one.byDataCenter;
+  let overlap = one.total + other.total - copies * length;
+  for (let index = 0; index < length; index += 1) {
+    overlap = Math.max(overlap, one.byDataCenter[index]! + other.byDataCenter[index]! - copies);
+  }
+  return overlap;
+}

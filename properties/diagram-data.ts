@@ -1,0 +1,106 @@
+/**
+ * The data for a run's diagrams: the status of each role over time and the messages between roles.
+ * Times are in microseconds.
+ */
+
+/** The status of one replica during an interval. It is drawn as a strip in the main timeline. */
+export interface StatusInterval {
+  readonly role: string;
+  readonly from: number;
+  readonly until: number;
+  /** The status in the system's own terms. "down" and "paused" apply to every system. */
+  readonly as: string;
+  readonly look: StatusStyle;
+  /** The legend text. Defaults to `as`. */
+  readonly meaning?: string;
+  /**
+   * A phrase for what the role does in this status, to follow its name. Absent if the system
+   * defines none.
+   */
+  readonly does?: string;
+  /**
+   * The system's term for a leadership number, such as "ballot". Absent if the system has no
+   * elections.
+   */
+  readonly epoch?: string;
+  /**
+   * The ballot of the leader that the replica knows, which determines the strip's color. It is 0 if
+   * no leader is known.
+   */
+  readonly ballot: number;
+  /** The ballot in display form, such as "3.b". */
+  readonly label: string;
+}
+
+/**
+ * The drawing style of a status. Patterns distinguish statuses that would otherwise look the same.
+ */
+export type StatusStyle =
+  | "serving"
+  | "striped"
+  | "underlined"
+  | "electing"
+  | "dashed"
+  | "standby"
+  | "recovering"
+  | "paused"
+  | "down";
+
+/** The purpose of a message. */
+export type MessageGroup = "request" | "replication" | "membership" | "background";
+
+/** One message in the time window that the report draws. */
+export interface DrawnMessage {
+  readonly sentAt: number;
+  /** The time at which the message was handled or dropped. */
+  readonly arrivedAt: number;
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  /** Absent if the system does not classify its messages. */
+  readonly group?: MessageGroup;
+  readonly text: string;
+  /** The partition whose replicas exchange the message or whose request it carries, if any. */
+  readonly partition?: string;
+  /** Set if the message belongs to the request that the window was chosen for. */
+  readonly isChosen?: true;
+  readonly fate: "delivered" | "dropped" | "copy" | "in-flight";
+  /** The number of the event that handled the message, or undefined if it was never handled. */
+  readonly event: number | undefined;
+}
+
+/**
+ * A local event of a role in the window, such as a coverage mark, a timer, a flushed record or a
+ * start.
+ */
+export interface DrawnMark {
+  readonly at: number;
+  readonly role: string;
+  readonly kind: "mark" | "timer" | "persisted" | "start" | "crash" | "pause" | "resume";
+  readonly text: string;
+}
+
+/** A short time window of the run in full detail, around its most important event. */
+export interface Window {
+  readonly from: number;
+  readonly until: number;
+  /** The reason why this window was chosen. */
+  readonly why: string;
+  /** The roles to draw, in order. */
+  readonly roles: readonly string[];
+  readonly messages: readonly DrawnMessage[];
+  readonly marks: readonly DrawnMark[];
+  /**
+   * If several partitions were active: the partition that the window focuses on, and the partition
+   * of each replica.
+   */
+  readonly partitions?: {
+    readonly about: string;
+    readonly replicas: Readonly<Record<string, string>>;
+  };
+  /**
+   * The number of messages in the window that were omitted from `messages` because there were too
+   * many.
+   */
+  readonly hidden: number;
+}

@@ -1,0 +1,52 @@
+/** Metrics of a DNS outage, computed from the logs of the DNS service and the connection pools. */
+
+import { between, toSeconds } from "../../sim/kernel/time.ts";
+import type { Measure, Measures, World } from "../property.ts";
+import {
+  buildDnsTimeline,
+  type DnsTimeline,
+  findOutageCause,
+  isFinding,
+  isRaceUntested,
+} from "./finals/dns-timeline.ts";
+
+/**
+ * Returns no metrics if no enactor was late, because the race did not occur. Otherwise:
+ * - `checkToAct`: the time from an enactor's freshness check to its late update. It uses the update
+ * that caused the outage, or else the first late one.
+ * - `emptyRecord`: how long the regional record had no address.
+ * - `causeToRepair`: the time from that update until the record was restored.
+ * - `lookUpsFailed`: the share of the pools' DNS lookups that failed.
+ */
+export function computeDnsMetrics(world: World): Measures {
+  const timeline = buildDnsTimeline(world);
+  if (isFinding(timeline) || isRaceUntested(timeline)) return {};
+  const { dns, pools } = timeline;
+  const empty = dns.empty.map(({ from, until }) => (until ?? world.now) - from);
+  const lookups = pools.reduce((sum, { state }) => sum + state.lookUps, 0);
+  const failed = pools.reduce((sum, { state }) => sum + state.failed, 0);
+  return {
+    ...measureEnactorDelay(timeline),
+    emptyRecord: toSecondsMetric(empty.reduce((sum, length) => sum + length, 0)),
+    ...measureRepairTime(timeline),
+    ...(lookups === 0 ? {} : { lookUpsFailed: { value: failed / lookups, unit: "share" } }),
+  };
+}
+
+function measureEnactorDelay(timeline: DnsTimeline): Measures {
+  const { empty, late } = timeline.dns;
+  const update = (empty[0] && findOutageCause(timeline, empty[0])) ?? late[0];
+  return update === undefined
+    ? {}
+    : { checkToAct: toSecondsMetric(between(update.checkedAt, update.at)) };
+}
+
+/** Measures the first outage, if its cause is known and it has ended. */
+function measureRepairTime(timeline: DnsTimeline): Measures {
+  const [outage] = timeline.dns.empty;
+  const cause = outage === undefined ? undefined : findOutageCause(timeline, outage);
+  if (cause === undefined || outage?.until === undefined) return {};
+  return { causeToRepair: toSecondsMetric(between(cause.at, outage.until)) };
+}
+
+const toSecondsMetric = (length: number): Measure => ({ value: toSeconds(length), unit: "s" });

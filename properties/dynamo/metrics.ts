@@ -1,0 +1,80 @@
+/** Dynamo-specific metrics: siblings, hints and divergent keys. */
+
+import type { History } from "../../sim/client/history.ts";
+import { seconds, toSeconds } from "../../sim/kernel/time.ts";
+import { node } from "../../sim/systems/dynamo/node.ts";
+import { groupWritesByItem } from "../histories/possible-writes.ts";
+import type { Measure, Measures, World } from "../property.ts";
+import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import type { Recorder } from "../system-checks.ts";
+import { describeDynamoCopies } from "./copies.ts";
+import { findCartAdditions } from "./histories/added-things-stay-in.ts";
+
+/**
+ * Records these metrics, as well as counts of hints, handoffs and read repairs:
+ * - `divergentKeys`: the peak number of keys on which machines differed, sampled once per second.
+ * It includes writes in transit.
+ * - `siblingReads`: the number of reads that returned several values.
+ * - `mostSiblings`: the most values that one read returned.
+ * - `staleReads`: the share of reads that definitely missed a write acknowledged before they began.
+ * - `additions`: the number of acknowledged additions to a cart or another set.
+ * - `lostAdditions`: the share of those that are missing after all faults have healed.
+ */
+export function recordDynamo(): Recorder {
+  let divergent = 0;
+  let next = seconds(1);
+  return {
+    observer: {
+      onStep(_step, world) {
+        if (world.now < next) return;
+        next = seconds(Math.floor(toSeconds(world.now)) + 1);
+        divergent = Math.max(divergent, countDivergentKeys(world));
+      },
+    },
+    measures({ history, marks }) {
+      const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
+      return {
+        divergentKeys: { value: divergent, unit: "count" },
+        siblingReads: countMark("siblings-read"),
+        ...measureMaxSiblings(history),
+        hintsKept: countMark("hint-kept"),
+        handOffs: countMark("hand-off"),
+        readRepairs: countMark("read-repair"),
+        ...measureStaleReads(history),
+        ...measureAdditions(history),
+      };
+    },
+  };
+}
+
+const countDivergentKeys = (world: World): number =>
+  [...describeDynamoCopies(world.playing(node)).values()].filter((texts) => new Set(texts).size > 1)
+    .length;
+
+function measureMaxSiblings({ operations }: History): Measures {
+  const max = operations.reduce((max, { siblings = [] }) => Math.max(max, siblings.length), 0);
+  return max === 0 ? {} : { mostSiblings: { value: max, unit: "values" } };
+}
+
+/** Sets are written as strings. All other puts write numbers. */
+function measureAdditions(history: History): Measures {
+  if (!history.operations.some(({ argument }) => typeof argument === "string")) return {};
+  const { additions: added, lost } = findCartAdditions(history);
+  if (added.length === 0) return {};
+  return {
+    additions: { value: added.length, unit: "count" },
+    lostAdditions: { value: lost.length / added.length, unit: "share" },
+  };
+}
+
+function measureStaleReads({ operations }: History): Measures {
+  const writes = groupWritesByItem(operations);
+  const reads = operations.filter(
+    ({ kind, outcome, phase }) => kind === "get" && outcome === "ok" && phase === "load",
+  );
+  if (reads.length === 0) return {};
+  const stale = reads.filter(
+    (read) => classifyFreshness(read, writes.get(read.key) ?? []) === "stale",
+  );
+  return { staleReads: { value: stale.length / reads.length, unit: "share" } };
+}

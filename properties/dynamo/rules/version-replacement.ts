@@ -1,0 +1,31 @@
+import type { Config } from "../../../sim/systems/dynamo/settings.ts";
+import type { Version, Versions } from "../../../sim/systems/dynamo/versions.ts";
+import { descendsFrom } from "./vector-clock.ts";
+
+export const isSameVersion = (one: Version, other: Version): boolean =>
+  one.count === other.count && one.node === other.node;
+
+/** Whether a machine that has `later` may discard `earlier`, a different version. */
+export function replaces(later: Version, earlier: Version, { reconciliation }: Config): boolean {
+  if (isSameVersion(later, earlier)) return false;
+  if (reconciliation === "by-the-client") return descendsFrom(later, earlier);
+  if (later.at !== earlier.at) return later.at > earlier.at;
+  return later.node === earlier.node ? later.count > earlier.count : later.node > earlier.node;
+}
+
+/** Whether the list has this version or one that replaces it. */
+export const accountsFor = (versions: Versions, version: Version, config: Config): boolean =>
+  versions.includes(version) ||
+  versions.some((each) => isSameVersion(each, version) || replaces(each, version, config));
+
+/** Finds a version of `offered` that is not in `kept` although no other version replaces it. */
+export const findDropped = (
+  offered: Versions,
+  kept: Versions,
+  config: Config,
+): Version | undefined =>
+  offered.find(
+    (version) =>
+      !accountsFor(kept, version, config) &&
+      !offered.some((each) => replaces(each, version, config)),
+  );

@@ -1,0 +1,41 @@
+/** Tracks consumed capacity and in-flight requests against one throughput limit. */
+
+import type { AdmissionEvent } from "./admission-events.ts";
+import { type ReferenceBucket, refillReferenceBucket } from "./reference-bucket.ts";
+
+export interface LimitUsage {
+  /** A description such as "reads of orders". */
+  readonly name: string;
+  readonly left: ReferenceBucket;
+  /** How far `left` may fall below 0. */
+  slack: number;
+  running: number;
+  mostRunning: number;
+  /** The largest amount, in units, by which a request's cost exceeded its estimate. */
+  mostSurprise: number;
+}
+
+/**
+ * Records an admission event and charges for a response. Returns an error message if more was
+ * served than the limit allows.
+ */
+export function chargeUsage(
+  event: AdmissionEvent,
+  usage: LimitUsage,
+  now: number,
+): string | undefined {
+  if (event.kind === "admitted") {
+    usage.running += 1;
+    usage.mostRunning = Math.max(usage.mostRunning, usage.running);
+  }
+  if (event.kind !== "answered") return undefined;
+  usage.running -= 1;
+  const { units, of } = event;
+  usage.mostSurprise = Math.max(usage.mostSurprise, units - of.estimate);
+  refillReferenceBucket(usage.left, now);
+  usage.left.level -= units;
+  const slack = usage.slack + usage.mostSurprise * usage.mostRunning;
+  if (usage.left.level >= -slack) return undefined;
+  const excess = (-usage.left.level).toFixed(0);
+  return `${usage.name} exceeded the limit of ${usage.left.rate} units per second plus burst by ${excess} units, expected at most ${slack}`;
+}

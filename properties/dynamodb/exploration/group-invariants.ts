@@ -1,0 +1,147 @@
+/**
+ * The invariants of one replication group, written as pure functions of a step and a small memory.
+ * The model checker explores many paths from each state, so it cannot use stateful watchers. Each
+ * check has the name of the invariant or history check that it restates.
+ */
+
+import type { SearchStep } from "../../../sim/kernel/search/environment.ts";
+import { type Ballot, formatBallot } from "../../../sim/parts/ballot.ts";
+import { recordAt } from "../../../sim/parts/replicated-log.ts";
+import type { DiskRecord, LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
+import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
+import {
+  isLeading,
+  type ReplicaState,
+} from "../../../sim/systems/dynamodb/replication-group/state.ts";
+import { isMajority } from "../../rules/majority.ts";
+import type { GroupMemory } from "./group-memory.ts";
+
+/**
+ * The input of a check: the step, the acting replica's state before and after it, and the memory of
+ * earlier steps.
+ */
+export interface GroupStep {
+  readonly step: SearchStep;
+  readonly before: ReplicaState | undefined;
+  readonly state: ReplicaState;
+  readonly players: number;
+  readonly memory: GroupMemory;
+}
+
+interface GroupInvariant {
+  /** The name of the invariant that this check restates. */
+  readonly name: string;
+  readonly wrongWith: (groupStep: GroupStep) => string | undefined;
+}
+
+export const groupInvariants: readonly GroupInvariant[] = [
+  { name: "one-leader-per-ballot", wrongWith: checkOneLeaderPerBallot },
+  { name: "lease-exclusion", wrongWith: checkLeaseExclusion },
+  { name: "logs-agree", wrongWith: checkLogsAgree },
+  { name: "committed-never-regresses", wrongWith: checkCommitPosition },
+  { name: "leader-has-all-committed", wrongWith: checkLeaderCompleteness },
+  { name: "acknowledged-is-durable", wrongWith: checkDurability },
+  { name: "promises-are-kept", wrongWith: checkPromises },
+];
+
+function checkOneLeaderPerBallot({ step, state, players }: GroupStep): string | undefined {
+  if (!isLeading(state)) return undefined;
+  for (let player = 0; player < players; player++) {
+    const other = player === step.who ? undefined : (step.stateOf(player) as ReplicaState);
+    if (other === undefined || !isLeading(other) || other.promised !== state.promised) continue;
+    return `${state.self} and ${other.self} are both leaders of ballot ${formatBallot(state.promised)}`;
+  }
+  return undefined;
+}
+
+function checkLeaseExclusion({ step, state, players }: GroupStep): string | undefined {
+  if (!isServing(state, step.now)) return undefined;
+  for (let player = 0; player < players; player++) {
+    const other = player === step.who ? undefined : (step.stateOf(player) as ReplicaState);
+    if (other === undefined || !isServing(other, step.now)) continue;
+    return `${describeLease(state, step.now)} and ${describeLease(other, step.now)} are serving as leader at the same time`;
+  }
+  return undefined;
+}
+
+const isServing = ({ role, leaseEnd }: ReplicaState, now: number): boolean =>
+  role === "leader" && now < leaseEnd;
+
+const describeLease = ({ self, promised, leaseEnd }: ReplicaState, now: number): string =>
+  `${self} (ballot ${formatBallot(promised)}, lease for another ${(leaseEnd - now) / 1000} ms)`;
+
+function checkLogsAgree({ before, state, memory }: GroupStep): string | undefined {
+  if (before?.committed === state.committed) return undefined;
+  for (let lsn = state.log.first as number; lsn <= state.committed; lsn += 1) {
+    const known = memory.committed[lsn - 1];
+    const actual = describeRecordAt(state, lsn);
+    if (known === undefined || actual === undefined || known === actual) continue;
+    return `${state.self} committed ${actual} at position ${lsn}, where ${known} was already committed`;
+  }
+  return undefined;
+}
+
+function checkCommitPosition({ before, state }: GroupStep): string | undefined {
+  const { self, committed, log } = state;
+  if (log.last < committed) {
+    return `${self} has committed up to position ${committed}, but its log ends at position ${log.last}`;
+  }
+  if (before === undefined || before.committed <= committed) return undefined;
+  return `the commit position of ${self} moved backward from ${before.committed} to ${committed}`;
+}
+
+function checkLeaderCompleteness({ before, state, memory }: GroupStep): string | undefined {
+  const began = state.role === "leader" && before?.role !== "leader";
+  if (!began || state.committed >= memory.served) return undefined;
+  return `${state.self} started serving at commit position ${state.committed}, but an earlier leader had committed position ${memory.served}`;
+}
+
+function checkDurability({ step, state }: GroupStep): string | undefined {
+  for (const effect of step.effects) {
+    if (effect.kind !== "send") continue;
+    const message = effect.message as DynamoMessage;
+    if (message.kind !== "done") continue;
+    const record = recordAt(state.log, message.version ?? 0);
+    if (record?.request !== message.request) continue;
+    const { members } = state;
+    const holders = members.filter((_, player) => isOnDisk(step.diskOf(player), record));
+    if (isMajority(holders.length, members.length)) continue;
+    const where = holders.join(", ") || "nowhere";
+    return `${state.self} acknowledged r${record.request} at position ${record.lsn} before a majority had it on disk (stored on: ${where})`;
+  }
+  return undefined;
+}
+
+function checkPromises({ step, state, memory }: GroupStep): string | undefined {
+  const promisedBallot = memory.given[step.who] as Ballot;
+  if (state.role === "recovering" || state.promised >= promisedBallot) return undefined;
+  return `${state.self} had promised ballot ${formatBallot(promisedBallot)} but reverted to ballot ${formatBallot(state.promised)}`;
+}
+
+/**
+ * Describes the record at a log position, or returns undefined if the log does not contain that
+ * position.
+ */
+export function describeRecordAt({ log }: ReplicaState, lsn: number): string | undefined {
+  const record = recordAt(log, lsn);
+  if (record === undefined) return undefined;
+  const { request, key, value } = record;
+  return key === "" ? "a leader's internal record" : `r${request} ${key}=${value ?? "none"}`;
+}
+
+/** Whether replaying the disk from the start leaves the record at its log position. */
+function isOnDisk(disk: readonly unknown[], expected: LogRecord): boolean {
+  let found: LogRecord | undefined;
+  for (const entry of disk as readonly DiskRecord[]) {
+    if (entry.kind === "checkpoint" && entry.upTo >= expected.lsn) return true;
+    if (entry.kind !== "records" && entry.kind !== "checkpoint") continue;
+    for (const record of entry.records) {
+      if (record.lsn === expected.lsn) found = record;
+      // A leader's internal record discards all previously written records at later positions.
+      else if (record.key === "" && record.lsn < expected.lsn) found = undefined;
+    }
+  }
+  return (
+    found !== undefined && found.request === expected.request && found.value === expected.value
+  );
+}

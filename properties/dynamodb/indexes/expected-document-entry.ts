@@ -1,0 +1,51 @@
+/**
+ * Computes the index entry expected for an item written through the DynamoDB API, from the item's
+ * JSON alone.
+ */
+
+import type { Value } from "../../../sim/parts/condition.ts";
+import { parseItemKey } from "../../../sim/parts/primary-key.ts";
+import { encodeKeyAttributes } from "../../../sim/systems/dynamodb/documents/key-text.ts";
+import type {
+  DocumentKeys,
+  IndexSpec,
+  KeyAttribute,
+} from "../../../sim/systems/dynamodb/tables.ts";
+import { documentSize } from "../rules/document-size.ts";
+import { type ExpectedEntry, formatEntryLocation } from "./entry-place.ts";
+
+type Attributes = ReadonlyMap<string, Readonly<Record<string, string>>>;
+
+const parseAttributes = (text: Value): Attributes =>
+  new Map(Object.entries(JSON.parse(String(text)) as object));
+
+/** Returns undefined if the item should have no entry. */
+export function computeExpectedDocumentEntry(
+  { kind }: IndexSpec,
+  keys: DocumentKeys,
+  item: string,
+  text: Value,
+): ExpectedEntry | undefined {
+  const attributes = parseAttributes(text);
+  const required = [...(kind === "local" ? [] : keys.partition), ...keys.sort];
+  if (!required.every(({ name, type }) => attributes.get(name)?.[type] !== undefined)) {
+    return undefined;
+  }
+  const formatKey = (keyAttributes: readonly KeyAttribute[]): string =>
+    encodeKeyAttributes(
+      keyAttributes.map(({ name, type }) => ({ [type]: attributes.get(name)![type]! }) as never),
+    );
+  const partition = kind === "local" ? parseItemKey(item).partition : formatKey(keys.partition);
+  const sort = keys.sort.length === 0 ? undefined : formatKey(keys.sort);
+  const shows = projectDocument(keys, text);
+  return { place: formatEntryLocation(partition, sort, item), shows, content: shows };
+}
+
+function projectDocument({ shows }: DocumentKeys, text: Value): string {
+  if (shows === "all") return String(text);
+  const kept = [...parseAttributes(text)].filter(([name]) => shows.includes(name));
+  return JSON.stringify(Object.fromEntries(kept));
+}
+
+export const computeProjectedSize = (keys: DocumentKeys, text: Value): number =>
+  documentSize(projectDocument(keys, text));

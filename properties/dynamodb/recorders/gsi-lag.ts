@@ -1,0 +1,113 @@
+/** Measures GSI lag and the length of the propagation queues. */
+
+import type { SimTime } from "../../../sim/kernel/time.ts";
+import { CountedValues } from "../../../sim/parts/counted-values.ts";
+import { indexTable } from "../../../sim/systems/dynamodb/tables.ts";
+import type { Measure, Measures } from "../../property.ts";
+import type { IndexTimeline } from "../../result.ts";
+import { trackEntries } from "../indexes/entry-tracker.ts";
+import { computeIndexQueueCapacity } from "../rules/capacity.ts";
+import type { Gauge } from "./gauge.ts";
+
+/** A gauge that also provides data for charts. */
+export interface IndexGauge extends Gauge {
+  /** Returns undefined if no table has a GSI or no update was ever sent to one. */
+  course(replicaLags: CountedValues): IndexTimeline | undefined;
+}
+
+type Steps = [instant: number, entries: number][];
+
+/**
+ * Queue lengths change with every entry, so only the peak and the last value of each millisecond
+ * are kept.
+ */
+const stepWidth = 1_000;
+
+function recordLength(steps: Steps, now: number, entries: number): void {
+  const last = steps[steps.length - 1];
+  const before = steps[steps.length - 2];
+  const isNew = last === undefined || now - last[0] >= stepWidth;
+  if (isNew) steps.push([now, entries]);
+  else if (entries > last[1]) last[1] = entries;
+  else if (before !== undefined && last[0] - before[0] < stepWidth) last[1] = entries;
+  else steps.push([now, entries]);
+}
+
+/** The maximum number of samples to draw. */
+const maxSamples = 400;
+
+function sampleLags(lags: CountedValues): readonly number[] {
+  const length = Math.min(lags.size, maxSamples);
+  const step = lags.size <= maxSamples ? 1 : (lags.size - 1) / (maxSamples - 1);
+  return Array.from({ length }, (_, position) => lags.atPlace(Math.round(position * step)));
+}
+
+/**
+ * Reports `indexLagP50`, `indexLagP99` and `indexLagMax`: the ms from a write's commit in the table
+ * until the commit of each index entry that it changes. `indexBacklogMax` is the longest queue from
+ * one partition to one index. `indexBacklogEnd` is the total backlog at the end of the run.
+ */
+export function createIndexGauge(): IndexGauge {
+  const lags = new CountedValues();
+  const queues = new Map<string, Steps>();
+  const bounds = new Map<string, number>();
+  let instant = 0;
+  const tracker = trackEntries((queue, entries) => {
+    const steps = queues.get(queue) ?? [];
+    queues.set(queue, steps);
+    recordLength(steps, instant, entries);
+  });
+  return {
+    after({ who: { state } }, _group, now: SimTime) {
+      instant = now;
+      for (const { since } of tracker.after(state, now)) {
+        for (const at of since) lags.add(now - at);
+      }
+      const { derived, config } = state.setup;
+      if (derived?.table.indexes === undefined || bounds.has(derived.table.name)) return;
+      bounds.set(derived.table.name, 0);
+      for (const index of derived.table.indexes) {
+        bounds.set(
+          indexTable(derived.table.name, index.name),
+          computeIndexQueueCapacity(config, index),
+        );
+      }
+    },
+    course(replicaLags) {
+      if (queues.size === 0) return undefined;
+      return {
+        queues: [...queues].map(([queue, steps]) => {
+          const [partition = "", index = ""] = queue.split(" ");
+          return { name: `${partition} to ${index}`, full: bounds.get(index) ?? 0, steps };
+        }),
+        indexLags: sampleLags(lags),
+        replicaLags: sampleLags(replicaLags),
+      };
+    },
+    measures() {
+      if (lags.size === 0) return {};
+      let longest = 0;
+      for (const steps of queues.values()) {
+        for (const [, entries] of steps) if (entries > longest) longest = entries;
+      }
+      let remaining = 0;
+      for (const count of tracker.waiting.values()) remaining += count;
+      const entries = (value: number): Measure => ({ value, unit: "entries" });
+      return {
+        ...computeLagMetrics(lags),
+        indexBacklogMax: entries(longest),
+        indexBacklogEnd: entries(remaining),
+      };
+    },
+  };
+}
+
+function computeLagMetrics(lags: CountedValues): Measures {
+  const at = (share: number): Measure => ({ value: lags.quantile(share) / 1_000, unit: "ms" });
+  return {
+    indexEntries: { value: lags.size, unit: "count" },
+    indexLagP50: at(0.5),
+    indexLagP99: at(0.99),
+    indexLagMax: at(1),
+  };
+}

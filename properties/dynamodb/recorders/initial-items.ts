@@ -1,0 +1,22 @@
+import { listSortedEntries } from "../../../sim/parts/ordered-map.ts";
+import { preloadLsn } from "../../../sim/systems/dynamodb/deployment/preloaded-items.ts";
+import type { Item } from "../../../sim/systems/dynamodb/messages/records.ts";
+import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
+
+/**
+ * Returns a partition's initial items the first time that one of its replicas is seen. These items
+ * are not in any log.
+ *
+ * @param visited the partitions whose items were already returned
+ */
+export function readInitialItems(
+  visited: Set<string>,
+  { setup, items }: Readonly<ReplicaState>,
+): readonly (readonly [name: string, item: Item])[] {
+  const { table, partition = "", born = 0 } = setup;
+  if (born > preloadLsn || visited.has(partition)) return none;
+  visited.add(partition);
+  return listSortedEntries(items).map(([key, item]) => [`${table} ${key}`, item]);
+}
+
+const none: readonly never[] = [];

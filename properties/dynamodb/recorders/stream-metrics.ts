@@ -1,0 +1,123 @@
+/** Metrics of stream consumers: lag, duplicate processing and out-of-order processing. */
+
+import type { Observer, Step } from "../../../sim/kernel/observer.ts";
+import type { Address, AnyMessage } from "../../../sim/kernel/role.ts";
+import type { SimTime } from "../../../sim/kernel/time.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";
+import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
+import { quantile } from "../../metrics/quantile.ts";
+import type { Measure, Measures } from "../../property.ts";
+
+export interface StreamRecorder {
+  readonly observer: Observer;
+  /** Returns no metrics if no stream was read. */
+  measures(): Measures;
+}
+
+/** The records that one consumer has applied. */
+interface ConsumerHistory {
+  /** Each entry has the form "<partition> <sequence>". */
+  readonly applied: Set<string>;
+  /** The sequence number of the newest change applied to each item. */
+  readonly newest: Map<string, number>;
+}
+
+/**
+ * Records these metrics:
+ * - `streamLagP50` and `streamLagP99`: the ms from a change's commit until a consumer applies it,
+ * counted once per consumer.
+ * - `streamReplayed`: records that were applied again.
+ * - `streamMisordered`: records first applied after a later change of the same item.
+ * - `streamFunctionCalls`: invocations of consumer code, including retries.
+ */
+export function recordStreams(): StreamRecorder {
+  const commits = new Map<string, CommitTimes>();
+  const consumers = new Map<Address, ConsumerHistory>();
+  const lags: number[] = [];
+  const counts = { applied: 0, replayed: 0, misordered: 0, refused: 0, called: 0 };
+  const apply = (from: Address, { shard, records }: StreamApplied, now: SimTime): void => {
+    const consumer = consumers.get(from) ?? { applied: new Set(), newest: new Map() };
+    consumers.set(from, consumer);
+    const partition = parseShardPartition(shard);
+    for (const { sequence, key } of records) {
+      counts.applied += 1;
+      const name = `${partition} ${sequence}`;
+      if (consumer.applied.has(name)) {
+        counts.replayed += 1;
+        continue;
+      }
+      consumer.applied.add(name);
+      const newest = consumer.newest.get(key) ?? 0;
+      if (sequence < newest) counts.misordered += 1;
+      else consumer.newest.set(key, sequence);
+      const committed = commits.get(partition)?.times[sequence - 1];
+      if (committed !== undefined) lags.push(now - committed);
+    }
+  };
+  return {
+    observer: {
+      onStep(step, { now }) {
+        if (isFunctionCall(step)) counts.called += 1;
+        const move = step.by(replica);
+        if (move?.who.state.setup.derived?.table.stream === undefined) return;
+        recordCommitTimes(
+          commits,
+          move.who.state.setup.partition ?? "",
+          move.who.state.committed,
+          now,
+        );
+      },
+      onNote(from, fact: AnyMessage, now) {
+        if (fact.kind === "stream-applied") apply(from, fact as StreamApplied, now);
+        else if (fact.kind === "stream-read-refused") counts.refused += 1;
+      },
+    },
+    measures: () => computeMetrics(counts, lags),
+  };
+}
+
+/** Whether a customer's consumer code finished or failed a batch in this step. */
+function isFunctionCall(step: Step): boolean {
+  const { event, who } = step.by(streamConsumer) ?? {};
+  if (event?.kind !== "timer" || who?.state.setup.replication !== undefined) return false;
+  return event.timer.startsWith("work ") || event.timer.startsWith("lane-");
+}
+
+/** When each position of a partition's log was first committed anywhere. */
+interface CommitTimes {
+  readonly times: SimTime[];
+}
+
+function recordCommitTimes(
+  commits: Map<string, CommitTimes>,
+  partition: string,
+  committed: number,
+  now: SimTime,
+): void {
+  const known = commits.get(partition) ?? { times: [] };
+  commits.set(partition, known);
+  while (known.times.length < committed) known.times.push(now);
+}
+
+function computeMetrics(
+  { applied, replayed, misordered, refused, called }: Readonly<Record<string, number>>,
+  lags: readonly number[],
+): Measures {
+  if (!applied && !refused) return {};
+  const count = (value = 0): Measure => ({ value, unit: "count" });
+  const sorted = [...lags].sort((left, right) => left - right);
+  const percentile = (share: number): Measure => ({
+    value: quantile(sorted, share) / 1_000,
+    unit: "ms",
+  });
+  return {
+    streamApplied: count(applied),
+    streamFunctionCalls: count(called),
+    streamReplayed: count(replayed),
+    streamMisordered: count(misordered),
+    streamReadsRefused: count(refused),
+    ...(lags.length === 0 ? {} : { streamLagP50: percentile(0.5), streamLagP99: percentile(0.99) }),
+  };
+}

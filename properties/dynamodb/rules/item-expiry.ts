@@ -1,0 +1,21 @@
+import type { Item } from "../../../sim/systems/dynamodb/messages/records.ts";
+import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
+
+/**
+ * Returns an item's expiry time in seconds from the start of the run, or undefined if it never
+ * expires. The TTL attribute must be a number of Unix seconds (Developer Guide, TTL).
+ */
+export function getItemExpiry(
+  { documents, expiry }: TableSpec,
+  { value, extras }: Pick<Item, "value" | "extras">,
+): number | undefined {
+  if (expiry === undefined || value === undefined) return undefined;
+  const { attribute, began = 0 } = expiry;
+  if (documents !== true) {
+    const found = extras?.attributes?.[attribute];
+    return typeof found === "number" ? found : undefined;
+  }
+  const attributes = new Map(Object.entries(JSON.parse(String(value)) as object));
+  const { N } = (attributes.get(attribute) ?? {}) as { readonly N?: string };
+  return N === undefined ? undefined : Number(N) - began;
+}

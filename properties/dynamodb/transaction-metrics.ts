@@ -1,0 +1,95 @@
+/** Transaction metrics: counts, latencies, and cancellations caused by conflicts. */
+
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { computeLatencyMetrics } from "../metrics/latencies.ts";
+import type { Measure } from "../result.ts";
+
+/** Returns no metrics for a workload without transactions. */
+export function computeTransactionMetrics(
+  operations: readonly Operation[],
+): Record<string, Measure> {
+  const writes = operations.filter(({ kind }) => kind === "transact-write");
+  const reads = operations.filter(({ kind }) => kind === "transact-get");
+  if (writes.length + reads.length === 0) return {};
+  const singleWrites = operations.filter(isWrite);
+  const singleReads = operations.filter(({ kind }) => kind === "get");
+  return {
+    ...computeLatencyMetrics("transactWrite", writes),
+    ...computeLatencyMetrics("transactGet", reads),
+    ...measureLatencyRatio("transactWriteToWrite", writes, singleWrites),
+    ...measureLatencyRatio("transactGetToGet", reads, singleReads),
+    ...measureCounts("transactWrites", writes),
+    ...measureCounts("transactGets", reads),
+    ...measureConflictShare("cancelledShare", [
+      ...writes,
+      ...reads,
+      ...singleWrites,
+      ...singleReads,
+    ]),
+    ...measureConflictShare("transactWritesCancelledShare", writes),
+    ...measureConflictShare("transactGetsCancelledShare", reads),
+    ...measureConflictShare("singleWritesCancelledShare", singleWrites),
+    ...measureConflictShare("singleReadsCancelledShare", singleReads),
+    ...measureCancellationRatio("singleToTransactWritesCancelled", singleWrites, writes),
+    ...measureCancellationRatio("transactGetsToWritesCancelled", reads, writes),
+  };
+}
+
+/**
+ * The ratio of two cancellation rates. Omitted if either list has no responses or the baseline rate
+ * is zero.
+ */
+function measureCancellationRatio(
+  name: string,
+  subject: readonly Operation[],
+  baseline: readonly Operation[],
+): Record<string, Measure> {
+  const [subjectRate, baselineRate] = [subject, baseline].map(
+    (list) => measureConflictShare("", list)[""]?.value,
+  );
+  return subjectRate === undefined || !baselineRate
+    ? {}
+    : { [name]: { value: subjectRate / baselineRate, unit: "times" } };
+}
+
+/** The ratio of the median latencies. */
+function measureLatencyRatio(
+  name: string,
+  transactions: readonly Operation[],
+  single: readonly Operation[],
+): Record<string, Measure> {
+  const [long, short] = [transactions, single].map(
+    (list) => computeLatencyMetrics("", list).LatencyP50?.value,
+  );
+  return long === undefined || short === undefined
+    ? {}
+    : { [name]: { value: long / short, unit: "times" } };
+}
+
+const measureCounts = (name: string, list: readonly Operation[]): Record<string, Measure> =>
+  list.length === 0
+    ? {}
+    : {
+        [name]: { value: list.length, unit: "count" },
+        [`${name}Done`]: {
+          value: list.filter(({ outcome }) => outcome === "ok").length,
+          unit: "count",
+        },
+      };
+
+/** The share of responses that report a conflict with a transaction on the same item. */
+function measureConflictShare(name: string, list: readonly Operation[]): Record<string, Measure> {
+  const answered = list.filter(
+    ({ outcome, error }) =>
+      outcome === "ok" || error === "condition-failed" || isConflictError(error),
+  );
+  if (answered.length === 0) return {};
+  const cancelled = answered.filter(
+    ({ error, reasons = ["TransactionConflict"] }) =>
+      isConflictError(error) && reasons.includes("TransactionConflict"),
+  );
+  return { [name]: { value: cancelled.length / answered.length, unit: "share" } };
+}
+
+const isConflictError = (error: Operation["error"]): boolean =>
+  error === "transaction-canceled" || error === "transaction-conflict";

@@ -1,0 +1,81 @@
+/**
+ * How reports draw DynamoDB: replica statuses, message groups, and the failover events to
+ * highlight.
+ */
+
+import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
+import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
+import { formatBallot } from "../../sim/parts/ballot.ts";
+import { lookUp } from "../../sim/parts/ordered-map.ts";
+import { itemKey } from "../../sim/parts/primary-key.ts";
+import type { InternalRequest } from "../../sim/systems/dynamodb/messages/internal-requests.ts";
+import type { Forward } from "../../sim/systems/dynamodb/messages/routing.ts";
+import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
+import { messageGroups } from "../message-groups.ts";
+import type { World } from "../property.ts";
+import type { Highlight, RoleStatus } from "../system-checks.ts";
+import { owns } from "./rules/key-range.ts";
+
+const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | "epoch">>> = {
+  leader: { state: "serving", meaning: "leader (one color per ballot)" },
+  waiting: {
+    state: "electing",
+    pattern: "striped",
+    meaning: "elected, waiting for the old lease to expire",
+    does: "is elected but cannot serve requests until the old leader's lease expires",
+  },
+  candidate: {
+    state: "electing",
+    does: "runs for leader and requests promises from the other replicas",
+  },
+  asking: {
+    state: "electing",
+    pattern: "dashed",
+    meaning: "asking peers about the leader",
+    does: "has lost contact with the leader and asks the other replicas whether they can reach it",
+  },
+  follower: { state: "standby" },
+  joining: { state: "recovering" },
+  recovering: { state: "recovering" },
+};
+
+export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
+  if (role !== replica) return undefined;
+  const { role: text, promised } = state as ReplicaState;
+  const epoch = { name: "ballot", number: promised, text: formatBallot(promised) };
+  return { text, ...statuses[text], epoch };
+}
+
+/** The value that a read from this replica alone would return. */
+export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {
+  const { range, items, setup } = world.at(at, replica)?.state ?? {};
+  // A standalone replication group stores items under the request's key, without encoding it.
+  const key = item.table === undefined ? itemName(item) : itemKey(item.key, item.sort);
+  if (range === undefined || setup?.table !== item.table || !owns(range, key)) return undefined;
+  return String((items && lookUp(items, key)?.value) ?? "nothing");
+}
+
+/** The key of an index entry ends with the key of its item. */
+export function carriedBy(message: AnyMessage, item: ItemKey): number | undefined {
+  const carried = message.kind === "forward" ? (message as Forward).request : message;
+  if (carried.kind !== "index-write" && carried.kind !== "replicate") return undefined;
+  const { key, request } = carried as InternalRequest;
+  return key.endsWith(itemKey(item.key, item.sort)) ? request : undefined;
+}
+
+export const messageGroup = messageGroups({
+  request:
+    "forward not-leader wrong-partition out-of-range look-up routes-found pass-route route-passed index-write prepare-part commit-part cancel-part read-part write-together stalled finish-transaction",
+  replication:
+    "append append-ack append-refused commit-notice copy ask-copy recover recover-answer ask-log-position log-position replicate ask-archived archived archive-segment scrubbed",
+  membership:
+    "ask-leader-health leader-health prepare promised hand-over outdated drain leader-node-silent uncovered join join-part called-off removed give-up ask-replica host-replica move-replica replica-moved split-wanted split-at route-changed ask-routes all-routes",
+  background:
+    "heartbeat heartbeat-ack beat beat-reply follow unfollow covered uncover node-health node-load partition-size",
+});
+
+export const highlights: readonly Highlight[] = [
+  { mark: "election-started", words: "starts an election" },
+  { mark: "leader-serves", words: "starts serving as leader" },
+];

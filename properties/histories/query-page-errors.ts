@@ -1,0 +1,135 @@
+/** Checks one page of a query against the writes to its item collection. */
+
+import type { Operation } from "../../sim/client/history.ts";
+import type { PageItem, SortKey } from "../../sim/client/operation.ts";
+import { counted } from "../../sim/parts/counted.ts";
+import { findPossibleWrites, getOperationItem, isPossibleValue } from "./possible-writes.ts";
+import { compareSortKeys, matchesSortCondition } from "./sort-order.ts";
+
+/** The writes to one partition key's items, by sort key. */
+export type CollectionWrites = ReadonlyMap<SortKey | undefined, readonly Operation[]>;
+
+export interface PageError {
+  /** A description of the error, such as "is out of order: 3 after 5". */
+  readonly what: string;
+  /** The writes that prove the error. */
+  readonly writes: readonly Operation[];
+}
+
+/**
+ * Returns the first error in a page that clients could detect, or undefined.
+ *
+ * @param before the preceding pages, nearest first, back to the first non-empty one
+ */
+export function findPageError(
+  query: Operation,
+  before: readonly Operation[],
+  collection: CollectionWrites,
+): PageError | undefined {
+  return (
+    findShapeError(query, before) ??
+    findWrongItem(query, collection) ??
+    findMissingItem(query, before, collection)
+  );
+}
+
+/** Checks the sort order, key condition and limit, none of which depends on the writes. */
+function findShapeError(query: Operation, before: readonly Operation[]): PageError | undefined {
+  const { items } = query.page!;
+  const { limit, wanted } = query.range!;
+  const createError = (what: string): PageError => ({ what, writes: [] });
+  if (limit !== undefined && items.length > limit) {
+    return createError(`returned ${counted(items.length, "item")}, expected at most ${limit}`);
+  }
+  const stray = items.find(
+    ({ key, sort }) => key !== getOperationItem(query).key || !matchesSortCondition(wanted!, sort),
+  );
+  if (stray !== undefined)
+    return createError(
+      `returned item ${formatItem(stray)}, which does not match its key condition`,
+    );
+  let last = before[0] === undefined ? undefined : findLastItem(before);
+  for (const item of items) {
+    if (last !== undefined && !comesAfter(query, item.sort, last.sort)) {
+      return createError(`is out of order: ${formatItem(item)} after ${formatItem(last)}`);
+    }
+    last = item;
+  }
+  return undefined;
+}
+
+function findWrongItem(query: Operation, collection: CollectionWrites): PageError | undefined {
+  for (const item of query.page!.items) {
+    const writes = collection.get(item.sort) ?? [];
+    const possible = findPossibleWrites(writes, ...getInterval(query));
+    if (isPossibleValue(possible, item.value)) continue;
+    return {
+      what: `returned item ${formatItem(item)} with value ${item.value}, which it could not have had at that time`,
+      writes: possible.writes,
+    };
+  }
+  return undefined;
+}
+
+function findMissingItem(
+  query: Operation,
+  before: readonly Operation[],
+  collection: CollectionWrites,
+): PageError | undefined {
+  const returned = new Set(query.page!.items.map(({ sort }) => sort));
+  for (const [sort, writes] of collection) {
+    if (returned.has(sort) || !matchesSortCondition(query.range!.wanted!, sort)) continue;
+    // The item belonged on this page or on a preceding one.
+    const pages = listCandidatePages(query, before, sort);
+    const possible = pages.map((page) => findPossibleWrites(writes, ...getInterval(page)));
+    if (pages.length === 0 || possible.some((at) => isPossibleValue(at, undefined))) continue;
+    return {
+      what: `omitted ${sort ?? "the item"}, which existed before the query began`,
+      writes: possible.flatMap(({ writes: some }) => some),
+    };
+  }
+  return undefined;
+}
+
+/**
+ * Lists the pages of which one must contain an item with this sort key. Empty if that cannot be
+ * determined.
+ */
+function listCandidatePages(
+  query: Operation,
+  before: readonly Operation[],
+  sort: SortKey | undefined,
+): readonly Operation[] {
+  const { items, last } = query.page!;
+  const end = items.at(-1);
+  if (last !== undefined && (end === undefined || comesAfter(query, sort, end.sort))) return [];
+  const first = items[0];
+  if (first !== undefined && comesAfter(query, sort, first.sort)) return [query];
+  if (query.range!.startAfter === undefined) return [query];
+  const earliest = before.at(-1);
+  if (earliest === undefined) return [];
+  const start = findLastItem(before);
+  if (start !== undefined) return comesAfter(query, sort, start.sort) ? [query, ...before] : [];
+  return earliest.range!.startAfter === undefined ? [query, ...before] : [];
+}
+
+/** The last item on the preceding pages, or undefined if they were empty. */
+const findLastItem = (before: readonly Operation[]): PageItem | undefined =>
+  before.map(({ page }) => page?.items.at(-1)).find((item) => item !== undefined);
+
+/** Whether `sort` comes after `other` in the direction of the query. */
+function comesAfter(
+  query: Operation,
+  sort: SortKey | undefined,
+  other: SortKey | undefined,
+): boolean {
+  const order = compareSortKeys(sort, other);
+  return query.range!.backwards ? order < 0 : order > 0;
+}
+
+const getInterval = ({ invoked, completed }: Operation): [number, number] => [
+  invoked,
+  completed ?? Number.POSITIVE_INFINITY,
+];
+
+const formatItem = ({ key, sort }: PageItem): string => (sort === undefined ? key : String(sort));

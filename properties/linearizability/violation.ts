@@ -1,0 +1,98 @@
+import type { RemainingBudget } from "./budget.ts";
+import { type Contradicts, findSimpleCore } from "./core.ts";
+import { extractPrefix, listFinishedCalls } from "./extract.ts";
+import { type Frontier, findFrontier } from "./frontier.ts";
+import { minimize } from "./minimize.ts";
+import type { Model } from "./model.ts";
+import type { Part } from "./part.ts";
+import { findImpossibleWindow, isImpossible, widenWindow } from "./refute.ts";
+
+/** Explains why a part is not linearizable. Calls are identified by their index. */
+export interface LinearizabilityViolation {
+  /**
+   * The first call whose return made linearization impossible, as far as the search could
+   * determine.
+   */
+  readonly stuck: number;
+  /**
+   * A minimal set of finished calls, including `stuck`, whose results and times contradict each
+   * other regardless of the other calls, in order of return. If that takes too long to find, it is
+   * a set that is contradictory given some earlier calls, or just `stuck`.
+   */
+  readonly core: readonly number[];
+  /** A legal order of the calls that returned before `stuck`. */
+  readonly order: readonly number[];
+}
+
+/** The step budget for locating the violation, and for each search for its core. */
+const totalSteps = 4_000_000;
+/** The steps allowed per call in one search of a prefix. */
+const stepsPerCall = 20;
+const stepsPerSearch = 50_000;
+
+/** Finds the longest prefix of a part that has a legal order. */
+export function findLegalPrefix<Call>(part: Part<Call>, model: Model<unknown, Call>): Frontier {
+  const steps = stepsPerCall * part.calls.length + stepsPerSearch;
+  return findFrontier(part, model, steps, createAllowance());
+}
+
+/** Explains a non-linearizable part, given its longest linearizable prefix. */
+export function explainViolation<Call>(
+  part: Part<Call>,
+  model: Model<unknown, Call>,
+  { reached, order }: Frontier,
+): LinearizabilityViolation {
+  const stuck = listFinishedCalls(part)[reached]!;
+  const core = findCoreInPart(part, model, stuck, createAllowance()) ??
+    findCoreInWindow(part, model, reached, createAllowance()) ?? [stuck];
+  return { stuck, core, order };
+}
+
+const createAllowance = (): RemainingBudget => ({
+  steps: totalSteps,
+  words: Number.POSITIVE_INFINITY,
+});
+
+function findCoreInPart<Call>(
+  part: Part<Call>,
+  model: Model<unknown, Call>,
+  stuck: number,
+  remaining: RemainingBudget,
+): readonly number[] | undefined {
+  const contradicts: Contradicts = (calls) =>
+    isImpossible(
+      extractPrefix(part, calls).part,
+      [model.initial],
+      model,
+      stepsPerSearch,
+      remaining,
+    );
+  return findSimpleCore(part, model, stuck, contradicts);
+}
+
+/**
+ * Finds calls that contradict each other given some earlier calls, which the result does not
+ * include.
+ */
+function findCoreInWindow<Call>(
+  part: Part<Call>,
+  model: Model<unknown, Call>,
+  reached: number,
+  remaining: RemainingBudget,
+): readonly number[] | undefined {
+  const shortest = findImpossibleWindow(part, model, reached + 1, stepsPerSearch, remaining);
+  if (shortest === undefined) return undefined;
+  const window = widenWindow(part, model, shortest, stepsPerSearch, remaining);
+  const contradicts: Contradicts = (calls) =>
+    isImpossible(
+      extractPrefix(window.part, calls).part,
+      window.starts,
+      model,
+      stepsPerSearch,
+      remaining,
+    );
+  const all = listFinishedCalls(window.part);
+  const core =
+    findSimpleCore(window.part, model, all.at(-1)!, contradicts) ?? minimize(all, contradicts);
+  return core.map((index) => window.indices[index]!);
+}

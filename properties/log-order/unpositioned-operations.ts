@@ -1,0 +1,99 @@
+/**
+ * Checks operations whose responses have no log position: reads of an absent item, failed
+ * conditions, and deletes that found nothing. Each must fit after some write where its result is
+ * valid, and after every operation that completed before it began. Choosing the earliest such
+ * position leaves the most room for the others.
+ */
+
+import type { Operation } from "../../sim/client/history.ts";
+import type { Value } from "../../sim/parts/condition.ts";
+import { illegal } from "../linearizability/model.ts";
+import { keyValue } from "../linearizability/models/key-value.ts";
+import { getCompletionTime, type ItemOrder, type LogOrderViolation } from "./item-order.ts";
+
+/** The item's state between two consecutive writes. */
+interface Interval {
+  readonly item: Value | undefined;
+  /** The earliest possible start: the latest invocation among the preceding operations. */
+  readonly begins: number;
+  /** The latest possible end: the earliest completion among the following operations. */
+  ends: number;
+}
+
+/**
+ * Returns the first operation that fits nowhere, or undefined. The item's log order must already
+ * have passed replay.
+ */
+export function checkUnpositioned(order: ItemOrder): LogOrderViolation | undefined {
+  const { loose } = order;
+  if (loose.length === 0) return undefined;
+  const intervals = computeIntervals(order);
+  const byEnd = [...loose.keys()].sort(
+    (one, two) => getCompletionTime(loose[one]!) - getCompletionTime(loose[two]!),
+  );
+  const taken: number[] = [];
+  let minInterval = 0;
+  let ended = 0;
+  for (const operation of loose) {
+    const { invoked } = operation;
+    while (intervals[minInterval]!.ends < invoked) minInterval += 1;
+    while (getCompletionTime(loose[byEnd[ended]!]!) < invoked) {
+      minInterval = Math.max(minInterval, taken[byEnd[ended]!]!);
+      ended += 1;
+    }
+    const position = findEarliestInterval(intervals, minInterval, operation);
+    if (position === undefined) {
+      return {
+        operation,
+        other: undefined,
+        why: "has a result that was not valid at any time between its request and its response",
+      };
+    }
+    taken.push(position);
+  }
+  return undefined;
+}
+
+function findEarliestInterval(
+  intervals: readonly Interval[],
+  from: number,
+  operation: Operation,
+): number | undefined {
+  const end = getCompletionTime(operation);
+  for (let position = from; position < intervals.length; position += 1) {
+    const { item, begins } = intervals[position]!;
+    if (begins > end) return undefined;
+    if (isValidInState(operation, item)) return position;
+  }
+  return undefined;
+}
+
+function isValidInState(operation: Operation, item: Value | undefined): boolean {
+  const { kind, outcome } = operation;
+  const changes = kind !== "get" && outcome === "ok" && (kind !== "delete" || item !== undefined);
+  return !changes && keyValue.step(item, operation) !== illegal;
+}
+
+function computeIntervals({ placed }: ItemOrder): readonly Interval[] {
+  let item: Value | undefined;
+  let latest = Number.NEGATIVE_INFINITY;
+  const intervals: Interval[] = [{ item, begins: latest, ends: Number.POSITIVE_INFINITY }];
+  /** For each operation, the interval that it starts or belongs to. */
+  const intervalIndexes: number[] = [];
+  for (const operation of placed) {
+    latest = Math.max(latest, operation.invoked);
+    if (operation.kind !== "get") {
+      const next = keyValue.step(item, operation);
+      if (next !== illegal) item = next;
+      intervals.push({ item, begins: latest, ends: Number.POSITIVE_INFINITY });
+    }
+    intervalIndexes.push(intervals.length - 1);
+  }
+  let earliestEnd = Number.POSITIVE_INFINITY;
+  for (let index = placed.length - 1; index >= 0; index -= 1) {
+    earliestEnd = Math.min(earliestEnd, getCompletionTime(placed[index]!));
+    const before = intervalIndexes[index]! - 1;
+    if (before >= 0) intervals[before]!.ends = Math.min(intervals[before]!.ends, earliestEnd);
+  }
+  return intervals;
+}

@@ -1,0 +1,142 @@
+/** Metrics of throttling, pagination and individual tenants. */
+
+import {
+  consumesWriteUnits,
+  countsUnits,
+  isPaged,
+  isWrite,
+  type Operation,
+} from "../../sim/client/history.ts";
+import type { Measure } from "../result.ts";
+import { computeLatencyMetrics } from "./latencies.ts";
+import { computeRateMetrics } from "./request-rates.ts";
+
+const toCount = (value: number): Measure => ({ value, unit: "count" });
+
+const isOk = ({ outcome }: Operation): boolean => outcome === "ok";
+const isThrottled = ({ error }: Operation): boolean => error === "throttled";
+
+/** Counts throttled attempts, in total and by reason. Returns no metrics if there were none. */
+export function computeThrottlingMetrics(
+  operations: readonly Operation[],
+): Record<string, Measure> {
+  const throttled = operations.filter(isThrottled);
+  if (throttled.length === 0) return {};
+  const byReason = new Map<string, number>();
+  for (const { throttle } of throttled) {
+    const reason = throttle?.reason ?? "unsaid";
+    byReason.set(reason, (byReason.get(reason) ?? 0) + 1);
+  }
+  const reasons = [...byReason].sort(([one], [other]) => (one < other ? -1 : 1));
+  return {
+    throttled: toCount(throttled.length),
+    throttledShare: { value: throttled.length / operations.length, unit: "share" },
+    ...Object.fromEntries(
+      reasons.map(([reason, count]) => [`throttled${reason}`, toCount(count)] as const),
+    ),
+  };
+}
+
+/** Metrics of query and scan pages. Returns no metrics if there were none. */
+export function computePagingMetrics(operations: readonly Operation[]): Record<string, Measure> {
+  const paged = operations.filter(isPaged);
+  if (!paged.some(isOk)) return {};
+  const queries = paged.filter(({ kind }) => kind === "query");
+  const scans = paged.filter(({ kind }) => kind === "scan");
+  return {
+    ...computeLatencyMetrics("query", queries),
+    ...computePageAverages("query", queries.filter(isOk)),
+    ...computeLatencyMetrics("scan", scans),
+    ...computePageAverages("scan", scans.filter(isOk)),
+  };
+}
+
+/** Averages over the requests whose first page succeeded. Units are summed over all pages. */
+function computePageAverages(prefix: string, pages: readonly Operation[]): Record<string, Measure> {
+  const requestCount = pages.filter(({ range }) => range?.pageOf === undefined).length;
+  if (requestCount === 0) return {};
+  const sum = (of: (page: Operation) => number): number =>
+    pages.reduce((total, page) => total + of(page), 0);
+  return {
+    [`${prefix}Pages`]: toCount(pages.length),
+    [`${prefix}PagesEach`]: { value: pages.length / requestCount, unit: "pages" },
+    [`${prefix}ItemsEach`]: {
+      value: sum(({ page }) => page?.items.length ?? 0) / requestCount,
+      unit: "items",
+    },
+    ...(countsUnits(pages) && {
+      [`${prefix}UnitsEach`]: {
+        value: sum(({ units = 0 }) => units) / requestCount,
+        unit: "units",
+      },
+    }),
+  };
+}
+
+/**
+ * Computes the same metrics for each tenant, prefixed with "<tenant>.". Returns no metrics if there
+ * are no tenants.
+ *
+ * @param getActiveTime how long a tenant sent requests, in µs; per-second rates are relative to it
+ */
+export function computeTenantMetrics(
+  operations: readonly Operation[],
+  getActiveTime: (tenant: string) => number,
+): Record<string, Measure> {
+  const byTenant = new Map<string, Operation[]>();
+  for (const operation of operations) {
+    if (operation.tenant === undefined) continue;
+    const list = byTenant.get(operation.tenant);
+    if (list === undefined) byTenant.set(operation.tenant, [operation]);
+    else list.push(operation);
+  }
+  const isLimited = countsUnits(operations) || operations.some(isThrottled);
+  const metrics: Record<string, Measure> = {};
+  for (const [tenant, tenantOperations] of [...byTenant].sort(([one], [other]) =>
+    one < other ? -1 : 1,
+  )) {
+    for (const [name, measure] of Object.entries(
+      measureTenant(tenantOperations, getActiveTime(tenant), isLimited),
+    )) {
+      metrics[`${tenant}.${name}`] = measure;
+    }
+  }
+  return metrics;
+}
+
+/** @param isLimited whether the system can throttle requests */
+function measureTenant(
+  tenantOperations: readonly Operation[],
+  span: number,
+  isLimited: boolean,
+): Record<string, Measure> {
+  const admitted = tenantOperations.filter(isOk);
+  const units = (matches: (operation: Operation) => boolean): Measure => ({
+    value: admitted.filter(matches).reduce((sum, { units = 0 }) => sum + units, 0),
+    unit: "units",
+  });
+  const perSecond = (count: number): Measure => ({
+    value: span === 0 ? 0 : (count * 1_000_000) / span,
+    unit: "1/s",
+  });
+  const throttled = tenantOperations.filter(isThrottled).length;
+  return {
+    attempts: toCount(tenantOperations.length),
+    served: { value: admitted.length / tenantOperations.length, unit: "share" },
+    ...computeRateMetrics(tenantOperations),
+    admittedPerSecond: perSecond(admitted.length),
+    ...(isLimited && {
+      throttled: toCount(throttled),
+      throttledPerSecond: perSecond(throttled),
+    }),
+    ...(countsUnits(tenantOperations) && {
+      readUnits: units((operation) => !consumesWriteUnits(operation)),
+      writeUnits: units(consumesWriteUnits),
+    }),
+    ...computeLatencyMetrics("write", tenantOperations.filter(isWrite)),
+    ...computeLatencyMetrics(
+      "read",
+      tenantOperations.filter(({ kind }) => kind === "get"),
+    ),
+  };
+}

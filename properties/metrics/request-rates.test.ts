@@ -1,0 +1,39 @@
+import test from "ava";
+import type { Operation } from "../../sim/client/history.ts";
+import { readSample } from "../samples/read-sample.test-helper.ts";
+import { computeRateMetrics } from "./request-rates.ts";
+
+const { history } =
+  readSample(`# four writes and a read in a tenth of a second; two writes are throttled
+client-1  put k=1         0..5      ok
+client-1  put k=2         20..22    fail
+client-1  get k -> 1      40..41    ok
+client-1  put k=3         60..64    fail
+client-1  put k=4         100..105  ok`);
+
+const inATable = history.operations.map(
+  (operation): Operation => ({
+    ...operation,
+    item: { key: operation.key, table: "orders" },
+    ...(operation.outcome === "fail" ? { error: "throttled" as const } : {}),
+  }),
+);
+
+test("reports attempts per second by outcome, from the first attempt to the last", (t) => {
+  const { writesOffered, writesAdmitted, writesThrottled, readsOffered } =
+    computeRateMetrics(inATable);
+  t.is(writesOffered?.value, 40);
+  t.is(writesAdmitted?.value, 20);
+  t.is(writesThrottled?.value, 20);
+  t.is(readsOffered?.value, 10);
+});
+
+test("reports the time until the first throttle and the latency of throttled responses", (t) => {
+  const { firstThrottledAfter, refusalP99 } = computeRateMetrics(inATable);
+  t.is(firstThrottledAfter?.value, 0.02);
+  t.is(refusalP99?.value, 4);
+});
+
+test("systems without tables have no rate metrics", (t) => {
+  t.deepEqual(computeRateMetrics(history.operations), {});
+});

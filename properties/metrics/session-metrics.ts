@@ -1,0 +1,79 @@
+/** Metrics of session guarantee violations, by type of read. */
+
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { getReadType, type ReadType, readTypes } from "../histories/read-results.ts";
+import {
+  countSessionReads,
+  type SessionCounts,
+  type SessionGuarantee,
+} from "../histories/session-reads.ts";
+import type { Measure } from "../result.ts";
+
+/**
+ * Applies only to workloads that read from replicas or indexes, because `linearizable` covers
+ * strongly consistent reads. Returns no metrics if responses have no versions.
+ *
+ * With index queries, `strongUnlikeOwnWrites`, `strongBackInTime` and so on are the shares of items
+ * read that violated read-your-writes and monotonic reads. With weak reads,
+ * `eventualReadYourWritesBroken` and so on count the violations of each guarantee by type of read,
+ * and `monotonicWritesBroken` counts those of writes.
+ */
+export function computeSessionMetrics(operations: readonly Operation[]): Record<string, Measure> {
+  const hasWeakReads = operations.some((operation) => {
+    const type = getReadType(operation);
+    return type === "eventual" || type === "index";
+  });
+  const hasIndexQueries = operations.some(({ range }) => range?.index !== undefined);
+  if ((!hasWeakReads && !hasIndexQueries) || !operations.some(isWrite)) return {};
+  const reads = countSessionReads(operations);
+  if (reads.unplaced > 0) return {};
+  const usedTypes = readTypes.filter((type) => reads.seen[type] > 0);
+  return {
+    ...(hasIndexQueries ? computeViolationShares(reads, usedTypes) : {}),
+    ...(hasWeakReads ? countViolations(reads, usedTypes) : {}),
+  };
+}
+
+function computeViolationShares(
+  reads: SessionCounts,
+  types: readonly ReadType[],
+): Record<string, Measure> {
+  const share = (type: ReadType, guarantee: SessionGuarantee): Measure => ({
+    value: reads.count(type, guarantee) / reads.seen[type],
+    unit: "share of items read",
+  });
+  return Object.fromEntries(
+    types.flatMap((type) => [
+      [`${type}UnlikeOwnWrites`, share(type, "read-your-writes")],
+      [`${type}BackInTime`, share(type, "monotonic-reads")],
+    ]),
+  );
+}
+
+const metricNames = [
+  ["ReadYourWritesBroken", "read-your-writes"],
+  ["MonotonicReadsBroken", "monotonic-reads"],
+  ["WritesFollowReadsBroken", "writes-follow-reads"],
+  ["CausalBroken", "causal"],
+] as const;
+
+function countViolations(
+  reads: SessionCounts,
+  types: readonly ReadType[],
+): Record<string, Measure> {
+  const count = (type: ReadType | undefined, guarantee: SessionGuarantee): Measure => ({
+    value: reads.count(type, guarantee),
+    unit: "count",
+  });
+  const checkedGuarantees = metricNames.filter(
+    ([, guarantee]) => guarantee !== "causal" || reads.isCausalKnown,
+  );
+  return Object.fromEntries([
+    ...types.flatMap((type) =>
+      checkedGuarantees.map(
+        ([name, guarantee]) => [`${type}${name}`, count(type, guarantee)] as const,
+      ),
+    ),
+    ["monotonicWritesBroken", count(undefined, "monotonic-writes")] as const,
+  ]);
+}

@@ -1,0 +1,62 @@
+import type { Operation } from "../../sim/client/history.ts";
+import type { RequestId } from "../../sim/client/operation.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
+import { linearizable } from "../histories/linearizable.ts";
+import type { Call } from "./calls.ts";
+import { modelCheckKey, reader, writer } from "./two-clients.ts";
+
+/**
+ * Describes a linearizability violation among the calls, or returns undefined. It uses the same
+ * checker as simulation runs.
+ */
+export function findLinearizabilityViolation(calls: readonly Call[]): string | undefined {
+  const operations = calls.flatMap((call, index) =>
+    call.state === "waiting" ? [] : [toOperation(call, index)],
+  );
+  const { verdict, operations: involved = [] } = linearizable.judge({ operations });
+  if (verdict !== "broken") return undefined;
+  const involvedCalls = involved.map((request) => calls[request]!);
+  const sentences = involved.map((request, at) =>
+    describeCall(calls[request]!, request, involvedCalls[at - 1]),
+  );
+  return `the clients' history is not linearizable: ${sentences.join("")}`;
+}
+
+/**
+ * Only the order of requests and responses matters, so a request is timed half a step after the
+ * preceding response.
+ */
+function toOperation({ kind, state, asked, answered, result }: Call, index: number): Operation {
+  const isPut = kind === "put";
+  return {
+    request: index as RequestId,
+    client: isPut ? 0 : 1,
+    process: isPut ? writer : reader,
+    kind,
+    key: modelCheckKey,
+    consistency: isPut ? undefined : "strong",
+    argument: isPut ? index : undefined,
+    condition: undefined,
+    attempt: 0,
+    retryOf: undefined,
+    phase: "load",
+    invoked: (asked + 0.5) as SimTime,
+    completed: answered === 0 ? undefined : (answered as SimTime),
+    outcome: state === "ok" || state === "fail" ? state : "info",
+    result,
+    version: 0,
+    units: 0,
+    error: undefined,
+  };
+}
+
+function describeCall(call: Call, request: number, before: Call | undefined): string {
+  const { kind, state, result } = call;
+  const summary =
+    kind === "get"
+      ? `get r${request} returned ${result ?? "nothing"}`
+      : `put r${request} of ${request} ${state === "ok" ? "succeeded" : "may have succeeded"}`;
+  if (before === undefined) return summary;
+  const isLater = before.answered > 0 && before.answered <= call.asked;
+  return `${isLater ? ", and then " : ", and concurrently "}${summary}`;
+}

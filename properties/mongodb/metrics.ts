@@ -1,0 +1,68 @@
+/** MongoDB-specific metrics: elections, rollbacks and sharded queries. */
+
+import type { History } from "../../sim/client/history.ts";
+import type { PageItem } from "../../sim/client/operation.ts";
+import { member } from "../../sim/systems/mongodb/member.ts";
+import type { Measure, Measures } from "../property.ts";
+import type { Recorder } from "../system-checks.ts";
+import { readAcknowledged } from "./acknowledged.ts";
+import { type EntryName, getEntryName, toOpTime } from "./entry-times.ts";
+
+/**
+ * Records `elections` and these metrics:
+ * - `rolledBack`: writes that some member rolled back.
+ * - `acknowledgedRolledBack`: those that had been acknowledged to a client.
+ * - `shardsAskedEach`: the mean number of shards contacted per query.
+ * - `countedTwice`: documents that a query found on two shards.
+ */
+export function recordMongodb(): Recorder {
+  const acknowledged = readAcknowledged();
+  const acknowledgedWrites = new Set<EntryName>();
+  const rolledBackWrites = new Set<EntryName>();
+  return {
+    observer: {
+      onStep(step) {
+        const move = step.by(member);
+        if (move === undefined) return;
+        const { state } = move.who;
+        for (const { at, isWrite } of acknowledged(step))
+          if (isWrite) acknowledgedWrites.add(getEntryName(state, at));
+        const { event } = move;
+        if (event?.kind !== "persisted" || event.record.kind !== "undone") return;
+        for (const entry of event.record.entries) {
+          if (entry.changes.length > 0) rolledBackWrites.add(getEntryName(state, toOpTime(entry)));
+        }
+      },
+    },
+    measures({ history, marks }) {
+      const toCount = (value: number): Measure => ({ value, unit: "count" });
+      return {
+        elections: toCount(marks.get("election-won") ?? 0),
+        rolledBack: toCount(rolledBackWrites.size),
+        acknowledgedRolledBack: toCount(
+          [...rolledBackWrites].filter((time) => acknowledgedWrites.has(time)).length,
+        ),
+        ...measureShardQueries(history, marks.get("shard-queried") ?? 0),
+      };
+    },
+  };
+}
+
+const getDocumentName = ({ key, sort }: Pick<PageItem, "key" | "sort">): string =>
+  sort === undefined ? key : `${key}/${sort}`;
+
+function measureShardQueries({ operations }: History, shardRequests: number): Measures {
+  const queries = operations.filter(({ kind, error }) => kind === "query" && error === undefined);
+  if (queries.length === 0 || shardRequests === 0) return {};
+  let duplicates = 0;
+  for (const { page } of queries) {
+    const found = page?.items ?? [];
+    duplicates +=
+      found.length -
+      new Set(found.map(({ key, sort, of = { key, sort } }) => getDocumentName(of))).size;
+  }
+  return {
+    shardsAskedEach: { value: shardRequests / queries.length, unit: "shards" },
+    countedTwice: { value: duplicates, unit: "count" },
+  };
+}

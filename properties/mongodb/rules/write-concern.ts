@@ -1,0 +1,45 @@
+import type { WriteConcern } from "../../../sim/systems/mongodb/concerns.ts";
+
+/** The members that have a write at the time it is acknowledged. */
+export interface WriteHolders {
+  readonly concern: string;
+  readonly members: number;
+  /**
+   * The number of members that have journaled the write. `isOnPrimarysDisk` says whether the
+   * primary is one of them.
+   */
+  readonly journals: number;
+  readonly isOnPrimarysDisk: boolean;
+}
+
+/** Whether these members satisfy the write concern, as defined in MongoDB's manual. */
+export function satisfiesWriteConcern({
+  concern,
+  members,
+  journals,
+  isOnPrimarysDisk,
+}: WriteHolders): boolean {
+  // The primary always has the write, at least in memory.
+  const copies = isOnPrimarysDisk ? journals : journals + 1;
+  switch (concern) {
+    case "majority":
+      return 2 * journals > members;
+    case "journaled":
+      return isOnPrimarysDisk;
+    case "w:3":
+      return copies >= 3;
+    case "w:2":
+      return copies >= 2;
+    default:
+      return true;
+  }
+}
+
+/**
+ * The concern of a write that specifies none. See "Implicit Default Write Concern" in MongoDB's
+ * manual.
+ */
+export const getDefaultWriteConcern = (members: number, arbiters: number): WriteConcern => {
+  const votes = Math.floor(members / 2) + 1;
+  return arbiters > 0 && members - arbiters <= votes ? "w:1" : "majority";
+};

@@ -1,0 +1,71 @@
+/** How reports draw MongoDB: each member's status and term. */
+
+import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
+import type { Address, AnyRole } from "../../sim/kernel/role.ts";
+import { member } from "../../sim/systems/mongodb/member.ts";
+import type { MemberState } from "../../sim/systems/mongodb/state.ts";
+import { messageGroups } from "../message-groups.ts";
+import type { World } from "../property.ts";
+import type { Highlight, RoleStatus } from "../system-checks.ts";
+
+export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
+  if (role !== member) return undefined;
+  const { term, ...rest } = state as MemberState;
+  return { ...describeMember(rest), epoch: { name: "term", number: term, text: String(term) } };
+}
+
+function describeMember({
+  role,
+  leading,
+  standing,
+}: Pick<MemberState, "role" | "leading" | "standing">): Omit<RoleStatus, "epoch"> {
+  if (standing !== undefined) {
+    return {
+      text: "candidate",
+      state: "electing",
+      does: "has lost contact with the primary and requests votes from the other members",
+    };
+  }
+  switch (role) {
+    case "primary":
+      return leading?.isWritable === true
+        ? { text: "primary", state: "serving", meaning: "primary (one color per term)" }
+        : {
+            text: "catching up",
+            state: "electing",
+            pattern: "striped",
+            meaning: "elected, catching up with other members",
+            does: "is elected and fetches missing oplog entries before it accepts writes",
+          };
+    case "secondary":
+    case "arbiter":
+      return { text: role, state: "standby" };
+    case "rolling-back":
+      return { text: "rolling back", state: "recovering", pattern: "striped" };
+    case "initial-sync":
+      return { text: "initial sync", state: "recovering" };
+  }
+}
+
+/** The value that a read from this member alone would return. */
+export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {
+  const state = world.at(at, member)?.state;
+  if (state === undefined || state.spec.isArbiter) return undefined;
+  return String(state.documents.get(itemName(item))?.at(-1)?.value ?? "nothing");
+}
+
+export const messageGroup = messageGroups({
+  request: "ask answer not-primary stale-config",
+  replication:
+    "tail stop-tailing batch cannot-tail position ask-copy copy move-part part-kept part-refused move-over",
+  membership: "request-vote vote stand-now",
+  background:
+    "heartbeat heartbeat-reply hello hello-reply ask-map cluster-map newer-map ask-size size",
+});
+
+export const highlights: readonly Highlight[] = [
+  { mark: "rolled-back", words: "rolls back writes that the new primary does not have" },
+  { mark: "stepped-down", words: "steps down" },
+  { mark: "election-started", words: "starts an election" },
+  { mark: "primary-serves", words: "starts accepting writes as primary" },
+];

@@ -1,0 +1,117 @@
+/**
+ * Observes a replay of a run to collect the data for an animation: its messages, the copies of one
+ * item, and leases.
+ */
+
+import type { ItemKey } from "../../sim/client/item-key.ts";
+import type { MessageRecord, Observer, World } from "../../sim/kernel/observer.ts";
+import type { System } from "../../sim/kernel/system.ts";
+import type { Placement } from "../../sim/kernel/topology.ts";
+import type { DrawnMessage, LeaseChange, ReplicaValueChange } from "../result.ts";
+import { getSystemChecks } from "../system-checks.ts";
+import { createMessageFormatter } from "./message-display.ts";
+
+export interface AnimationRecorder {
+  readonly observer: Observer;
+  readonly copies: readonly ReplicaValueChange[];
+  readonly leases: readonly LeaseChange[];
+  /** Keyed by message ID. */
+  readonly messages: ReadonlyMap<string, DrawnMessage>;
+  /** The messages that propagated the first write after `after` to an index or another Region. */
+  readonly carried: readonly DrawnMessage[];
+}
+
+export interface AnimationScope {
+  readonly from: number;
+  readonly until: number;
+  readonly item?: ItemKey;
+  readonly messages: ReadonlySet<string>;
+  /** The time of a write whose propagation should be followed. If omitted, none is followed. */
+  readonly after?: number;
+}
+
+/**
+ * Identifies a message, both here and in the trace. Delivered messages have an event number, but
+ * lost messages do not.
+ */
+export const getMessageId = (
+  event: number | undefined,
+  at: number,
+  from: string,
+  to: string,
+  kind: string,
+): string => (event === undefined ? `${at} ${from} ${to} ${kind}` : `event ${event}`);
+
+/** Lease renewals shorter than this, in µs, are not shown. */
+const minRenewal = 1_000;
+
+export function recordAnimation(
+  { from, until, item, messages: wanted, after = Number.POSITIVE_INFINITY }: AnimationScope,
+  system: System,
+  placements: readonly Placement[],
+): AnimationRecorder {
+  const { copyAt, servesUntil, status, messageGroup, carriedBy } = getSystemChecks(system);
+  const formatMessage = createMessageFormatter(placements, messageGroup);
+  const placementsByAddress = new Map<string, Placement>(
+    placements.map((each) => [each.address, each]),
+  );
+  const copies: ReplicaValueChange[] = [];
+  const leases: LeaseChange[] = [];
+  const messages = new Map<string, DrawnMessage>();
+  const carried: DrawnMessage[] = [];
+  let trackedRequest: number | undefined;
+  const trackPropagation = (record: MessageRecord): void => {
+    if (item === undefined || record.sentAt < after) return;
+    const request = carriedBy?.(record.message, item);
+    trackedRequest ??= request;
+    if (request !== undefined && request === trackedRequest) carried.push(formatMessage(record));
+  };
+  const lastCopies = new Map<string, string>();
+  const leaseEnds = new Map<string, number>();
+  let hasStarted = false;
+  const sampleCopy = (world: World, { address: role }: Placement): void => {
+    const text = item && copyAt?.(world, role, item);
+    if (text === undefined || text === lastCopies.get(role)) return;
+    lastCopies.set(role, text);
+    copies.push({ at: world.now, role, text });
+  };
+  const sampleLease = (world: World, { address, role }: Placement): void => {
+    const view = world.at(address);
+    if (view === undefined || status?.(role, view.state)?.state !== "serving") return;
+    const end = servesUntil?.(view, world);
+    const until = end === undefined ? undefined : world.now + end - view.clock;
+    if (until === undefined || until - (leaseEnds.get(address) ?? 0) < minRenewal) return;
+    leaseEnds.set(address, until);
+    leases.push({ at: world.now, role: address, until });
+  };
+  return {
+    copies,
+    leases,
+    messages,
+    carried,
+    observer: {
+      onMessage(record: MessageRecord) {
+        if (record.now < from || record.now > until) return;
+        const name = getMessageId(
+          record.event,
+          record.now,
+          record.from,
+          record.to,
+          record.message.kind,
+        );
+        if (wanted.has(name)) messages.set(name, formatMessage(record));
+        trackPropagation(record);
+      },
+      onStep(step, world) {
+        if (world.now < from || world.now > until) return;
+        const actor = placementsByAddress.get(step.who.address);
+        for (const each of hasStarted ? [] : placements) sampleCopy(world, each);
+        for (const each of hasStarted ? [] : placements) sampleLease(world, each);
+        hasStarted = true;
+        if (actor === undefined) return;
+        sampleCopy(world, actor);
+        sampleLease(world, actor);
+      },
+    },
+  };
+}

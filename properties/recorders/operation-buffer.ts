@@ -1,0 +1,35 @@
+import type { Operation } from "../../sim/client/history.ts";
+import type { Scratch } from "../../sim/kernel/scratch.ts";
+import { storedList } from "../../sim/parts/stored-list.ts";
+import { StoredOperations } from "./stored-operations.ts";
+
+export interface OperationBuffer {
+  push(operation: Operation): void;
+  /** Returns the operations in insertion order. */
+  all(): readonly Operation[];
+}
+
+/**
+ * Stores a history of any length. If `scratch` is given, older operations spill out of memory into
+ * it.
+ */
+export function createOperationBuffer(scratch?: Scratch): OperationBuffer {
+  const recent: Operation[] = [];
+  let stored: StoredOperations | undefined;
+  return {
+    push(operation) {
+      recent.push(operation);
+      // Once the limit is reached, only the most recent operations, which may still be in progress,
+      // stay in memory.
+      if (scratch === undefined || recent.length < scratch.held / (stored ? 8 : 1)) return;
+      stored ??= new StoredOperations(scratch);
+      const retained = Math.floor(scratch.held / 16);
+      for (const older of recent.splice(0, recent.length - retained)) stored.push(older);
+    },
+    all() {
+      if (stored === undefined) return recent;
+      for (const one of recent.splice(0)) stored.push(one);
+      return storedList(stored);
+    },
+  };
+}

@@ -1,0 +1,67 @@
+/** Metrics specific to the relational database: promotions, lost commits and lock waits. */
+
+import { server } from "../../sim/systems/relational/server.ts";
+import { computeQuantileMetrics } from "../metrics/latencies.ts";
+import type { Measure } from "../property.ts";
+import type { Recorder } from "../system-checks.ts";
+import { readAcknowledged } from "./acknowledged.ts";
+import { trackLockWaits } from "./lock-waits.ts";
+import { toWalPosition } from "./log-positions.ts";
+
+/**
+ * Records counts of promotions, lock waits, deadlocks, lock timeouts and serialization failures,
+ * and these metrics:
+ * - `commitsThrownAway`: commits of an old primary that the new one lacks.
+ * - `acknowledgedThrownAway`: those that had been acknowledged.
+ * - `lockWaitP50` and `lockWaitMax`: time spent waiting for a lock, whether or not it was granted.
+ * - `scansCanceled`: long-running scans that were canceled.
+ * - `rowsDeletedByJobs`: rows deleted by scheduled jobs.
+ * - `lookUpsPerQuery`: for index queries, one index lookup plus one per row fetched.
+ */
+export function recordRelational(): Recorder {
+  const acknowledged = readAcknowledged();
+  const lockWaits = trackLockWaits();
+  const acknowledgedPositions = new Set<number>();
+  const lost = new Set<number>();
+  return {
+    observer: {
+      onStep(step) {
+        const move = step.by(server);
+        if (move === undefined) return;
+        for (const { position } of acknowledged(step)) acknowledgedPositions.add(position);
+        lockWaits.after(move);
+        const { event } = move;
+        if (event?.kind !== "persisted" || event.record.kind !== "rewound") return;
+        for (const record of event.record.lost) {
+          if (record.changes.length > 0) lost.add(toWalPosition(record));
+        }
+      },
+    },
+    measures({ marks }) {
+      const toCount = (value: number): Measure => ({ value, unit: "count" });
+      const countMark = (mark: string): Measure => toCount(marks.get(mark) ?? 0);
+      return {
+        promotions: countMark("promoted"),
+        commitsThrownAway: toCount(lost.size),
+        acknowledgedThrownAway: toCount(
+          [...lost].filter((commit) => acknowledgedPositions.has(commit)).length,
+        ),
+        lockWaits: countMark("lock-waited-for"),
+        deadlocks: countMark("deadlock"),
+        lockTimeouts: countMark("lock-time-out"),
+        serializationFailures: countMark("not-serializable"),
+        ...(marks.has("long-scan") ? { scansCanceled: countMark("scan-canceled") } : {}),
+        ...(marks.has("job-done") ? { rowsDeletedByJobs: countMark("row-deleted-by-job") } : {}),
+        ...measureIndexLookups(marks),
+        ...computeQuantileMetrics("lockWait", lockWaits.found, { P50: 0.5, Max: 1 }),
+      };
+    },
+  };
+}
+
+function measureIndexLookups(marks: ReadonlyMap<string, number>): Record<string, Measure> {
+  const searched = marks.get("index-searched") ?? 0;
+  if (searched === 0) return {};
+  const value = 1 + (marks.get("row-looked-up") ?? 0) / searched;
+  return { lookUpsPerQuery: { value, unit: "look-ups" } };
+}

@@ -1,0 +1,64 @@
+/** How reports draw the relational database: each server's status and timeline. */
+
+import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
+import type { Address, AnyRole } from "../../sim/kernel/role.ts";
+import { server } from "../../sim/systems/relational/server.ts";
+import type { ServerState } from "../../sim/systems/relational/state.ts";
+import { messageGroups } from "../message-groups.ts";
+import type { World } from "../property.ts";
+import type { Highlight, RoleStatus } from "../system-checks.ts";
+
+export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
+  if (role !== server) return undefined;
+  const { timeline, ...rest } = state as ServerState;
+  return {
+    ...describeServer(rest),
+    epoch: { name: "timeline", number: timeline, text: String(timeline) },
+  };
+}
+
+function describeServer({
+  leading,
+  standing,
+  isWhole,
+  isWitness,
+}: Pick<ServerState, "leading" | "standing" | "isWhole" | "isWitness">): Omit<RoleStatus, "epoch"> {
+  if (leading?.isOpen === true) {
+    return { text: "primary", state: "serving", meaning: "primary (one color per timeline)" };
+  }
+  if (leading !== undefined || standing !== undefined) {
+    return {
+      text: "being promoted",
+      state: "electing",
+      pattern: "striped",
+      meaning: "standby that is being promoted",
+      does: "is being promoted to primary and cannot accept writes yet",
+    };
+  }
+  if (!isWhole) return { text: "copying", state: "recovering" };
+  return { text: isWitness ? "witness" : "standby", state: "standby" };
+}
+
+/** The value that a read from this server alone would return. */
+export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {
+  const state = world.at(at, server)?.state;
+  if (state === undefined || state.isWitness) return undefined;
+  return String(state.database.rows.get(itemName(item))?.value ?? "nothing");
+}
+
+export const messageGroup = messageGroups({
+  request: "ask cancel",
+  replication: "stream received misfit",
+  membership: "request-vote vote",
+  background: "check checked renew renewed",
+});
+
+export const highlights: readonly Highlight[] = [
+  { mark: "rewound", words: "discards commits that the new primary does not have" },
+  { mark: "stepped-down", words: "steps down as primary" },
+  { mark: "stands-for-primary", words: "requests promotion to primary" },
+  { mark: "primary-serves", words: "starts serving as primary" },
+  { mark: "semi-sync-off", words: "falls back to asynchronous replication" },
+  { mark: "semi-sync-on", words: "resumes semisynchronous replication" },
+  { mark: "lags-too-far-behind", words: "lags too far behind to be promoted" },
+];

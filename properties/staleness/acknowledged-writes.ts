@@ -1,0 +1,108 @@
+/** One acknowledged write of an item. These records determine which writes a later read missed. */
+
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { countBefore } from "../count-before.ts";
+import { splitTransactions } from "../histories/single-item-operations.ts";
+
+export interface AcknowledgedWrite {
+  readonly at: number;
+  readonly version: number;
+  /** The newest version acknowledged so far. `newestAt` is the time of that acknowledgment. */
+  readonly newest: number;
+  readonly newestAt: number;
+}
+
+/** A delete and the time at which it was sent. */
+interface Removal {
+  readonly at: number;
+  /** The highest version of any delete sent so far. */
+  readonly newest: number;
+}
+
+/**
+ * Writes by item, in order of acknowledgment. Only meaningful for items whose writes have log
+ * positions.
+ */
+export type AcknowledgedWrites = ReadonlyMap<string, readonly AcknowledgedWrite[]>;
+
+export function indexAcknowledgedWrites(operations: readonly Operation[]): AcknowledgedWrites {
+  const writes = splitTransactions(operations)
+    .filter((operation) => isWrite(operation) && operation.outcome === "ok")
+    .map(({ key, version = 0, completed, invoked }) => ({ key, version, at: completed ?? invoked }))
+    .sort((one, other) => one.at - other.at || one.version - other.version);
+  const byItem = new Map<string, AcknowledgedWrite[]>();
+  for (const { key, at, version } of writes) {
+    const list = byItem.get(key) ?? [];
+    byItem.set(key, list);
+    const before = list.at(-1);
+    const isNewest = before === undefined || version > before.newest;
+    const { newest, newestAt } = isNewest ? { newest: version, newestAt: at } : before;
+    list.push({ at, version, newest, newestAt });
+  }
+  return byItem;
+}
+
+/**
+ * Returns a function that finds the version a read observed. A read that finds no item observes the
+ * last delete that could have taken effect by then, acknowledged or not, or else the initial
+ * version 0.
+ */
+export function createVersionResolver(
+  operations: readonly Operation[],
+): (read: Operation) => number {
+  const removals = indexRemovals(operations);
+  return ({ key, result, version = 0, invoked, completed }) => {
+    if (result !== undefined) return version;
+    const deletes = removals.get(key) ?? [];
+    const last = deletes[countBefore(deletes, (completed ?? invoked) + 1) - 1];
+    return Math.max(version, last?.newest ?? 0);
+  };
+}
+
+/** Groups deletes by item, in the order in which they were sent. */
+function indexRemovals(operations: readonly Operation[]): ReadonlyMap<string, readonly Removal[]> {
+  const byItem = new Map<string, Removal[]>();
+  const deletes = splitTransactions(operations)
+    .filter(({ kind, outcome }) => kind === "delete" && outcome !== "fail")
+    .sort((one, other) => one.invoked - other.invoked);
+  for (const { key, invoked: at, version = 0, position = 0 } of deletes) {
+    const list = byItem.get(key) ?? [];
+    byItem.set(key, list);
+    list.push({ at, newest: Math.max(list.at(-1)?.newest ?? 0, version, position) });
+  }
+  return byItem;
+}
+
+/**
+ * Returns the last acknowledgment before a time. It records the newest version acknowledged by
+ * then.
+ */
+export const findLastAcknowledgedBefore = (
+  writes: readonly AcknowledgedWrite[] | undefined,
+  instant: number,
+): AcknowledgedWrite | undefined => writes?.[countBefore(writes, instant) - 1];
+
+export interface MissedWrites {
+  /** The number of newer versions that had been acknowledged. */
+  readonly versions: number;
+  /** The time at which the first of them was acknowledged, or undefined if there are none. */
+  readonly since: number | undefined;
+}
+
+/** Finds the writes that are newer than `version` and were acknowledged before `instant`. */
+export function findMissedWrites(
+  writes: readonly AcknowledgedWrite[] | undefined = [],
+  version: number,
+  instant: number,
+): MissedWrites {
+  let versions = 0;
+  let since: number | undefined;
+  for (let index = countBefore(writes, instant) - 1; index >= 0; index -= 1) {
+    const write = writes[index]!;
+    if (write.newest <= version) break;
+    if (write.version <= version) continue;
+    versions += 1;
+    since = write.at;
+  }
+  return { versions, since };
+}

@@ -1,0 +1,226 @@
+import { checkListAppend } from "../transactions/list-append/list-append.ts";
+import { checkRegisters } from "../transactions/registers.ts";
+import { type Datum, isList } from "./datum.ts";
+import { callsFromResponses, pairEvents } from "./event-pairing.ts";
+import { FormatError } from "./format-error.ts";
+import { detectModel, type ModelName } from "./model-detection.ts";
+import type { Dialect, ObjectHistory } from "./object-history.ts";
+import { checkObjectHistory, type ObjectVerdict, requireObservation } from "./object-verdict.ts";
+import { buildBankHistory } from "./objects/banks.ts";
+import { buildCounterHistory } from "./objects/counters.ts";
+import { buildMultiRegisterHistory } from "./objects/multi-registers.ts";
+import { buildMutexHistory } from "./objects/mutexes.ts";
+import { buildQueueHistory } from "./objects/queues.ts";
+import { buildRegisterHistory } from "./objects/registers.ts";
+import { buildSetHistory } from "./objects/sets.ts";
+import { buildTextHistory } from "./objects/texts.ts";
+import type { StoredCall, StoredEvent } from "./stored-call.ts";
+import {
+  hasOperation,
+  toListHistory,
+  toRegisterHistory,
+  withoutTimes,
+} from "./transaction-conversion.ts";
+import {
+  type ReportedIsolationLevel,
+  type TransactionVerdict,
+  toTransactionVerdict,
+} from "./transaction-verdict.ts";
+
+/** Jepsen and Maelstrom workloads that have no model here, by an operation that identifies them. */
+const workloads: ReadonlyMap<string, string> = new Map([
+  ["broadcast", "broadcast"],
+  ["send", "kafka"],
+  ["poll", "kafka"],
+  ["assign", "kafka"],
+  ["subscribe", "kafka"],
+  ["echo", "echo"],
+  ["generate", "unique-ids"],
+]);
+
+/** @throws FormatError that names the workload, so that it is not mistaken for a similar model */
+function rejectUnsupportedWorkload(events: readonly StoredEvent[]): void {
+  const event = events.find(({ f, type }) => type !== "info" && workloads.has(f));
+  if (event === undefined) return;
+  throw new FormatError(
+    event.line,
+    `the ${workloads.get(event.f)} workload (operation "${event.f}") is not supported: "quorate help check" lists the supported models`,
+  );
+}
+
+/**
+ * Identifies the calls that could contradict a model. A history without any would pass every check.
+ */
+
+const blindWrites: readonly string[] = ["write", "put", "append", "add", "enqueue", "transfer"];
+
+function observesState(call: StoredCall, dialect: Dialect): boolean {
+  const { f, outcome, answer } = call;
+  if (outcome !== "ok") return outcome === "fail" && f === "cas" && dialect.failuresTell;
+  if (f === "drain") return isList(answer) && answer.length > 0;
+  if (f !== "read" && f !== "txn") return !blindWrites.includes(f);
+  return listReadValues(call).some((value) => value !== null || dialect.nilIsAValue);
+}
+
+function listReadValues({ f, outcome, asked: options, answer }: StoredCall): readonly Datum[] {
+  if (outcome !== "ok") return [];
+  // With several registers, a read is invoked with [KEY nil] and returns [KEY VALUE].
+  if (f === "read")
+    return [
+      isList(options) && options.length === 2 && isList(answer) ? (answer[1] ?? null) : answer,
+    ];
+  if (f !== "txn" || !isList(answer)) return [];
+  return answer
+    .filter(isList)
+    .filter(([name]) => name === "r" || name === "read")
+    .map((step) => step[2] ?? null);
+}
+
+/**
+ * The semantics of old Jepsen etcd logs: a register starts as nil, and a read of nil is a real
+ * result.
+ */
+export const oldJepsenLogDialect: Dialect = {
+  initial: undefined,
+  nilIsAValue: true,
+  failuresTell: true,
+};
+
+/**
+ * The semantics of Knossos: a register starts at 0, a read of nil has an unknown result, and failed
+ * operations are ignored.
+ */
+export const knossosDialect: Dialect = { initial: 0, nilIsAValue: false, failuresTell: false };
+
+interface CheckedCalls {
+  readonly model: ModelName;
+  readonly outcome: ObjectVerdict | TransactionVerdict;
+}
+
+/** Checks events against the given model, or against the model inferred from their operations. */
+export function checkEvents(
+  events: readonly StoredEvent[],
+  dialect: Dialect,
+  options: {
+    readonly model?: ModelName | undefined;
+    readonly level?: ReportedIsolationLevel | undefined;
+  },
+): CheckedCalls {
+  rejectUnsupportedWorkload(events);
+  const hasTimes = events.some(({ type }) => type === "invoke");
+  const calls = hasTimes ? pairEvents(events) : callsFromResponses(events);
+  if (calls.length === 0)
+    return { model: options.model ?? "cas-register", outcome: emptyHistoryVerdict };
+  const model = options.model ?? detectModel(calls);
+  const kind = model === "transactions" ? detectTransactionKind(calls) : model;
+  if (kind === "list-append" || kind === "rw-register") {
+    return { model, outcome: checkTransactions(kind, calls, hasTimes, options.level) };
+  }
+  if (kind === "etcd") throw new FormatError(events[0]!.line, etcdReportRequired);
+  if (!hasTimes) throw createMissingTimesError(events[0]!, kind);
+  const history = buildObjectHistory(kind, calls, dialect);
+  const hasOutcomes = calls.some(({ f, outcome }) => {
+    return outcome === "ok" || (outcome === "fail" && f === "cas" && dialect.failuresTell);
+  });
+  if (!hasOutcomes) return { model, outcome: nothingCompletedVerdict };
+  const outcome = checkObjectHistory(history);
+  const isRegister = kind.endsWith("register");
+  if (
+    outcome.verdict === "holds" &&
+    isRegister &&
+    !dialect.nilIsAValue &&
+    hasUnexplainedNil(kind, calls, dialect)
+  ) {
+    const sentence =
+      "it is linearizable if reads of nil are ignored, as in Knossos, but they may show a lost write";
+    return { model, outcome: { ...outcome, verdict: "unknown", sentence } };
+  }
+  const isObserved = calls.some((call) =>
+    observesState(call, { ...dialect, nilIsAValue: isRegister }),
+  );
+  return { model, outcome: requireObservation(outcome, isObserved) };
+}
+
+/** A read of nil is either an unrecorded result or an empty register, and the file does not say which. */
+function hasUnexplainedNil(
+  model: ObjectName,
+  calls: readonly StoredCall[],
+  dialect: Dialect,
+): boolean {
+  if (!calls.some((call) => listReadValues(call).includes(null))) return false;
+  const strict = { ...dialect, initial: undefined, nilIsAValue: true };
+  return checkObjectHistory(buildObjectHistory(model, calls, strict)).verdict !== "holds";
+}
+
+export const emptyHistoryVerdict: ObjectVerdict = {
+  verdict: "unknown",
+  operations: 0,
+  sentence: "the history has no operations to check",
+};
+
+export const nothingCompletedVerdict: ObjectVerdict = {
+  ...emptyHistoryVerdict,
+  sentence: "the history has no completed operations",
+};
+
+const etcdReportRequired =
+  "the etcd model requires an operations.json file from etcd's robustness tests";
+
+const createMissingTimesError = ({ line }: StoredEvent, model: ModelName): FormatError =>
+  new FormatError(
+    line,
+    `the file has no events with :type :invoke, and the ${model} model needs the start time of each operation`,
+  );
+
+const detectTransactionKind = (calls: readonly StoredCall[]): "list-append" | "rw-register" =>
+  calls.some((call) => hasOperation(call, ["append"])) ? "list-append" : "rw-register";
+
+/** Every level requires session order, for both lists and registers. */
+function checkTransactions(
+  kind: "list-append" | "rw-register",
+  calls: readonly StoredCall[],
+  hasTimes: boolean,
+  level: ReportedIsolationLevel | undefined,
+): TransactionVerdict {
+  const hasReads = calls.some(
+    (call) => call.outcome === "ok" && hasOperation({ ...call, asked: call.answer }, ["r", "read"]),
+  );
+  const facts = { outcomes: calls.map(({ outcome }) => outcome), hasTimes, hasReads };
+  if (kind === "list-append") {
+    const { transactions } = toListHistory(calls);
+    const history = { transactions: hasTimes ? transactions : withoutTimes(transactions) };
+    return toTransactionVerdict(checkListAppend(history, { sessions: true }), facts, level);
+  }
+  const { transactions, before } = toRegisterHistory(calls);
+  const history = { transactions: hasTimes ? transactions : withoutTimes(transactions), before };
+  return toTransactionVerdict(checkRegisters(history, { level }), facts, level);
+}
+
+type ObjectName = Exclude<ModelName, "list-append" | "rw-register" | "transactions" | "etcd">;
+
+function buildObjectHistory(
+  model: ObjectName,
+  calls: readonly StoredCall[],
+  dialect: Dialect,
+): ObjectHistory {
+  switch (model) {
+    case "register":
+      return buildRegisterHistory(calls, dialect, false);
+    case "cas-register":
+      return buildRegisterHistory(calls, dialect, true);
+    case "multi-register":
+      return buildMultiRegisterHistory(calls, dialect);
+    case "mutex":
+      return buildMutexHistory(calls);
+    case "kv":
+      return buildTextHistory(calls);
+    case "set":
+      return buildSetHistory(calls);
+    case "queue":
+      return buildQueueHistory(calls);
+    case "bank":
+      return buildBankHistory(calls);
+    case "counter":
+      return buildCounterHistory(calls);
+  }
+}

@@ -1,0 +1,105 @@
+import { checkLinearizable } from "../linearizability/check.ts";
+import { explainEarliestViolation } from "../linearizability/explain.ts";
+import type { Verdict } from "../property.ts";
+import type { ObjectHistory } from "./object-history.ts";
+
+/** The result of checking a history of objects for linearizability. */
+export interface ObjectVerdict {
+  readonly verdict: Verdict;
+  readonly sentence: string;
+  /** The number of operations checked. */
+  readonly operations: number;
+  /** A description of the first operation that cannot be linearized, if a search found one. */
+  readonly impossible?: string;
+  /** A minimal set of operations that contradict one another. */
+  readonly contradiction?: readonly string[];
+  /** The number of operations that can be linearized before the impossible one. */
+  readonly ordered?: number;
+}
+
+/**
+ * Checks that each object's operations appear to take effect atomically between their invocation
+ * and response.
+ */
+export const checkObjectHistory = (history: ObjectHistory): ObjectVerdict =>
+  checkObjectHistories([history]);
+
+/** Checks objects that arrive in batches and reports the first violation. */
+export function checkObjectHistories(histories: Iterable<ObjectHistory>): ObjectVerdict {
+  let [operations, objects, undecided] = [0, 0, 0];
+  let broken: ObjectViolation | undefined;
+  for (const history of histories) {
+    const { parts, contradiction, model } = history;
+    const batchOperations = parts.reduce((sum, { calls }) => sum + calls.length, 0);
+    operations += batchOperations;
+    objects += parts.length;
+    if (batchOperations === 0 || broken !== undefined) continue;
+    if (contradiction !== undefined) {
+      const { because, operations: words } = contradiction;
+      broken = { because, contradiction: words };
+      continue;
+    }
+    const answer = checkLinearizable(parts, model);
+    if (answer.verdict === "unknown") undecided += answer.open.length;
+    if (answer.verdict === "broken") broken = explainViolation(history, answer.broken);
+  }
+  if (broken !== undefined) {
+    const { because, object, ...details } = broken;
+    const on = objects > 1 ? ` on ${object}` : "";
+    const sentence = because ?? `not linearizable: the operations${on} have no valid order`;
+    return { verdict: "broken", operations, sentence, ...details };
+  }
+  if (undecided > 0) {
+    const sentence = `the search budget ran out for ${undecided} of ${pluralize(objects, "object")}`;
+    return { verdict: "unknown", operations, sentence };
+  }
+  if (operations === 0)
+    return {
+      verdict: "unknown",
+      operations,
+      sentence: "the history has no operations that can be checked",
+    };
+  return {
+    verdict: "holds",
+    operations,
+    sentence: `linearizable: ${describeValidOrder(objects, operations)}`,
+  };
+}
+
+/** Writes without reads are valid in any order, so finding an order proves nothing. */
+export const requireObservation = (outcome: ObjectVerdict, isObserved: boolean): ObjectVerdict =>
+  outcome.verdict !== "holds" || isObserved
+    ? outcome
+    : {
+        ...outcome,
+        verdict: "unknown",
+        sentence: "the history has no read results that can be checked",
+      };
+
+const describeValidOrder = (objects: number, operations: number): string =>
+  `found a valid order of ${pluralize(operations, "operation")}${objects > 1 ? ` on ${objects} objects` : ""}`;
+
+interface ObjectViolation extends Pick<ObjectVerdict, "impossible" | "contradiction" | "ordered"> {
+  /** The reason, as a clause. If it is missing, the reason is that `object` has no valid order. */
+  readonly because?: string;
+  readonly object?: string;
+}
+
+function explainViolation(
+  { parts, model, wordsOf }: ObjectHistory,
+  broken: readonly number[],
+): ObjectViolation {
+  const { part, breach } = explainEarliestViolation(
+    broken.map((index) => parts[index]!),
+    model,
+  );
+  return {
+    object: part.name,
+    impossible: wordsOf(part.calls[breach.stuck]!),
+    contradiction: breach.core.map((index) => wordsOf(part.calls[index]!)),
+    ordered: breach.order.length,
+  };
+}
+
+const pluralize = (count: number, name: string): string =>
+  `${count} ${name}${count === 1 ? "" : "s"}`;

@@ -1,0 +1,131 @@
+import type { Verdict } from "../property.ts";
+import type { TransactionModel, TransactionReport } from "../transactions/transaction-history.ts";
+
+/** The isolation levels that a verdict reports, from weakest to strongest. */
+export const reportedIsolationLevels = [
+  "read-committed",
+  "read-atomic",
+  "causal",
+  "snapshot-isolation",
+  "serializable",
+  "strict-serializable",
+] as const satisfies readonly TransactionModel[];
+
+export type ReportedIsolationLevel = (typeof reportedIsolationLevels)[number];
+
+/** The result of checking a history of transactions. */
+export interface TransactionVerdict {
+  /** Whether the requested level holds. */
+  readonly verdict: Verdict;
+  readonly sentence: string;
+  /** The number of transactions. */
+  readonly operations: number;
+  readonly level: ReportedIsolationLevel;
+  readonly levels: Readonly<Partial<Record<ReportedIsolationLevel, Verdict>>>;
+  readonly anomalies: readonly NamedAnomaly[];
+}
+
+export interface NamedAnomaly {
+  readonly name: string;
+  readonly called: string | undefined;
+  readonly rulesOut: string | undefined;
+  readonly proof: string;
+}
+
+/** Facts about a history file other than the values read and written. */
+export interface HistoryFacts {
+  /** The outcome of each transaction in the file. */
+  readonly outcomes: readonly ("ok" | "fail" | "info")[];
+  /**
+   * True if the file has start and end times. Without them, strict serializability cannot be
+   * distinguished from serializability and is not reported.
+   */
+  readonly hasTimes: boolean;
+  /** True if a committed transaction read anything. Defaults to true. */
+  readonly hasReads?: boolean;
+}
+
+/**
+ * @param requested the level that must hold; defaults to the strongest level that can be checked
+ */
+export function toTransactionVerdict(
+  report: TransactionReport,
+  { outcomes, hasTimes, hasReads = true }: HistoryFacts,
+  requested: ReportedIsolationLevel | undefined,
+): TransactionVerdict {
+  const checkable = reportedIsolationLevels.filter(
+    (level) => hasTimes || level !== "strict-serializable",
+  );
+  const level = requested ?? checkable.at(-1)!;
+  if (!outcomes.includes("ok")) return createUnknownVerdict(outcomes.length, level, checkable);
+  const gap = findGap(report, hasReads);
+  const decide = (each: ReportedIsolationLevel): Verdict =>
+    report.models[each] === "holds" && (gap !== undefined || !checkable.includes(each))
+      ? "unknown"
+      : report.models[each];
+  const verdict = decide(level);
+  const reason = checkable.includes(level) ? gap : "the file has no transaction start times";
+  const anomalies = report.anomalies.map(({ name, called, rulesOut, proof }) => {
+    return { name, called, rulesOut, proof };
+  });
+  const strongest = checkable.findLast((each) => decide(each) === "holds");
+  const next = checkable[strongest === undefined ? 0 : checkable.indexOf(strongest) + 1];
+  const isNextOpen = next !== undefined && decide(next) === "unknown";
+  return {
+    verdict,
+    sentence:
+      verdict === "unknown" && reason !== undefined
+        ? `${formatLevel(level)} cannot be checked: ${reason}`
+        : describeVerdict(verdict, level, strongest, isNextOpen),
+    operations: outcomes.length,
+    level,
+    levels: Object.fromEntries(checkable.map((each) => [each, decide(each)])),
+    anomalies,
+  };
+}
+
+/**
+ * Returns the reason, if any, why finding no anomaly proves nothing. An anomaly that rules out no
+ * level indicates ignored operations.
+ */
+function findGap({ anomalies }: TransactionReport, hasReads: boolean): string | undefined {
+  if (!hasReads) return "no committed transaction read anything";
+  const ignored = anomalies.find(({ rulesOut }) => rulesOut === undefined);
+  return ignored && `some operations had to be ignored (${ignored.name})`;
+}
+
+const createUnknownVerdict = (
+  operations: number,
+  level: ReportedIsolationLevel,
+  checkable: readonly ReportedIsolationLevel[],
+): TransactionVerdict => ({
+  verdict: "unknown",
+  sentence:
+    operations === 0
+      ? "the history has no transactions"
+      : "the history has no completed transactions",
+  operations,
+  level,
+  levels: Object.fromEntries(checkable.map((each) => [each, "unknown"])),
+  anomalies: [],
+});
+
+function describeVerdict(
+  verdict: Verdict,
+  level: ReportedIsolationLevel,
+  strongest: ReportedIsolationLevel | undefined,
+  isNextOpen: boolean,
+): string {
+  const [none, bound] = isNextOpen
+    ? ["no level is known to hold", "at least"]
+    : ["no level holds", "at most"];
+  const strongestText = strongest === undefined ? none : `${formatLevel(strongest)} ${bound}`;
+  if (verdict === "broken") return `not ${formatLevel(level)}: ${strongestText}`;
+  if (verdict === "unknown")
+    return `could not determine whether the history is ${formatLevel(level)}: ${strongestText}`;
+  return strongest === level
+    ? formatLevel(level)
+    : `${formatLevel(level)}, and even ${formatLevel(strongest!)}`;
+}
+
+const formatLevel = (level: ReportedIsolationLevel): string => level.replaceAll("-", " ");

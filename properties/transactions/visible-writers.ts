@@ -1,0 +1,121 @@
+import { type RegisterIndex, writesTo } from "./register-index.ts";
+
+/**
+ * Records that `earlier` precedes `later`, because `reader` observed `earlier`, which writes the
+ * key, but read the key from `later`.
+ */
+export type AddPrecedence = (earlier: number, later: number, reader: number, key: number) => void;
+
+/**
+ * Adds the commit order constraints of read committed or read atomic (Biswas and Enea, OOPSLA
+ * 2019). Under read committed, the transactions that a reader has already read from are visible to
+ * it. Under read atomic, all transactions that it reads from are visible, and so is its session's
+ * last writer of the key. The smaller of the read and write sets is scanned, as in AWDIT (Møldrup
+ * and Pavlogiannis, PLDI 2025).
+ */
+export function addVisibleWriters(
+  index: RegisterIndex,
+  level: "read-committed" | "read-atomic",
+  precede: AddPrecedence,
+): void {
+  const visible = new VisibleWriters(index, level === "read-committed", precede);
+  for (let reader = 0; reader < index.transactions.length; reader += 1) visible.visit(reader);
+  if (level === "read-atomic") addSessionWriters(index, precede);
+}
+
+class VisibleWriters {
+  private readonly index: RegisterIndex;
+  private readonly isInOrder: boolean;
+  private readonly precede: AddPrecedence;
+  /** For each writer, the current reader's first row that reads from it. */
+  private readonly firstRow: Int32Array;
+  /**
+   * `lastRow` is the current reader's last row for each key. `rowBefore` links each row to the
+   * previous row with the same key.
+   */
+  private readonly lastRow: Int32Array;
+  private readonly rowBefore: Int32Array;
+
+  constructor(index: RegisterIndex, isInOrder: boolean, precede: AddPrecedence) {
+    this.index = index;
+    this.isInOrder = isInOrder;
+    this.precede = precede;
+    this.firstRow = new Int32Array(index.transactions.length + 1).fill(-1);
+    this.lastRow = new Int32Array(index.keys.length).fill(-1);
+    this.rowBefore = new Int32Array(index.reads.key.length);
+  }
+
+  visit(reader: number): void {
+    const { start, key, from } = this.index.reads;
+    const [first, end] = [start[reader]!, start[reader + 1]!];
+    const { writes, transactions } = this.index;
+    for (let row = first; row < end; row += 1) {
+      this.rowBefore[row] = this.lastRow[key[row]!]!;
+      this.lastRow[key[row]!] = row;
+      if (this.firstRow[from[row]!]! < first) this.firstRow[from[row]!] = row;
+    }
+    for (let row = first; row < end; row += 1) {
+      const writer = from[row]!;
+      if (this.firstRow[writer] !== row || writer === transactions.length) continue;
+      const size = writes.start[writer + 1]! - writes.start[writer]!;
+      if (size < end - first) this.lookFromWriter(reader, writer, first, row);
+      else this.lookFromReader(reader, writer, first, end, row);
+    }
+  }
+
+  private lookFromWriter(reader: number, writer: number, first: number, since: number): void {
+    const { start, key } = this.index.writes;
+    for (let write = start[writer]!; write < start[writer + 1]!; write += 1) {
+      let row = this.lastRow[key[write]!]!;
+      for (; row >= first; row = this.rowBefore[row]!) this.note(reader, writer, row, since);
+    }
+  }
+
+  private lookFromReader(
+    reader: number,
+    writer: number,
+    first: number,
+    end: number,
+    since: number,
+  ): void {
+    const { writes, reads } = this.index;
+    for (let row = first; row < end; row += 1) {
+      if (writesTo(writes, writer, reads.key[row]!)) this.note(reader, writer, row, since);
+    }
+  }
+
+  private note(reader: number, writer: number, row: number, since: number): void {
+    const { from, key } = this.index.reads;
+    if (from[row] === writer || (this.isInOrder && row < since)) return;
+    this.precede(writer, from[row]!, reader, key[row]!);
+  }
+}
+
+function addSessionWriters(
+  { sessions, reads, writes, keys }: RegisterIndex,
+  precede: AddPrecedence,
+) {
+  const newest = new Int32Array(keys.length).fill(-1);
+  for (const members of listSessionMembers(sessions)) {
+    for (const member of members) {
+      for (let row = reads.start[member]!; row < reads.start[member + 1]!; row += 1) {
+        const [key, from] = [reads.key[row]!, reads.from[row]!];
+        const writer = newest[key]!;
+        if (writer < 0 || writer === from || sessions.of[writer] !== sessions.of[member]) continue;
+        precede(writer, from, member, key);
+      }
+      for (let row = writes.start[member]!; row < writes.start[member + 1]!; row += 1) {
+        newest[writes.key[row]!] = member;
+      }
+    }
+  }
+}
+
+/** Returns the transactions of each session, in order. */
+export function listSessionMembers({ of, count }: RegisterIndex["sessions"]): number[][] {
+  const members = Array.from({ length: count }, (): number[] => []);
+  of.forEach((session, transaction) => {
+    if (session >= 0) members[session]!.push(transaction);
+  });
+  return members;
+}

@@ -1,0 +1,85 @@
+import { countOf, instantText } from "../../properties/number-text.ts";
+import type { DivergentEvent, MinimalRun, NearestPass } from "../../properties/result.ts";
+import { type Markup, markup } from "../escape.ts";
+import { drawOperationOrder } from "../film/film-operations.ts";
+import { renderPanel } from "./figure.ts";
+import { renderHtmlTable } from "./table.ts";
+
+/**
+ * Explains a failure with the minimal failing run, its conflicting operations, and the nearest run
+ * that passes.
+ */
+export const renderFailureExplanation = (run: MinimalRun): Markup =>
+  renderPanel(
+    "why",
+    "Why it failed",
+    `What is the minimal run that still violates ${run.property}, and what makes it fail?`,
+    [
+      renderMinimalRun(run),
+      renderViolation(run),
+      run.nearestPass && renderNearestPass(run.nearestPass),
+    ],
+  );
+
+/** Longer lists are unlikely to be read. */
+const maxRows = 12;
+
+function renderMinimalRun(run: MinimalRun): Markup {
+  const { requests, faults, settings, isLeast, before, runs, property } = run;
+  const necessary = isLeast ? "✔ yes" : "? unknown";
+  const rows: readonly (readonly [necessary: string, kind: string, what: string])[] = [
+    ...settings.map(
+      ({ text, isNecessary }) => [isNecessary ? "✔ yes" : "– no", "setting", text] as const,
+    ),
+    ...faults.map((text) => [necessary, "fault", text] as const),
+    ...requests.map((text) => [necessary, "request", text] as const),
+  ];
+  const hidden = rows.length - maxRows;
+  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The original run had ${formatRunSize(before.operations, before.faults)} before ${property} failed in ${run.case}. ${isLeast ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
+<div class="wide">${renderHtmlTable({
+    columns: [
+      { head: "Necessary", cell: ([isNecessary]) => isNecessary },
+      { head: "Kind", cell: ([, kind]) => kind },
+      { head: "Details", cell: ([, , details]) => markup`<code>${details}</code>` },
+    ],
+    rows: rows.slice(0, maxRows),
+  })}</div>${hidden > 0 && markup`<p class="small soft note">${countOf(hidden, "more entry is", "more entries are")} in the file that <code>quorate shrink</code> writes.</p>`}
+`;
+}
+
+const formatRunSize = (requests: number, faults: number): string =>
+  `${countOf(requests, "request")} and ${faults === 0 ? "no faults" : countOf(faults, "fault")}`;
+
+/** Renders the reason for the failure and the operations that conflict. */
+function renderViolation({ reason, operations, shows }: MinimalRun): Markup {
+  const violating = new Set(shows);
+  const witnesses = operations.filter(({ request }) => violating.has(request));
+  const drawn = (witnesses.length < 2 ? operations : witnesses).slice(0, maxRows);
+  return markup`<h3 class="sub">The violation</h3><p>${reason}.</p>${drawOperationOrder(drawn, violating)}
+`;
+}
+
+function renderNearestPass({ without, same, broken, passing }: NearestPass): Markup {
+  const rows = [
+    ["This run", broken],
+    ["Passing run", passing],
+  ] as const;
+  return markup`<h3 class="sub">The nearest run that passes</h3><p>It differs only by omitting <code>${without}</code>. ${countOf(same, "event is", "events are")} the same in both runs, and the next one differs:</p>
+<div class="wide">${renderHtmlTable({
+    columns: [
+      { head: "Run", cell: ([run]: (typeof rows)[number]) => run },
+      {
+        head: "At",
+        number: true,
+        cell: ([, at]) => (at === undefined ? "" : instantText(at.at, 6)),
+      },
+      { head: "Where", cell: ([, at]) => at?.role ?? "" },
+      { head: "Next event", cell: ([, at]) => describeNextEvent(at) },
+    ],
+    rows,
+  })}</div>
+`;
+}
+
+const describeNextEvent = (next: DivergentEvent | undefined): string =>
+  next?.text ?? "none: the run has ended";

@@ -1,0 +1,89 @@
+/** Samples the requests for a scatter plot when there are too many to draw. */
+
+import type { CallerRequest } from "../sim/client/request-latency.ts";
+import type { Span, TimedOutcome } from "./bins.ts";
+import { sampleEvenly } from "./downsampling.ts";
+import { getOperationLatency } from "./summary.ts";
+
+/** A request or attempt as a point: its start time and its latency, in µs. */
+export interface Dot {
+  readonly at: number;
+  readonly latency: number;
+}
+
+export interface Dots {
+  readonly ok: readonly Dot[];
+  readonly unknown: readonly Dot[];
+  readonly failed: readonly Dot[];
+  /**
+   * The start times, in µs, of requests that never got a response. Sampled evenly if there are
+   * many.
+   */
+  readonly silent: readonly number[];
+  /** The number of requests in the span that are not drawn, by outcome. */
+  readonly hidden: { readonly ok: number; readonly others: number };
+}
+
+/** The number of plot columns. The slowest successful request in each column is always kept. */
+const columns = 476;
+
+/**
+ * Selects an even sample of at most `limit` successful requests, plus the slowest in every column
+ * so that sampling hides no outlier. Requests with other outcomes are all kept, up to four times
+ * `limit` per outcome.
+ */
+export function selectDots(operations: readonly TimedOutcome[], span: Span, limit: number): Dots {
+  const inside = operations.filter(({ invoked }) => invoked >= span.from && invoked < span.until);
+  const dotsWithOutcome = (outcome: TimedOutcome["outcome"]): Dot[] =>
+    inside.flatMap((operation) => {
+      const latency = getOperationLatency(operation);
+      const counts = operation.outcome === outcome && latency !== undefined;
+      return counts ? [{ at: operation.invoked, latency: Math.max(latency, 1) }] : [];
+    });
+  const all = {
+    ok: dotsWithOutcome("ok"),
+    unknown: dotsWithOutcome("info"),
+    failed: dotsWithOutcome("fail"),
+  };
+  const ok = sampleKeepingOutliers(all.ok, span, limit);
+  const unknown = sampleEvenly(all.unknown, limit * 4);
+  const failed = sampleEvenly(all.failed, limit * 4);
+  const unanswered = inside.filter((operation) => getOperationLatency(operation) === undefined);
+  const silent = sampleEvenly(unanswered, limit);
+  return {
+    ok,
+    unknown,
+    failed,
+    silent: silent.map(({ invoked }) => invoked),
+    hidden: {
+      ok: all.ok.length - ok.length,
+      others:
+        all.unknown.length -
+        unknown.length +
+        (all.failed.length - failed.length) +
+        (unanswered.length - silent.length),
+    },
+  };
+}
+
+/** Selects at most `limit` completed or abandoned attempts from requests that were retried. */
+export function selectAttemptDots(
+  calls: readonly CallerRequest[],
+  span: Span,
+  limit: number,
+): readonly Dot[] {
+  const attempts = calls.flatMap((call) => call.attempts ?? []);
+  const { ok, unknown, failed } = selectDots(attempts, span, limit);
+  return sampleEvenly([...ok, ...unknown, ...failed], limit);
+}
+
+function sampleKeepingOutliers(dots: readonly Dot[], span: Span, limit: number): readonly Dot[] {
+  if (dots.length <= limit) return dots;
+  const slowest = new Map<number, Dot>();
+  for (const dot of dots) {
+    const column = Math.floor(((dot.at - span.from) * columns) / (span.until - span.from));
+    if (dot.latency > (slowest.get(column)?.latency ?? 0)) slowest.set(column, dot);
+  }
+  const kept = new Set([...sampleEvenly(dots, limit), ...slowest.values()]);
+  return dots.filter((dot) => kept.has(dot));
+}

@@ -1,0 +1,99 @@
+import { explainEmptySearch } from "../../properties/evidence.ts";
+import { countOf, countText } from "../../properties/number-text.ts";
+import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-view.ts";
+
+/** Summarizes in one sentence which checks failed, and on how many seeds. */
+export function summarizeSweep(view: SweepView): string {
+  const { scenarios, runs, idle } = view;
+  if (runs === 0) return "No seeds were run.";
+  const [only] = scenarios;
+  const crashed = countSweepRuns(view, "crash");
+  const crashNote = crashed === 0 ? "" : ` Quorate itself crashed in ${countOf(crashed, "run")}.`;
+  const broken = scenarios.filter((each) => hasResult(each, "broken"));
+  if (broken.length > 0) {
+    return (
+      (scenarios.length === 1
+        ? describeFailedChecks(view, only!)
+        : describeFailedScenarios(scenarios, broken)) + crashNote
+    );
+  }
+  if (crashNote !== "") return crashNote.trim();
+  const scope =
+    scenarios.length === 1
+      ? `on ${runs === 1 ? "the only seed" : `all ${countText(runs)} seeds`}`
+      : `in all ${countText(runs)} runs of ${countText(scenarios.length)} scenarios`;
+  const unknown = countSweepRuns(view, "unknown");
+  if (unknown > 0) {
+    return `No check failed, but a check was inconclusive in ${countText(unknown)} of ${countOf(runs, "run")}.`;
+  }
+  if (idle.length > 0) {
+    return `All checks passed ${scope}, but ${idle[0]!.property} was expected to fail in a control run and never did.`;
+  }
+  const empty = view.evidence && explainEmptySearch(view.evidence);
+  return empty === undefined ? `All checks passed ${scope}.` : `Nothing was tested: ${empty}`;
+}
+
+/**
+ * States the confidence bound on the failure rate of all seeds, and how many planned runs were
+ * skipped.
+ */
+export function describeSweepConfidence({ runs, planned, share }: SweepView): string {
+  const remaining = planned - runs;
+  return `With 95% confidence, ${share} of all seeds fail a check.${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
+}
+
+const hasResult = ({ runs }: SweptScenario, wanted: SeedResult): boolean =>
+  runs.some(({ result }) => result === wanted);
+
+const countSweepRuns = ({ scenarios }: SweepView, wanted: SeedResult): number =>
+  scenarios.reduce((sum, { runs }) => sum + countRuns(runs, wanted), 0);
+
+const countRuns = (runs: SweptScenario["runs"], wanted: SeedResult): number =>
+  runs.filter(({ result }) => result === wanted).length;
+
+const maxNamed = 3;
+
+/** For example, "linearizable failed on 12 of 1,000 seeds; all other checks passed." */
+function describeFailedChecks({ failures }: SweepView, { runs }: SweptScenario): string {
+  const seedCounts = new Map<string, number>();
+  for (const { failures: indexes } of runs) {
+    const names = indexes.map((failureIndex) => failures[failureIndex]!).filter(isBroken);
+    for (const name of new Set(names.map(({ property }) => property))) {
+      seedCounts.set(name, (seedCounts.get(name) ?? 0) + 1);
+    }
+  }
+  const checks = [...seedCounts].sort(([, one], [, other]) => other - one);
+  const named = checks.map(([name, count], index) =>
+    index === 0
+      ? `${name} failed on ${count === runs.length ? "each" : countText(count)} of ${countOf(runs.length, "seed")}`
+      : `${name} on ${countText(count)}`,
+  );
+  const isConclusive = failures.every(isBroken);
+  return `${formatList(named, "check")}${isConclusive ? "; all other checks passed" : ""}.`;
+}
+
+const isBroken = ({ result }: FailureKind): boolean => result === "broken";
+
+/**
+ * For example, "A check failed in 2 of 9 scenarios: leader-crash on 12 of 100 seeds and
+ * network-partition on 1 of 100 seeds."
+ */
+function describeFailedScenarios(
+  all: readonly SweptScenario[],
+  broken: readonly SweptScenario[],
+): string {
+  const counts = broken
+    .map(({ name, runs }) => ({ name, of: runs.length, count: countRuns(runs, "broken") }))
+    .sort((one, other) => other.count - one.count);
+  const named = counts.map(
+    ({ name, of, count }) => `${name} on ${countText(count)} of ${countOf(of, "seed")}`,
+  );
+  return `A check failed in ${countText(broken.length)} of ${countText(all.length)} scenarios: ${formatList(named, "scenario")}.`;
+}
+
+function formatList(texts: readonly string[], noun: string): string {
+  const remaining = texts.length - maxNamed;
+  const more = remaining > 0 ? [`${countOf(remaining, `more ${noun}`)}`] : [];
+  const all = [...texts.slice(0, maxNamed), ...more];
+  return all.length < 2 ? all.join("") : `${all.slice(0, -1).join(", ")} and ${all.at(-1)}`;
+}

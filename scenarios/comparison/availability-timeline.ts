@@ -1,0 +1,71 @@
+/** Builds the report's timeline of served requests, for each side of a network partition. */
+
+import type { OutcomeSeries, OutcomeWindow } from "../../properties/comparison-result.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { isWrite } from "../../sim/client/history.ts";
+import { isServed, type LogicalRequest } from "./requests.ts";
+import { findPartitionSide, type ZonePartition } from "./zone-partitions.ts";
+
+interface TimelineInput {
+  readonly requests: readonly LogicalRequest[];
+  readonly stale: readonly Operation[];
+  readonly cuts: readonly ZonePartition[];
+  /** Maps a client address to its zone. */
+  readonly zoneOf: ReadonlyMap<string, string>;
+  /** In µs, like the next two fields. */
+  readonly deadline: number;
+  readonly loadEnds: number;
+  readonly window: number;
+}
+
+/** A request is counted in the window of its first attempt. */
+export function buildAvailabilityTimeline(input: TimelineInput): readonly OutcomeSeries[] {
+  const { requests, stale, deadline, loadEnds, window } = input;
+  const staleRequests = new Set(stale.map(({ request }) => request));
+  const rows = new Map(listRowNames(input).map((name) => [name, emptyRow(loadEnds, window)]));
+  const getRowName = createRowSelector(input);
+  for (const asked of requests) {
+    const cell = rows.get(getRowName(asked) ?? "")?.[Math.floor(asked.first.invoked / window)];
+    if (cell === undefined) continue;
+    cell.asked += 1;
+    if (!isServed(asked, deadline)) continue;
+    if (staleRequests.has(asked.last.request)) cell.stale += 1;
+    else cell.fresh += 1;
+  }
+  // Omit rows with no requests, because a blank row would look like an outage.
+  return [...rows].flatMap(([name, windows]) =>
+    windows.some(({ asked }) => asked > 0) ? [{ name, windows }] : [],
+  );
+}
+
+type MutableWindow = { -readonly [Field in keyof OutcomeWindow]: OutcomeWindow[Field] };
+
+const emptyRow = (loadEnds: number, window: number): MutableWindow[] =>
+  Array.from({ length: Math.ceil(loadEnds / window) }, () => ({ asked: 0, fresh: 0, stale: 0 }));
+
+/**
+ * There is one row per side if a partition has a majority, and otherwise one row each for writes
+ * and reads.
+ */
+const listRowNames = ({ cuts }: TimelineInput): readonly string[] =>
+  cuts.some(({ majority }) => majority !== undefined)
+    ? ["minority side", "majority side"]
+    : ["writes", "reads"];
+
+/**
+ * Outside a partition, a client is assigned to its side in the next partition, or else in the last
+ * one.
+ */
+function createRowSelector({
+  cuts,
+  zoneOf,
+}: TimelineInput): (asked: LogicalRequest) => string | undefined {
+  const cutsWithMajority = cuts.filter(({ majority }) => majority !== undefined);
+  if (cutsWithMajority.length === 0) return ({ first }) => (isWrite(first) ? "writes" : "reads");
+  return ({ first }) => {
+    const cut =
+      cutsWithMajority.find(({ until }) => first.invoked < until) ?? cutsWithMajority.at(-1)!;
+    const side = findPartitionSide(cut, zoneOf.get(first.process) ?? "");
+    return side && `${side} side`;
+  };
+}

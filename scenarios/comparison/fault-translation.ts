@@ -1,0 +1,73 @@
+/**
+ * Translates one system's faults to the machines of another. Each database names and numbers its
+ * machines differently, but all have zones, storage machines, and an entry point for each zone's
+ * clients.
+ */
+
+import { type FaultTargets, findFaultTargets } from "../../properties/generators/fault-targets.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { faultShapes } from "../../sim/faults/shapes.ts";
+import type { Deployment } from "../../sim/kernel/system.ts";
+
+export interface TranslatedFaults {
+  readonly faults: readonly FaultSpec[];
+  /** Machines that only the source database has. Faults on these machines are skipped. */
+  readonly lacks: readonly string[];
+}
+
+export function translateFaults(
+  schedule: readonly FaultSpec[],
+  from: Deployment,
+  to: Deployment,
+): TranslatedFaults {
+  const counterpart = createMachineMapper(from, to);
+  const lacks = new Set<string>();
+  const faults = schedule.flatMap((spec) => {
+    let isApplicable = true;
+    const translateName = (name: string): string => {
+      const found = counterpart(name);
+      if (found !== undefined) return found;
+      lacks.add(name);
+      isApplicable = false;
+      return name;
+    };
+    const renamed = Object.entries(faultShapes[spec.kind].fields).flatMap(([name, { names }]) => {
+      const value = (spec as unknown as Readonly<Record<string, unknown>>)[name];
+      return names === undefined || value === undefined
+        ? []
+        : [[name, mapNames(value, translateName)]];
+    });
+    return isApplicable ? [{ ...spec, ...Object.fromEntries(renamed) } as FaultSpec] : [];
+  });
+  return { faults, lacks: [...lacks] };
+}
+
+/** Renames every string in a nested list. */
+const mapNames = (value: unknown, translateName: (name: string) => string): unknown =>
+  Array.isArray(value)
+    ? value.map((each) => mapNames(each, translateName))
+    : translateName(String(value));
+
+function createMachineMapper(
+  from: Deployment,
+  to: Deployment,
+): (name: string) => string | undefined {
+  const [source, target] = [findFaultTargets(from.machines, []), findFaultTargets(to.machines, [])];
+  return (name) => {
+    const zone = source.zoneOf.get(name);
+    if (zone === undefined || name.startsWith("clients-")) return name;
+    const index = listStorageMachines(source, zone).indexOf(name);
+    const storageMachines = listStorageMachines(target, zone);
+    // If the target zone has fewer storage machines, its last one is used for the rest.
+    if (index !== -1 && storageMachines.length > 0)
+      return storageMachines[Math.min(index, storageMachines.length - 1)]!;
+    if (name === findEntryMachine(from, zone)) return findEntryMachine(to, zone);
+    return target.zoneOf.has(name) ? name : undefined;
+  };
+}
+
+const listStorageMachines = ({ storage, zoneOf }: FaultTargets, zone: string): readonly string[] =>
+  storage.filter((name) => zoneOf.get(name) === zone);
+
+const findEntryMachine = ({ entry, placements }: Deployment, zone: string): string | undefined =>
+  placements.find(({ address }) => address === entry[zone])?.machine;

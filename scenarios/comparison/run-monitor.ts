@@ -1,0 +1,63 @@
+/** Records what a comparison needs from a run beyond the standard metrics. */
+
+import type { Recorder, SystemUnderTest } from "../../properties/system-checks.ts";
+import { underTest } from "../../properties/system-checks.ts";
+import type { History } from "../../sim/client/history.ts";
+import type { AnyRole } from "../../sim/kernel/role.ts";
+
+export interface RunMonitor {
+  readonly recorder: Recorder;
+  seen(): RunObservations;
+}
+
+export interface RunObservations {
+  readonly history: History;
+  /** Total size of the items in all messages, as reported by the senders. */
+  readonly bytes: number;
+  /**
+   * Number of items on which replicas disagree at the end of the run. Undefined if the system does
+   * not expose its replicas.
+   */
+  readonly unequal: number | undefined;
+}
+
+/** @param roles every role that sends messages */
+export function createRunMonitor(system: SystemUnderTest, roles: readonly AnyRole[]): RunMonitor {
+  let seen: RunObservations = { history: { operations: [] }, bytes: 0, unequal: undefined };
+  let bytes = 0;
+  return {
+    recorder: {
+      observer: {
+        onStep(step) {
+          for (const role of roles) {
+            const move = step.by(role);
+            if (move === undefined) continue;
+            for (const effect of move.effects) if (effect.kind === "send") bytes += effect.bytes;
+            return;
+          }
+        },
+      },
+      measures({ history, world }) {
+        const copies = system.checks.copies?.(world);
+        seen = { history, bytes, unequal: copies && countDivergentItems(copies) };
+        return {};
+      },
+    },
+    seen: () => seen,
+  };
+}
+
+const countDivergentItems = (copies: ReadonlyMap<string, readonly string[]>): number =>
+  [...copies.values()].filter((texts) => new Set(texts).size > 1).length;
+
+export const withRunMonitor = (
+  system: SystemUnderTest,
+  { recorder }: RunMonitor,
+): SystemUnderTest => {
+  const { checks, driver } = system;
+  const recorders = (loadEnds: Parameters<NonNullable<typeof checks.recorders>>[0]) => [
+    ...(checks.recorders?.(loadEnds) ?? []),
+    recorder,
+  ];
+  return underTest(system, { ...checks, recorders }, driver);
+};

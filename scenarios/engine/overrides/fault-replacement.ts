@@ -1,0 +1,14 @@
+/** Replaces the faults of any scenario. See `modifyCase` for the checks that stay on. */
+
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import type { Case, Scenario } from "../scenario.ts";
+import { withoutControlRuns } from "./main-cases.ts";
+import { modifyCase } from "./modified-case.ts";
+
+export function replaceFaults(scenario: Scenario, faults: readonly FaultSpec[]): Scenario {
+  const { swarm: _, priorities: __, ...rest } = withoutControlRuns(scenario);
+  return { ...rest, faults, cases: rest.cases.map(withoutOwnFaults) };
+}
+
+const withoutOwnFaults = ({ faults: _, ...scenarioCase }: Case): Case =>
+  modifyCase(scenarioCase, "faults");

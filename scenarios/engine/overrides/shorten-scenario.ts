@@ -1,0 +1,69 @@
+/** Shortens the workload of any scenario. See `modifyCase` for the checks that stay on. */
+
+import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { noLostUpdates } from "../../../properties/histories/no-lost-updates.ts";
+import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
+import { queriesAgree } from "../../../properties/histories/queries-agree.ts";
+import { scansAreWhole } from "../../../properties/histories/scans-are-whole.ts";
+import { unitsAgree } from "../../../properties/histories/units-agree.ts";
+import type { Property } from "../../../properties/property.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import type { Case, Expectation, Scenario, Tenant } from "../scenario.ts";
+import { modifyCase } from "./modified-case.ts";
+
+/** Checks that do not depend on a specific time or amount. */
+const lengthIndependentChecks: ReadonlySet<Property> = new Set<Property>([
+  acknowledgedWritesSurvive,
+  linearizable,
+  noLostUpdates,
+  noStaleReads,
+  queriesAgree,
+  scansAreWhole,
+  unitsAgree,
+]);
+
+/** A workload that is already shorter keeps its length. Faults end no later than the workload. */
+export function shortenScenario(scenario: Scenario, length: Duration): Scenario {
+  const { tenants, faults, duration, cases, ...rest } = scenario;
+  return {
+    ...rest,
+    ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
+    faults: truncateFaults(faults, length),
+    duration: minDuration(duration, length),
+    cases: cases.map((scenarioCase) => shortenCase(scenarioCase, length)),
+  };
+}
+
+function shortenCase(scenarioCase: Case, length: Duration): Case {
+  const { faults, tenants, duration, ...rest } = modifyCase(scenarioCase, "workload");
+  return {
+    ...rest,
+    ...(faults === undefined ? {} : { faults: truncateFaults(faults, length) }),
+    ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
+    ...(duration === undefined ? {} : { duration: minDuration(duration, length) }),
+  };
+}
+
+export const holdsAtAnyLength = ({ property, expected }: Expectation): boolean =>
+  expected === "holds" && isValidForPrefix(property);
+
+/**
+ * True if the check is valid for a prefix of a run, because no later event can undo a violation.
+ */
+export const isValidForPrefix = (property: Property): boolean =>
+  lengthIndependentChecks.has(property);
+
+/** Keeps the faults that start before `length`, and ends them by that time. */
+export const truncateFaults = (faults: readonly FaultSpec[], length: Duration): FaultSpec[] =>
+  faults
+    .filter(({ from }) => from < length)
+    .map((spec) =>
+      spec.kind === "clock-jump" ? spec : { ...spec, until: minDuration(spec.until, length) },
+    );
+
+const keepTenantsStartingBefore = (tenants: readonly Tenant[], length: Duration): Tenant[] =>
+  tenants.filter(({ from = 0 }) => from < length);
+
+const minDuration = (one: Duration, other: Duration): Duration => (one < other ? one : other);

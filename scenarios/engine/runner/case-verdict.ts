@@ -1,0 +1,349 @@
+/** Computes the verdict of a case by comparing the results of its checks with its expectations. */
+
+import type { SkippedCheck } from "../../../properties/guarantee.ts";
+import { linearizable } from "../../../properties/histories/linearizable.ts";
+import {
+  checkLogOrder,
+  linearizableInTheLog,
+} from "../../../properties/histories/linearizable-in-the-log.ts";
+import { crossCheckLinearizability } from "../../../properties/histories/second-opinion.ts";
+import { messagesConserved } from "../../../properties/invariants/messages-conserved.ts";
+import type {
+  Finding,
+  Invariant,
+  Measures,
+  Property,
+  Sometimes,
+  Verdict,
+} from "../../../properties/property.ts";
+import type { PropertyResult } from "../../../properties/result.ts";
+import type { History, Operation } from "../../../sim/client/history.ts";
+import type { InvariantViolation } from "../../../sim/kernel/assert.ts";
+import type { World } from "../../../sim/kernel/observer.ts";
+import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
+import type { Case, Expectation } from "../scenario.ts";
+
+/**
+ * An invariant sees the faulty step itself, while the other checks see only its effects. Their times do
+ * not say which came first: a lost write is dated by its acknowledgment, not by its loss.
+ */
+const distanceFromCause: Readonly<Record<PropertyResult["kind"], number>> = {
+  invariant: 0,
+  history: 1,
+  final: 2,
+  figure: 3,
+  sometimes: 3,
+};
+
+const isUnexpectedFailure = ({ expected, verdict }: PropertyResult): boolean =>
+  expected === "holds" && verdict === "broken";
+
+/** Moves unexpected failures to the front, starting with the one nearest to the cause. */
+function orderByCause(rows: readonly PropertyResult[]): readonly PropertyResult[] {
+  const time = ({ at = Number.MAX_SAFE_INTEGER }: PropertyResult): number => at;
+  const failures = rows
+    .filter(isUnexpectedFailure)
+    .sort(
+      (one, other) =>
+        distanceFromCause[one.kind] - distanceFromCause[other.kind] || time(one) - time(other),
+    );
+  return [...failures, ...rows.filter((row) => !isUnexpectedFailure(row))];
+}
+
+export interface CaseEvidence {
+  readonly invariants: readonly { readonly invariant: Invariant; readonly finding: Finding }[];
+  readonly history: History;
+  readonly world: World;
+  /** Results of the final-state checks, if `world` no longer holds the states. */
+  readonly finals?: FinalFindings;
+  readonly marks: ReadonlyMap<string, number>;
+  readonly measures: Measures;
+  /** Metrics of the scenario's earlier cases. */
+  readonly others: ReadonlyMap<string, Measures>;
+  /** The assertion failure that ended the run early, if any. */
+  readonly stopped: InvariantViolation | undefined;
+  /** True if the run was stopped at the event limit, so its outcome is unknown. */
+  readonly cutShort: boolean;
+  /** The system's guarantees that apply to this run and that the case does not name. */
+  readonly guarantees?: readonly Expectation[];
+  /** See `SystemChecks`. */
+  readonly hasLocalVersions?: boolean | undefined;
+  /** How many random faults were injected. Absent if none were requested. */
+  readonly randomFaults?: number | undefined;
+}
+
+export type FinalFindings = ReadonlyMap<Property, Finding>;
+
+/** Runs the final-state checks. */
+export function runFinalChecks(
+  { expect }: Pick<Case, "expect">,
+  { world, marks }: Pick<CaseEvidence, "world" | "marks">,
+) {
+  const finals = new Map<Property, Finding>();
+  for (const { property } of expect) {
+    if (property.kind === "final") finals.set(property, property.judge(world, marks));
+  }
+  return finals;
+}
+
+export interface CaseVerdict {
+  readonly verdict: Verdict;
+  readonly properties: readonly PropertyResult[];
+  /** Checks that had nothing to check. */
+  readonly skipped?: readonly SkippedCheck[];
+}
+
+export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVerdict {
+  const guarantees = (evidence.guarantees ?? []).flatMap((each) =>
+    evaluateExpectation(each, evidence),
+  );
+  const named = new Set(scenarioCase.expect.map(({ property }) => property.name));
+  const found = [
+    ...reportEarlyStop(evidence),
+    ...scenarioCase.expect.flatMap((expectation) => evaluateExpectation(expectation, evidence)),
+    ...guarantees,
+    ...evidence.invariants
+      .filter(wasExercised)
+      .filter(({ invariant }) => !named.has(invariant.name))
+      .map(({ invariant, finding }) => {
+        const because = scenarioCase.breaksInvariants?.[invariant.name];
+        return toPropertyResult(
+          invariant,
+          finding,
+          because === undefined ? "holds" : "broken",
+          because,
+        );
+      }),
+  ];
+  // A scenario must exercise the checks that it names, but only with its own faults and workload.
+  const isModified =
+    scenarioCase.modified !== undefined || scenarioCase.isUnderAnotherLoad === true;
+  const allAreOptional = isModified && evidence.stopped === undefined && ranWorkload(evidence);
+  const skipped = (allAreOptional ? found : guarantees).filter(hadNothingToCheck);
+  const checked = found.filter((row) => !skipped.includes(row));
+  const properties = orderByCause([...checked, ...listMissingEvidence(checked, evidence)]);
+  return {
+    verdict: worstVerdict(properties.map(expectationVerdict)),
+    properties,
+    skipped: skipped.map(({ name, reason }) => ({ name, reason })),
+  };
+}
+
+const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: PropertyResult): boolean =>
+  expected === "holds" && verdict === "unknown" && checked === 0 && isIncomplete !== true;
+
+/** Random faults may block the whole workload of one seed. `explainEmptySearch` guards the search as a whole. */
+function ranWorkload({ history: { operations }, randomFaults = 0 }: CaseEvidence): boolean {
+  const isServed = ({ outcome }: Operation): boolean => outcome === "ok";
+  const isLoad = ({ phase }: Operation): boolean => phase === "load";
+  if (randomFaults > 0) return operations.some(isLoad) && operations.some(isServed);
+  const isLoadWrite = (each: Operation): boolean => isLoad(each) && !readKinds.has(each.kind);
+  const isRelevant = operations.some(isLoadWrite) ? isLoadWrite : isLoad;
+  return operations.some((each) => isRelevant(each) && isServed(each));
+}
+
+const readKinds = new Set<Operation["kind"]>(["get", "query", "scan", "transact-get"]);
+
+/** Rows that make a run unknown when it would otherwise pass without having tested anything. */
+function listMissingEvidence(
+  rows: readonly PropertyResult[],
+  { randomFaults }: CaseEvidence,
+): PropertyResult[] {
+  const missing = (name: string, statement: string, reason: string): PropertyResult =>
+    toPropertyResult(
+      { name, kind: "sometimes", statement, source: "guard against a run that tests nothing" },
+      { verdict: "unknown", checked: 0, reason },
+      "holds",
+      undefined,
+    );
+  const found: PropertyResult[] = [];
+  if (randomFaults === 0) {
+    const reason =
+      "no random fault fits this run; use a longer workload or allow more kinds of fault";
+    found.push(
+      missing("faults-injected", "A run with random faults injects at least one.", reason),
+    );
+  }
+  if (rows.every(({ name }) => name === messagesConserved.name)) {
+    const reason =
+      "no check of the system had anything to examine; see the checks left out, or add one to `expect`";
+    found.push(missing("system-checked", "At least one check examines the system.", reason));
+  }
+  return found;
+}
+
+/**
+ * An `onOccasion` invariant that checked nothing is omitted, unless the case lists it as an
+ * expectation.
+ */
+const wasExercised = ({ invariant, finding }: CaseEvidence["invariants"][number]): boolean =>
+  invariant.onOccasion !== true ||
+  finding.checked > 0 ||
+  finding.verdict === "broken" ||
+  finding.isIncomplete === true;
+
+/**
+ * Returns whether a result meets its expectation. A control run that does not fail proves nothing,
+ * so it is unknown.
+ */
+export function expectationVerdict({ expected: wanted, verdict }: PropertyResult): Verdict {
+  if (wanted === "holds") return verdict;
+  return verdict === "broken" ? "holds" : "unknown";
+}
+
+export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
+  if (verdicts.includes("broken")) return "broken";
+  return verdicts.includes("unknown") || verdicts.length === 0 ? "unknown" : "holds";
+}
+
+/**
+ * Evaluates one expectation. For `linearizable`, it adds a cross-check that uses the commit log's
+ * order.
+ */
+function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): PropertyResult[] {
+  const { property, expected: wanted, because } = expectation;
+  const finding = evaluateCheck(property, evidence);
+  const row = toPropertyResult(property, finding, wanted, because);
+  if (property !== linearizable || finding.checked === 0) return [row];
+  const crossCheck = crossCheckLinearizability(finding, checkLogOrder(evidence.history));
+  if (crossCheck === undefined) return [row];
+  if (
+    evidence.hasLocalVersions &&
+    crossCheck.finding.verdict === "broken" &&
+    finding.verdict !== "broken"
+  )
+    return [row];
+  const crossCheckFinding =
+    evidence.stopped === undefined ? crossCheck.finding : downgradePartialPass(crossCheck.finding);
+  // The check that the two checkers agree is never expected to fail.
+  const isLogOrderCheck = crossCheck.property === linearizableInTheLog;
+  return [
+    row,
+    isLogOrderCheck
+      ? toPropertyResult(crossCheck.property, crossCheckFinding, wanted, because)
+      : toPropertyResult(crossCheck.property, crossCheckFinding, "holds", undefined),
+  ];
+}
+
+function evaluateCheck(property: Property, evidence: CaseEvidence): Finding {
+  if (evidence.stopped !== undefined) return evaluateStoppedRun(property, evidence);
+  const finding = evaluateFinishedRun(property, evidence);
+  const isEmptyPass =
+    finding.verdict === "holds" && finding.checked === 0 && property.kind !== "sometimes";
+  return isEmptyPass
+    ? { ...finding, verdict: "unknown", reason: "the check examined nothing" }
+    : finding;
+}
+
+/**
+ * Evaluates a check on a run that stopped early, with unhealed faults and pending requests. Only a
+ * violation that no later event could undo counts as broken, and no check of the whole run can
+ * hold.
+ */
+function evaluateStoppedRun(property: Property, evidence: CaseEvidence): Finding {
+  const { kind } = property;
+  if (kind === "invariant" || kind === "sometimes") return evaluateFinishedRun(property, evidence);
+  if (!isValidForPrefix(property)) {
+    return { verdict: "unknown", checked: 0, reason: "the run stopped early" };
+  }
+  return downgradePartialPass(evaluateFinishedRun(property, evidence));
+}
+
+function downgradePartialPass(finding: Finding): Finding {
+  if (finding.verdict !== "holds") return finding;
+  const reason = `the run stopped early; up to that point, ${finding.reason}`;
+  return { ...finding, verdict: "unknown", reason };
+}
+
+function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Finding {
+  switch (property.kind) {
+    case "history":
+      return property.judge(evidence.history);
+    case "final":
+      return evidence.finals?.get(property) ?? property.judge(evidence.world, evidence.marks);
+    case "figure":
+      return property.judge(evidence.measures, evidence.others);
+    case "sometimes":
+      return evaluateCoverageMark(property, evidence);
+    case "invariant": {
+      const found = evidence.invariants.find(({ invariant }) => invariant.name === property.name);
+      return (
+        found?.finding ?? {
+          verdict: "unknown",
+          checked: 0,
+          reason: "the invariant was not monitored",
+        }
+      );
+    }
+  }
+}
+
+const finishesWithinEventLimit: Property = {
+  kind: "sometimes",
+  name: "runs to its end",
+  statement: "The run finishes within the event limit.",
+  source: "the run's event limit",
+  mark: "",
+  times: 1,
+};
+
+/**
+ * A mark that is not reached gives "unknown" rather than "broken", because the run did not exercise
+ * what it is meant to test.
+ */
+function evaluateCoverageMark({ mark, times }: Sometimes, { marks }: CaseEvidence): Finding {
+  const checked = marks.get(mark) ?? 0;
+  return {
+    verdict: checked >= times ? "holds" : "unknown",
+    checked,
+    reason: `reached ${checked} ${checked === 1 ? "time" : "times"}, expected at least ${times}`,
+  };
+}
+
+function toPropertyResult(
+  { name, kind, statement, source }: Pick<Property, "name" | "kind" | "statement" | "source">,
+  finding: Finding,
+  wanted: "holds" | "broken",
+  because: string | undefined,
+): PropertyResult {
+  const { verdict, checked, reason, at, operations = [], order = [] } = finding;
+  const description = { name, kind, statement, source, expected: wanted, because };
+  return {
+    ...description,
+    verdict,
+    checked,
+    reason,
+    at,
+    operations,
+    order,
+    ...(finding.isIncomplete && { isIncomplete: true }),
+  };
+}
+
+/** A failed assertion or the event limit ends the run, and is reported as a separate result row. */
+function reportEarlyStop({ stopped, cutShort }: CaseEvidence): PropertyResult[] {
+  if (stopped === undefined) return [];
+  if (cutShort) {
+    const finding: Finding = { verdict: "unknown", checked: 0, reason: stopped.message };
+    return [toPropertyResult(finishesWithinEventLimit, finding, "holds", undefined)];
+  }
+  const { where } = stopped;
+  const location =
+    where === undefined ? "" : ` (${where.role}, event ${where.event}: ${where.doing})`;
+  return [
+    {
+      name: "assertions",
+      kind: "invariant",
+      statement: "No assertion in the protocol's own code fails.",
+      source: "assertions in the protocol code",
+      expected: "holds",
+      because: undefined,
+      verdict: "broken",
+      checked: 1,
+      reason: `${stopped.message}${location}`,
+      at: where?.time,
+      operations: [],
+      order: [],
+    },
+  ];
+}

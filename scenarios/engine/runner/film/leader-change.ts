@@ -1,0 +1,81 @@
+/** A change of leader after a fault, including the states that the new leader went through. */
+
+import { lengthText } from "../../../../properties/number-text.ts";
+import type { StatusInterval } from "../../../../properties/result.ts";
+import { isMessage } from "./request-path.ts";
+import type { DescribedFault, ObservedRun, PlannedStep } from "./storyline.ts";
+import { findCausalPath, findCausedMessages, readTraceSlice } from "./trace-slice.ts";
+
+export interface LeaderChange {
+  readonly former: StatusInterval | undefined;
+  readonly fault: DescribedFault | undefined;
+  /** The new leader's states before it started serving, in order. */
+  readonly standing: readonly StatusInterval[];
+  readonly successor: StatusInterval;
+}
+
+/** Finds the first change of leader after a fault. Returns undefined if there was none. */
+export function findLeaderChange({ statuses, faults }: ObservedRun): LeaderChange | undefined {
+  const leading = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
+  const firstFaultAt = faults[0]?.from ?? Number.POSITIVE_INFINITY;
+  const successor = leading.find(
+    ({ from, ballot }) =>
+      from > firstFaultAt && !leading.some((other) => other.from < from && other.ballot >= ballot),
+  );
+  if (successor === undefined) return undefined;
+  const standing: StatusInterval[] = [];
+  const successorStatuses = statuses.filter(({ role }) => role === successor.role);
+  for (let at = successorStatuses.indexOf(successor) - 1; at >= 0; at -= 1) {
+    const status = successorStatuses[at]!;
+    if (!["electing", "dashed", "striped"].includes(status.look)) break;
+    // Consecutive election attempts with different ballots are shown as one.
+    if (standing[0]?.as === status.as) standing.shift();
+    standing.unshift(status);
+  }
+  const electionStart = standing[0]?.from ?? successor.from;
+  const fault = faults.findLast(({ from }) => from <= electionStart);
+  // With several replication groups, other leaders serve throughout, so pick the one that stopped.
+  const before = leading.filter(({ from }) => from < (fault?.from ?? electionStart));
+  const ended = before.filter(
+    ({ until }) => until <= successor.from && until >= (fault?.from ?? 0),
+  );
+  const former = ended.at(-1) ?? (before.length === 1 ? before[0] : undefined);
+  return { former, fault, standing: standing.slice(-4), successor };
+}
+
+/** Builds one step for each state that the new leader goes through before it serves. */
+export function buildElectionSteps(
+  run: ObservedRun,
+  { standing, successor }: LeaderChange,
+): readonly PlannedStep[] {
+  return standing.map((status, index) => {
+    const next = standing[index + 1] ?? successor;
+    const text = `${status.role} ${status.does ?? `is ${status.as}`}.`;
+    const isSlow = next === successor && next.from - status.from > 20_000;
+    return {
+      name: status.as,
+      text: isSlow ? `${text} This takes ${lengthText(next.from - status.from)}.` : text,
+      from: status.from,
+      until: next.from,
+      messages: findMessagesLeadingTo(next, status.from, run),
+      requests: [],
+    };
+  });
+}
+
+/**
+ * Returns the messages that led to this status, and messages of the same kinds that were sent along
+ * with them.
+ */
+function findMessagesLeadingTo({ role, from: at }: StatusInterval, from: number, run: ObservedRun) {
+  const slice = readTraceSlice(run.trace, Math.max(from, at - 50_000), at + 500);
+  const last = slice.records.findLast(
+    (each) => each.role === role && each.time === at && each.event !== undefined,
+  );
+  if (last === undefined) return [];
+  const path = findCausalPath(last, slice);
+  const kinds = new Set(path.map(({ label }) => label));
+  const related = findCausedMessages(path, slice, 1).filter(({ label }) => kinds.has(label));
+  const chosen = new Set([...path, ...related]);
+  return slice.records.filter((each) => chosen.has(each) && isMessage(each) && each.time > from);
+}

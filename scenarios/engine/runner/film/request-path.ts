@@ -1,0 +1,82 @@
+/** The path of one request through a system, taken from the run's trace. */
+
+import { getMessageGroup } from "../../../../properties/recorders/message-display.ts";
+import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { Operation } from "../../../../sim/client/history.ts";
+import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
+import type { ObservedRun } from "./storyline.ts";
+import { findCausalPath, findCausedMessages, readTraceSlice } from "./trace-slice.ts";
+
+export interface RequestPath {
+  /** In trace order. */
+  readonly messages: readonly TraceRecord[];
+  /** The roles on the request's critical path. */
+  readonly through: ReadonlySet<string>;
+  /** When the last message arrived. */
+  readonly until: number;
+}
+
+/** Messages that belong to a request may arrive up to this long after its response, in µs. */
+const trailingTime = 1_500;
+/** More messages would make the drawing unreadable. */
+const maxMessages = 16;
+
+/**
+ * Traces a request to its response. Returns undefined if there was no response or the trace lacks
+ * it.
+ */
+export function traceRequestPath(
+  operation: Operation,
+  { trace, system }: ObservedRun,
+): RequestPath | undefined {
+  const { invoked, completed, process } = operation;
+  if (completed === undefined) return undefined;
+  const slice = readTraceSlice(trace, invoked, completed + trailingTime);
+  const response = slice.records.findLast(
+    ({ kind, role, time }) => kind === "message" && role === process && time === completed,
+  );
+  if (response === undefined) return undefined;
+  const path = findCausalPath(response, slice);
+  const { messageGroup } = getSystemChecks(system);
+  const kinds = new Set(path.map(({ label }) => label));
+  const related = findCausedMessages(path, slice, 2).filter(
+    ({ label, role }) =>
+      role !== process &&
+      (kinds.has(label) || getMessageGroup(label, messageGroup) === "replication"),
+  );
+  const needed = new Set(path);
+  const chosen = new Set(
+    [...path, ...related.filter((each) => !needed.has(each))].slice(0, maxMessages),
+  );
+  const messages = slice.records.filter(
+    (each) => chosen.has(each) && isMessage(each) && each.time > invoked,
+  );
+  return {
+    messages,
+    through: new Set(path.flatMap(({ role }) => role ?? [])),
+    until: Math.max(completed, ...messages.map(({ time }) => time)),
+  };
+}
+
+/**
+ * Traces a request whose response was late or missing, up to the point where a role had to wait.
+ */
+export function traceLostRequestPath(
+  { invoked, process }: Operation,
+  { trace }: ObservedRun,
+): RequestPath | undefined {
+  const slice = readTraceSlice(trace, invoked, invoked + 10 * trailingTime);
+  const invocation = slice.records.find(
+    ({ time, role, event }) => time === invoked && role === process && event !== undefined,
+  );
+  if (invocation === undefined) return undefined;
+  const messages = findCausedMessages([invocation], slice, 4).slice(0, maxMessages);
+  return {
+    messages,
+    through: new Set(messages.flatMap(({ role }) => role ?? [])),
+    until: Math.max(invoked, ...messages.map(({ time }) => time)),
+  };
+}
+
+export const isMessage = ({ kind }: TraceRecord): boolean =>
+  kind === "message" || kind === "copy" || kind === "dropped";

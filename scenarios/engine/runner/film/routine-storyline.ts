@@ -1,0 +1,134 @@
+/**
+ * Plans the animation of a run with no violation or failover. It shows a stale read, a rejected
+ * request, or an ordinary write and read.
+ */
+
+import { isStrong, isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { buildRequestStep, describeOperationKind } from "./request-step.ts";
+import {
+  getOperationItem,
+  type ObservedRun,
+  type PlannedStep,
+  type Storyline,
+  targetsItem,
+} from "./storyline.ts";
+
+type StorySelection = Pick<Storyline, "about" | "title"> & {
+  readonly operations: readonly Operation[];
+};
+
+export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
+  const chosen = findStaleRead(run.load) ?? findRejection(run.load) ?? findWriteAndRead(run.load);
+  if (chosen === undefined) return undefined;
+  const { operations, ...rest } = chosen;
+  const steps = operations.flatMap((operation): readonly PlannedStep[] => {
+    const step = buildRequestStep(operation, run);
+    return step === undefined ? [] : [step];
+  });
+  if (steps.length === 0) return undefined;
+  const item = operations.flatMap((operation) => getOperationItem(operation) ?? [])[0];
+  return { ...rest, ...(item && { item }), steps };
+}
+
+/**
+ * Finds a weakly consistent read that misses an acknowledged write, and the next read that sees the
+ * write.
+ */
+function findStaleRead(load: readonly Operation[]): StorySelection | undefined {
+  const written = new Map<string, Operation>();
+  const ended = load
+    .filter(({ completed, outcome }) => completed !== undefined && outcome === "ok")
+    .sort((one, other) => one.completed! - other.completed!);
+  let next = 0;
+  for (const read of load) {
+    for (; next < ended.length && ended[next]!.completed! < read.invoked; next += 1) {
+      const write = ended[next]!;
+      if (isWrite(write) && write.version !== undefined) written.set(write.key, write);
+    }
+    const write = written.get(read.key);
+    if (write === undefined || read.kind !== "get" || read.outcome !== "ok" || isStrong(read))
+      continue;
+    if (read.version === undefined || read.version >= write.version!) continue;
+    const freshRead = load.find(
+      (each) =>
+        each.kind === "get" &&
+        each.invoked > read.invoked &&
+        (each.version ?? 0) >= write.version! &&
+        targetsItem(getOperationItem(read))(each),
+    );
+    const operations = [write, read, ...(freshRead === undefined ? [] : [freshRead])];
+    return {
+      about: "old value",
+      title: `A stale read that misses ${write.argument ?? "a write"}`,
+      operations,
+    };
+  }
+  return undefined;
+}
+
+/**
+ * Returns the latest write to the item that was acknowledged before this read started but that the
+ * read missed.
+ */
+export function findMissedWrite(
+  read: Operation,
+  load: readonly Operation[],
+): Operation | undefined {
+  const isSame = targetsItem(getOperationItem(read));
+  const done = load.filter(
+    (each) =>
+      isWrite(each) &&
+      each.outcome === "ok" &&
+      each.completed! < read.invoked &&
+      (each.version ?? 0) > (read.version ?? 0) &&
+      isSame(each),
+  );
+  return done.sort((one, other) => one.version! - other.version!).at(-1);
+}
+
+/** Finds a rejected request, together with the same client's last successful request. */
+function findRejection(load: readonly Operation[]): StorySelection | undefined {
+  const served = new Set<string>();
+  let index = -1;
+  // Prefer a client that has already had a successful request.
+  for (const [at, { outcome, completed, process }] of load.entries()) {
+    if (outcome === "ok") served.add(process);
+    if (outcome !== "fail" || completed === undefined) continue;
+    if (index === -1 || served.has(process)) index = at;
+    if (served.has(process)) break;
+  }
+  const rejected = load[index];
+  if (rejected === undefined) return undefined;
+  const before = load
+    .slice(0, index)
+    .findLast(
+      ({ process, outcome, kind }) =>
+        process === rejected.process && outcome === "ok" && kind === rejected.kind,
+    );
+  const operations = [...(before === undefined ? [] : [before]), rejected];
+  return {
+    about: "refusal",
+    title: `Why ${describeOperationKind(rejected)} is rejected: ${rejected.error}`,
+    operations,
+  };
+}
+
+/** Finds a write in the middle of the run and the next read of the same item. */
+function findWriteAndRead(load: readonly Operation[]): StorySelection | undefined {
+  const done = load.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
+  const later = done.slice(Math.floor(done.length / 2));
+  const write = later.find(isWrite) ?? later[0];
+  if (write === undefined) return undefined;
+  const read = later.find(
+    (each) =>
+      each.kind === "get" &&
+      each.invoked > write.completed! &&
+      targetsItem(getOperationItem(write))(each),
+  );
+  const operations = [write, ...(read === undefined ? [] : [read])];
+  return {
+    about: "requests",
+    title: `The path of ${operations.map(describeOperationKind).join(" and ")}`,
+    operations,
+  };
+}

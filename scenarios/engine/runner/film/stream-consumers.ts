@@ -1,0 +1,61 @@
+import { countText, lengthText } from "../../../../properties/number-text.ts";
+import type { ConsumerProgress, Film, StatusInterval } from "../../../../properties/result.ts";
+import type { Assembled } from "../assemble.ts";
+
+/** With more consumers than this, none are shown, because they would dominate the animation. */
+const maxConsumers = 2;
+
+/**
+ * Adds stream consumers next to the replicas, showing how many records each has read and the age of
+ * its backlog.
+ */
+export function withConsumers(
+  film: Film,
+  consumers: readonly ConsumerProgress[] | undefined,
+  { deployment }: Pick<Assembled, "deployment">,
+): Film {
+  if (consumers === undefined || consumers.length > maxConsumers) return film;
+  const zones = new Map(deployment.machines.map(({ name, zone }) => [name, zone]));
+  const names = new Set(consumers.map(({ role }) => role));
+  const instants = film.steps.flatMap(({ from, until }) => [from, until]);
+  const samples = consumers.flatMap((consumer) =>
+    instants.map((at) => sampleProgress(consumer, at)),
+  );
+  const inOrder = samples.sort((one, other) => one.status.from - other.status.from);
+  return {
+    ...film,
+    roles: [
+      ...film.roles.filter(({ role }) => !names.has(role)),
+      ...consumers.map(({ role, machine }) => ({
+        role,
+        machine,
+        zone: zones.get(machine) ?? "",
+        part: "keeper" as const,
+      })),
+    ],
+    statuses: [...film.statuses, ...inOrder.map(({ status }) => status)],
+    copies: [
+      ...film.copies,
+      ...inOrder.map(({ status: { from, role }, read }) => ({ at: from, role, text: read })),
+    ].sort((one, other) => one.at - other.at),
+  };
+}
+
+function sampleProgress(
+  { role, steps, down }: ConsumerProgress,
+  at: number,
+): { readonly status: StatusInterval; readonly read: string } {
+  const { read = 0, waitingSince } = steps.findLast((step) => step.at <= at) ?? {};
+  const backlogText =
+    waitingSince === undefined
+      ? "no unread records"
+      : `oldest unread: ${lengthText(Math.max(at - waitingSince, 0))}`;
+  const isDown = down.some(
+    ({ from, until = Number.POSITIVE_INFINITY }) => from <= at && at < until,
+  );
+  const appearance = isDown
+    ? ({ as: "down", look: "down" } as const)
+    : ({ as: backlogText, look: "standby" } as const);
+  const status = { role, from: at, until: at, ...appearance, ballot: 0, label: "" };
+  return { status, read: `${countText(read)} read` };
+}

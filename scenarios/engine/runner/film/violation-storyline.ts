@@ -1,0 +1,94 @@
+/**
+ * Plans the animation of a failed check: the operations that show the violation, and the events
+ * that preceded them.
+ */
+
+import { lengthText } from "../../../../properties/number-text.ts";
+import type { PropertyResult } from "../../../../properties/result.ts";
+import type { Operation } from "../../../../sim/client/history.ts";
+import { createFaultStep } from "./fault-step.ts";
+import { buildElectionSteps, findLeaderChange } from "./leader-change.ts";
+import { buildRequestStep } from "./request-step.ts";
+import { findMissedWrite } from "./routine-storyline.ts";
+import {
+  getOperationItem,
+  type ObservedRun,
+  type PlannedStep,
+  type Storyline,
+} from "./storyline.ts";
+
+/** More operations would be hard to follow, and more steps would not fit on one line. */
+const limits = { operations: 4, steps: 8 };
+
+/**
+ * Prefers an unexpected failure to an expected one. Returns undefined if no failed check names any
+ * operations.
+ */
+export function planViolationStoryline(
+  run: ObservedRun,
+  properties: readonly PropertyResult[],
+): Storyline | undefined {
+  const broken = properties.filter(
+    ({ verdict, operations }) => verdict === "broken" && operations.length > 0,
+  );
+  const chosen = broken.find(({ expected }) => expected === "holds") ?? broken[0];
+  if (chosen === undefined) return undefined;
+  const byRequest = new Map(run.load.map((operation) => [operation.request as number, operation]));
+  const found = chosen.operations.flatMap((request) => byRequest.get(request) ?? []);
+  const shown = withMissedWrite(found, run)
+    .sort((one, other) => one.invoked - other.invoked)
+    .slice(-limits.operations);
+  const last = shown.at(-1);
+  const steps = shown.flatMap(
+    (operation) =>
+      buildRequestStep(
+        operation,
+        run,
+        operation === last ? { isWrong: true, text: describeMissedWrite(operation, run) } : {},
+      ) ?? [],
+  );
+  if (last === undefined || steps.length === 0) return undefined;
+  const item = getOperationItem(last) ?? shown.flatMap((each) => getOperationItem(each) ?? [])[0];
+  const context = buildContextSteps(run, last).slice(steps.length - limits.steps);
+  return {
+    about: chosen.expected === "holds" ? "violation" : "expected violation",
+    title: `How the check “${chosen.name}” fails`,
+    ...(item && { item }),
+    steps: [...context, ...steps].sort((one, other) => one.from - other.from),
+  };
+}
+
+function describeMissedWrite(read: Operation, { load }: ObservedRun): string {
+  const missed = read.kind === "get" ? findMissedWrite(read, load) : undefined;
+  return missed === undefined
+    ? ""
+    : ` The read misses ${missed.argument ?? "a write"}, which was acknowledged ${lengthText(read.invoked - missed.completed!)} before the read started.`;
+}
+
+/** If the check names only reads, shows the first read and the write that it missed. */
+function withMissedWrite(found: readonly Operation[], { load }: ObservedRun): Operation[] {
+  const [read] = found;
+  if (read === undefined || found.some(({ kind }) => kind !== "get")) return [...found];
+  const missed = findMissedWrite(read, load);
+  return missed === undefined ? [...found] : [missed, read];
+}
+
+/** Builds steps for the faults that were active and for any change of leader. */
+function buildContextSteps(run: ObservedRun, last: Operation): readonly PlannedStep[] {
+  const before = last.completed ?? last.invoked;
+  const past = {
+    ...run,
+    faults: run.faults.filter(({ from }) => from < before),
+    statuses: run.statuses.filter(({ from }) => from < before),
+  };
+  const activeFaults = past.faults.filter(({ until }) => until > last.invoked).slice(-2);
+  const succession = findLeaderChange(past);
+  const faults = new Set([
+    ...activeFaults,
+    ...(succession?.fault === undefined ? [] : [succession.fault]),
+  ]);
+  return [
+    ...[...faults].map(createFaultStep),
+    ...(succession === undefined ? [] : buildElectionSteps(run, succession)),
+  ];
+}

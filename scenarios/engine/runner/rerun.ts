@@ -1,0 +1,39 @@
+/**
+ * Repeats a run with additional observers, once it is known which intervals are worth recording.
+ */
+
+import { InvariantViolation } from "../../../sim/kernel/assert.ts";
+import type { Observer } from "../../../sim/kernel/observer.ts";
+import { createSimulation } from "../../../sim/kernel/simulation.ts";
+import { at, type Duration } from "../../../sim/kernel/time.ts";
+import type { Assembled } from "./assemble.ts";
+import { toSimulationOptions } from "./simulation-options.ts";
+
+export interface RerunObserver {
+  readonly recorder: { readonly observer: Observer };
+  /** The run must be repeated up to this time, in µs. */
+  readonly until: number;
+}
+
+export function rerunWithObservers(
+  assembled: Assembled,
+  seed: number,
+  observers: readonly RerunObserver[],
+): void {
+  const simulation = createSimulation({
+    seed,
+    ...toSimulationOptions(assembled),
+    mode: "fast",
+    observers: observers.map(({ recorder }) => recorder.observer),
+  });
+  const { loadEnds, end } = assembled.phases;
+  const until = Math.min(end, Math.max(0, ...observers.map((each) => each.until)));
+  try {
+    simulation.runUntil(at(Math.min(until, loadEnds) as Duration));
+    if (until <= loadEnds) return;
+    simulation.endFaults();
+    simulation.runUntil(at(until as Duration));
+  } catch (error) {
+    if (!(error instanceof InvariantViolation)) throw error;
+  }
+}

@@ -1,0 +1,104 @@
+/** Summarizes the result of a case in one sentence. */
+
+import { countText } from "../../../properties/number-text.ts";
+import type { Measure } from "../../../properties/result.ts";
+import type { Headline } from "../../../properties/system-checks.ts";
+import { formatRoundedDuration } from "../../../sim/kernel/time.ts";
+import type { CaseVerdict } from "./case-verdict.ts";
+import { expectationVerdict } from "./case-verdict.ts";
+
+export function summarizeCase(
+  { verdict, properties }: CaseVerdict,
+  measures: Readonly<Record<string, Measure>>,
+  headline?: Headline,
+): string {
+  const unmet = properties.find(
+    (row) => expectationVerdict(row) === verdict && verdict !== "holds",
+  );
+  if (unmet !== undefined && verdict === "broken") return `${unmet.name}: ${unmet.reason}.`;
+  const expectedFailures = properties.filter(({ expected }) => expected === "broken");
+  if (unmet !== undefined) {
+    return unmet.expected === "broken"
+      ? `${unmet.name} was expected to fail but did not: ${unmet.reason}.`
+      : `The result of ${unmet.name} is unknown: ${unmet.reason}.`;
+  }
+  if (expectedFailures.length > 0)
+    return `As expected, ${expectedFailures[0]!.name} fails: ${expectedFailures[0]!.reason}.`;
+  return summarizeMetrics(measures, headline?.sentence(measures) ?? []);
+}
+
+function summarizeMetrics(
+  measures: Readonly<Record<string, Measure>>,
+  systemParts: readonly string[],
+): string {
+  const value = (name: string): number => measures[name]?.value ?? 0;
+  const lossText = describeLostWrites(value("lost"), value("overwrittenUpdates"));
+  const acknowledged = value("acknowledged");
+  const writes = `${countText(acknowledged)} ${acknowledged === 1 ? "write" : "writes"} acknowledged, ${lossText}`;
+  const outage = `longest write outage ${formatRoundedDuration(value("longestOutage") * 1_000)}`;
+  const answered = value("strongReadOk") + value("eventualReadOk");
+  // Omit the write summary if the workload had no single-item writes and there is something else to
+  // report.
+  const isAboutWrites = measures.writeAttempts !== undefined || systemParts.length + answered === 0;
+  const reads =
+    answered === 0 ? [] : [`${countText(answered)} ${answered === 1 ? "read" : "reads"} answered`];
+  const parts = isAboutWrites ? [writes, outage, ...systemParts] : [...reads, ...systemParts];
+  return `${[...describeServedRequests(measures), ...parts].join("; ")}.`;
+}
+
+/**
+ * Describes lost writes. If updates were only overwritten, it prints "1 update overwritten by
+ * another Region" instead of "none lost".
+ */
+function describeLostWrites(lostCount: number, overwritten: number): string {
+  if (overwritten === 0) return formatLostCount(lostCount);
+  const updates = `${countText(overwritten)} ${overwritten === 1 ? "update" : "updates"}`;
+  const text = `${updates} overwritten by another Region`;
+  return lostCount === 0 ? text : `${formatLostCount(lostCount)}, ${text}`;
+}
+
+/**
+ * Example: "8,132 of 9,000 requests served, 868 rejected (TableWriteKeyRangeThroughputExceeded)".
+ * Empty if all requests were served.
+ */
+function describeServedRequests(measures: Readonly<Record<string, Measure>>): readonly string[] {
+  const kinds = ["refused", "unanswered"].flatMap((kind) => {
+    const count = measures[`requests${kind[0]!.toUpperCase()}${kind.slice(1)}`]?.value;
+    return count === undefined ? [] : [{ kind, count }];
+  });
+  const total = measures.requests?.value;
+  if (kinds.length === 0 || total === undefined) return [];
+  const served = kinds.reduce((rest, { count }) => rest - count, total);
+  const others = kinds.map(
+    ({ kind, count }) =>
+      `${countText(count)} ${kind === "refused" ? "rejected" : kind} (${formatReasons(kind, count, measures)})`,
+  );
+  return [[`${countText(served)} of ${countText(total)} requests served`, ...others].join(", ")];
+}
+
+/**
+ * Lists the failure reasons, with counts if there are several. AWS's throttling reasons keep their
+ * names, and others are converted to kebab-case.
+ */
+function formatReasons(
+  kind: string,
+  total: number,
+  measures: Readonly<Record<string, Measure>>,
+): string {
+  return (
+    Object.entries(measures)
+      // `refusedByIndex` is a separate metric whose attempts are already counted under the other
+      // reasons.
+      .filter(([name]) => name.startsWith(kind) && name !== "refusedByIndex")
+      .map(([name, { value }]) => {
+        const reason = name.slice(kind.length);
+        const isPublished = reason.endsWith("Exceeded");
+        const words = reason.replace(/(?!^)([A-Z])/g, "-$1").toLowerCase();
+        return `${value === total ? "" : `${countText(value)} `}${isPublished ? reason : words}`;
+      })
+      .join(", ")
+  );
+}
+
+const formatLostCount = (count: number): string =>
+  count === 0 ? "none lost" : `${countText(count)} lost`;

@@ -1,0 +1,88 @@
+import type { Driver } from "../../../sim/client/driver.ts";
+import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
+import { nearestSuffix } from "../../../sim/parts/nearest.ts";
+
+/**
+ * @throws RangeError if the workload uses a consistency level, isolation level, batch or locking
+ * read that the system does not support
+ */
+export function validateWorkloadSupport(
+  system: string,
+  { reads, writes = {}, isolation = {}, locksReads, retries }: Driver,
+  workload: Workload,
+): void {
+  const requested = listRequestedLevels(workload);
+  requireSupported(
+    `${system} does not support the read consistency level`,
+    requested.reads,
+    Object.keys(reads),
+  );
+  requireSupported(
+    `${system} does not support the write consistency level`,
+    requested.writes,
+    Object.keys(writes),
+  );
+  if (!isRecorded(workload) && workload.batch !== undefined && retries?.batches !== true) {
+    throw new RangeError(`${system} does not support batches: remove \`batch\` from the workload`);
+  }
+  if (isRecorded(workload) || !workload.mix.transaction) return;
+  const levels = Object.keys(isolation);
+  const { isolation: level, locks = false } = workload.transactions ?? {};
+  if (levels.length === 0) {
+    throw new RangeError(
+      `${system} does not support interactive transactions: remove them from the workload`,
+    );
+  }
+  if (locks && locksReads !== true) {
+    throw new RangeError(
+      `${system} does not support locking reads: remove \`locks\` from the workload`,
+    );
+  }
+  requireSupported(
+    `${system} does not support the isolation level`,
+    level === undefined ? [] : [level],
+    levels,
+  );
+}
+
+interface ConsistencyLevels {
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+}
+
+function listRequestedLevels(workload: Workload): ConsistencyLevels {
+  const { reads } = workload;
+  const defaultReads = typeof reads === "string" ? [reads] : [];
+  if (!isRecorded(workload)) {
+    const { queries, writeConsistency } = workload;
+    const byIndex = queries?.index?.reads;
+    return {
+      reads: typeof byIndex === "string" ? [...defaultReads, byIndex] : defaultReads,
+      writes: writeConsistency === undefined ? [] : [writeConsistency],
+    };
+  }
+  const named: { reads: Set<string>; writes: Set<string> } = {
+    reads: new Set(defaultReads),
+    writes: new Set(),
+  };
+  for (const call of workload.arrivals.log.calls ?? []) {
+    if (!("consistency" in call) || call.consistency === undefined) continue;
+    const isWrite = call.kind === "put" || call.kind === "update" || call.kind === "delete";
+    named[isWrite ? "writes" : "reads"].add(call.consistency);
+  }
+  return { reads: [...named.reads], writes: [...named.writes] };
+}
+
+function requireSupported(
+  messagePrefix: string,
+  requested: readonly string[],
+  supported: readonly string[],
+): void {
+  const unknown = requested.find((name) => !supported.includes(name));
+  if (unknown === undefined) return;
+  const expected =
+    supported.length === 0
+      ? "it has no levels to choose from"
+      : `expected one of ${supported.join(", ")}${nearestSuffix(unknown, supported)}`;
+  throw new RangeError(`${messagePrefix} "${unknown}": ${expected}`);
+}

@@ -1,0 +1,187 @@
+/**
+ * Explains a failure with the minimal run that still fails the check, and the closest run that
+ * passes.
+ */
+
+import type {
+  CaseResult,
+  DivergentEvent,
+  MinimalRun,
+  NearestPass,
+  PropertyResult,
+  RunResult,
+} from "../../../properties/result.ts";
+import { describeFault } from "../../../sim/faults/describe-fault.ts";
+import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
+import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
+import { type RunOutput, runScenario } from "../run.ts";
+import { resolveScenario, type Scenario } from "../scenario.ts";
+import { formatScriptOperation } from "./operation-text.ts";
+import type { Script } from "./script.ts";
+import { scriptedScenario } from "./scripted-scenario.ts";
+import { shrink } from "./shrink.ts";
+import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
+
+export interface MinimalRunOptions {
+  readonly changes: Readonly<Record<string, string>>;
+  /** Maximum total number of events in all trials. */
+  readonly budget: number;
+  onTrial?(runs: number): void;
+}
+
+/**
+ * Shrinks the first failed check that can be shrunk. Returns undefined if none can, or if reaching
+ * the failure would exceed the budget.
+ */
+export function findMinimalRun(
+  source: Scenario,
+  { cases, seed }: Pick<RunResult, "cases" | "seed">,
+  { changes, budget, onTrial }: MinimalRunOptions,
+): MinimalRun | undefined {
+  const scenario = resolveScenario(source, { seed, changes });
+  for (const { result, found, index } of listShrinkableFailures(cases)) {
+    const { name: property, at = result.virtualTime } = found;
+    if ((result.events * at) / Math.max(result.virtualTime, 1) > budget) continue;
+    const target = { scenario, chosen: scenario.cases[index]!, property, seed, changes };
+    const shrunk = shrink(target, at, budget, onTrial);
+    if (shrunk === undefined) continue;
+    const { script, before, runs, isMinimal } = shrunk;
+    const output = runRecorded(target, script);
+    const { operations } = output.recording.cases[0]!;
+    const shows = new Set<number>(shrunk.found.operations);
+    const variations = runVariations(target, script, output);
+    const nearestPass = findNearestPass(variations);
+    return {
+      case: result.name,
+      property,
+      reason: shrunk.found.reason,
+      operations: operations.filter(({ phase, request }) => phase === "load" || shows.has(request)),
+      shows: [...shows],
+      requests: script.operations.map(formatScriptOperation),
+      faults: script.faults.map(describeFault),
+      settings: variations
+        .filter(({ kind }) => kind === "setting")
+        .map(({ without, pass }) => ({ text: without, isNecessary: pass !== undefined })),
+      isLeast: isMinimal,
+      before: { operations: before.operations, faults: before.faults },
+      runs,
+      ...(nearestPass === undefined ? {} : { nearestPass }),
+    };
+  }
+  return undefined;
+}
+
+interface Failure {
+  readonly result: CaseResult;
+  readonly found: PropertyResult;
+  readonly index: number;
+}
+
+/** Limits the attempts, because a failed attempt to shrink costs as much as a successful one. */
+const maxFailuresTried = 2;
+
+/**
+ * Lists failures to shrink, client-visible ones first. Metric and coverage checks are excluded,
+ * because they always fail with fewer requests, so their minimal run would be meaningless.
+ */
+function listShrinkableFailures(cases: readonly CaseResult[]): readonly Failure[] {
+  const all = cases.flatMap((result, index) =>
+    result.properties
+      .filter((found) => isTargetFailure(found, found.name))
+      .filter(({ kind }) => kind !== "figure" && kind !== "sometimes")
+      .map((found) => ({ result, found, index })),
+  );
+  const isClientVisible = ({ found }: Failure): boolean => found.kind === "history";
+  return [
+    ...all.filter(isClientVisible),
+    ...all.filter((failure) => !isClientVisible(failure)),
+  ].slice(0, maxFailuresTried);
+}
+
+const runRecorded = (target: ShrinkTarget, script: Script): RunOutput =>
+  runScenario(
+    scriptedScenario(target.scenario, target.chosen, script, target.property),
+    scriptOptions(target, true),
+  );
+
+/** The minimal run with one setting or fault removed. */
+interface Variation {
+  readonly without: string;
+  readonly kind: "setting" | "fault";
+  /** Undefined if the check does not pass in this variation either. */
+  readonly pass: NearestPass | undefined;
+}
+
+type TrialInput = readonly [target: ShrinkTarget, script: Script];
+
+/** Trying more variations would take longer than the shrinking itself. */
+const maxVariations = 8;
+
+function runVariations(
+  target: ShrinkTarget,
+  script: Script,
+  broken: RunOutput,
+): readonly Variation[] {
+  const { changes, property } = target;
+  const settings = Object.entries(changes).map(([name, value]) => {
+    const { [name]: _, ...fewer } = changes;
+    const other = { ...target, changes: fewer };
+    return {
+      without: `${name}=${value}`,
+      kind: "setting" as const,
+      run: [other, script] as TrialInput,
+    };
+  });
+  const faults = script.faults.map((fault, index) => {
+    const fewer = { ...script, faults: script.faults.toSpliced(index, 1) };
+    return {
+      without: describeFault(fault),
+      kind: "fault" as const,
+      run: [target, fewer] as TrialInput,
+    };
+  });
+  return [...settings, ...faults].slice(0, maxVariations).map(({ without, kind, run }) => {
+    const { recording, traces } = runRecorded(...run);
+    const isPassed = recording.result.cases[0]!.properties.some(
+      ({ name, verdict }) => name === property && verdict === "holds",
+    );
+    const pass = isPassed
+      ? { without, ...findDivergence(broken.traces[0]!, traces[0]!) }
+      : undefined;
+    return { without, kind, pass };
+  });
+}
+
+/** Returns the passing variation whose trace matches the failing run for longest. */
+const findNearestPass = (variations: readonly Variation[]): NearestPass | undefined =>
+  variations.flatMap(({ pass }) => pass ?? []).sort((one, other) => other.same - one.same)[0];
+
+/**
+ * Finds the first event at which the traces differ. The start and end of a fault are ignored,
+ * because only its effects matter.
+ */
+function findDivergence(broken: Trace, passing: Trace): Omit<NearestPass, "without"> {
+  const [one, other] = [iterateEvents(broken), iterateEvents(passing)];
+  for (let same = 0; ; same += 1) {
+    const [first, second] = [one.next().value, other.next().value];
+    if (first === undefined || second === undefined || !isSame(first, second)) {
+      return { same, broken: first, passing: second };
+    }
+  }
+}
+
+function* iterateEvents(trace: Trace): Generator<DivergentEvent, undefined> {
+  for (const record of trace.records()) {
+    if (record.kind !== "fault begins" && record.kind !== "fault ends")
+      yield describeRecord(record);
+  }
+}
+
+const describeRecord = (record: TraceRecord): DivergentEvent => ({
+  at: record.time,
+  ...(record.role === undefined ? {} : { role: record.role }),
+  text: describeTraceEvent(record),
+});
+
+const isSame = (one: DivergentEvent, other: DivergentEvent): boolean =>
+  one.at === other.at && one.role === other.role && one.text === other.text;

@@ -1,0 +1,121 @@
+/** Reruns a case and records its clients' requests as a script. */
+
+import type { BatchCall } from "../../../sim/client/call.ts";
+import { client } from "../../../sim/client/client.ts";
+import type {
+  ClientState,
+  LogicalRequest,
+  PendingBatch,
+} from "../../../sim/client/client-state.ts";
+import { InvariantViolation } from "../../../sim/kernel/assert.ts";
+import type { Observer } from "../../../sim/kernel/observer.ts";
+import { createSimulation } from "../../../sim/kernel/simulation.ts";
+import { at, type Duration } from "../../../sim/kernel/time.ts";
+import { truncateFaults } from "../overrides/shorten-scenario.ts";
+import type { Assembled } from "../runner/assemble.ts";
+import { toSimulationOptions } from "../runner/simulation-options.ts";
+import type { Script, ScriptClient, ScriptOperation } from "./script.ts";
+
+/** Records the requests sent in the first `length` of the workload. */
+export function recordScript(
+  assembled: Assembled,
+  seed: number,
+  zones: Script["zones"],
+  length: Duration,
+  settle: Duration,
+): Script {
+  const operations: ScriptOperation[] = [];
+  const simulation = createSimulation({
+    seed,
+    ...toSimulationOptions(assembled),
+    mode: "fast",
+    observers: [createRequestObserver(indexClientsByAddress(assembled), operations)],
+  });
+  try {
+    simulation.runUntil(at(length));
+  } catch (error) {
+    // If a protocol assertion fails, the requests recorded so far are the ones that caused it.
+    if (!(error instanceof InvariantViolation)) throw error;
+  }
+  return {
+    zones,
+    tenants: assembled.clientGroups.flatMap(({ tenant, clients }) =>
+      tenant === undefined ? [] : [{ name: tenant, zones: countClientsByZone(clients) }],
+    ),
+    operations: operations.sort((one, other) => one.at - other.at),
+    faults: truncateFaults(assembled.schedule, length),
+    length,
+    settle,
+  };
+}
+
+function countClientsByZone(clients: readonly { readonly zone: string }[]): Record<string, number> {
+  const zones: Record<string, number> = {};
+  for (const { zone } of clients) zones[zone] = (zones[zone] ?? 0) + 1;
+  return zones;
+}
+
+function indexClientsByAddress({ clientGroups }: Assembled): ReadonlyMap<string, ScriptClient> {
+  return new Map(
+    clientGroups.flatMap(({ tenant, clients }) =>
+      clients.map(({ zone, address }) => {
+        const seat = Number(address.slice(address.lastIndexOf("-") + 1));
+        return [address, { ...(tenant === undefined ? {} : { tenant }), zone, seat }] as const;
+      }),
+    ),
+  );
+}
+
+function createRequestObserver(
+  clients: ReadonlyMap<string, ScriptClient>,
+  operations: ScriptOperation[],
+): Observer {
+  return {
+    onStep(step) {
+      const move = step.by(client);
+      const seat = move && clients.get(move.who.address);
+      if (move?.event === undefined || seat === undefined) return;
+      for (const effect of move.effects) {
+        if (effect.kind !== "send" || !("request" in effect.message)) continue;
+        const { pending, sessions, batches } = move.who.state as ClientState;
+        if (effect.message.kind === "begin") {
+          const { call } = sessions!.get(effect.message.request)!;
+          operations.push({ ...seat, at: move.event.at, call });
+          continue;
+        }
+        const batch = batches?.get(effect.message.request);
+        if (batch !== undefined) {
+          if (batch.attempt === 0 && batch.round === 1) {
+            operations.push({ ...seat, at: move.event.at, call: toOriginalBatch(batch) });
+          }
+          continue;
+        }
+        const logicalRequest = pending.get(effect.message.request)?.errand;
+        if (logicalRequest === undefined || !isFirstAttempt(logicalRequest)) continue;
+        operations.push({
+          ...seat,
+          at: move.event.at,
+          call: logicalRequest.following ?? logicalRequest.call,
+        });
+      }
+    },
+  };
+}
+
+const toOriginalBatch = ({ calls }: PendingBatch): BatchCall => ({
+  kind: "batch",
+  key: "",
+  bytes: calls.reduce((sum, { call }) => sum + call.bytes, 0),
+  calls: calls.map(({ call }) => ({ call, attempt: 0 })),
+});
+
+/** True unless the request is a retry or a later step of a request that is already recorded. */
+function isFirstAttempt({ phase, attempt, pageOf, following, call }: LogicalRequest): boolean {
+  if (phase !== "load" || attempt > 0 || pageOf !== undefined || isLaterStep(call)) return false;
+  const takesSteps = call.kind === "put" && (call.adds ?? call.change ?? call.idFrom) !== undefined;
+  return following !== undefined || !takesSteps;
+}
+
+/** A transfer carries a mark from its second request onward. */
+const isLaterStep = (call: LogicalRequest["call"]): boolean =>
+  (call.kind === "get" || call.kind === "put") && call.move?.mark !== undefined;

@@ -1,0 +1,173 @@
+/** Injectable bugs in Cassandra's lightweight transactions (Paxos). */
+
+import { serialReadsSettle } from "../../../../properties/cassandra/histories/serial-reads-settle.ts";
+import { cassandraAgreedWritesAreSeen } from "../../../../properties/cassandra/invariants/cassandra-agreed-writes-are-seen.ts";
+import { cassandraPromisesAreKept } from "../../../../properties/cassandra/invariants/cassandra-promises-are-kept.ts";
+import { writtenWorkload } from "../../../../properties/generators/workloads.ts";
+import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import type { WrittenRequest } from "../../../../sim/client/request-log/written-log.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import type { Mix } from "../../../../sim/client/workload/mix.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
+import { crash } from "../../../../sim/faults/crash.ts";
+import { duplication } from "../../../../sim/faults/duplication.ts";
+import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
+import { reordering } from "../../../../sim/faults/reordering.ts";
+import { slowLink } from "../../../../sim/faults/slow-link.ts";
+import { ms, seconds } from "../../../../sim/kernel/time.ts";
+import { bugs } from "../../../../sim/systems/cassandra/bugs.ts";
+import type { InjectedBug } from "../../../engine/bug-search/injected-bug.ts";
+import { createReproduction, lossyNetwork, storageNodes } from "./reproduction.ts";
+
+/** Creates a workload of conditional writes and SERIAL reads. */
+const createSerialWorkload = (mix: Partial<Mix>, keys = 4) =>
+  openLoop({
+    arrivals: poisson({ perSecond: 200 }),
+    mix,
+    reads: "SERIAL",
+    keys: uniformKeys({ keys }),
+    retries: false,
+  });
+
+/** Each key is written conditionally and then deleted unconditionally one second later. */
+const writtenAndDeleted = Array.from({ length: 10 }, (_, index): readonly WrittenRequest[] => {
+  const write = { key: `key-${index}`, bytes: 100 } as const;
+  return [
+    { at: seconds(1), client: 0, call: { kind: "put", ...write, condition: { kind: "absent" } } },
+    { at: seconds(2), client: 0, call: { kind: "delete", ...write, condition: undefined } },
+  ];
+}).flat();
+
+/** Delays the proposals of node a to the other nodes. */
+const slowLinkOptions = {
+  delay: ms(50),
+  jitter: ms(10),
+  between: [["storage-a-1"], ["storage-b-1", "storage-c-1"]],
+} as const;
+
+const repeatedCrashes = (machine: string) =>
+  Array.from({ length: 8 }, (_, index) =>
+    crash({ machine, from: ms(500 * (index + 1)), until: ms(500 * (index + 1) + 10) }),
+  );
+
+export const lightweightTransactionBugs: readonly InjectedBug[] = [
+  {
+    name: "promise-forgotten-in-a-crash",
+    statement: bugs["promise-forgotten-in-a-crash"].mistake,
+    caughtBy: cassandraPromisesAreKept,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ get: 0.5, conditionalIncrement: 0.5 }),
+        // In Paxos v2, a read needs only the promise phase.
+        config: { paxosVariant: "v2", casContentionTimeout: seconds(1) },
+        faults: [
+          slowLink({ ...slowLinkOptions, from: seconds(0.5), until: seconds(5) }),
+          ...repeatedCrashes("storage-b-1"),
+        ],
+      }),
+  },
+  {
+    name: "accepts-below-its-promise",
+    statement: bugs["accepts-below-its-promise"].mistake,
+    caughtBy: cassandraPromisesAreKept,
+    reproduction: () =>
+      createReproduction({ workload: createSerialWorkload({ conditionalIncrement: 1 }) }),
+  },
+  {
+    name: "agreed-by-too-few",
+    statement: bugs["agreed-by-too-few"].mistake,
+    caughtBy: cassandraAgreedWritesAreSeen,
+    reproduction: () =>
+      createReproduction({ workload: createSerialWorkload({ conditionalIncrement: 1 }) }),
+  },
+  {
+    name: "half-done-left-alone",
+    statement: bugs["half-done-left-alone"].mistake,
+    caughtBy: cassandraAgreedWritesAreSeen,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ conditionalIncrement: 1 }),
+        faults: [lossyNetwork],
+      }),
+  },
+  {
+    name: "commit-not-repeated",
+    statement: bugs["commit-not-repeated"].mistake,
+    caughtBy: cassandraAgreedWritesAreSeen,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ conditionalIncrement: 1 }),
+        faults: [lossyNetwork],
+      }),
+  },
+  {
+    name: "promises-not-handed-over",
+    statement: bugs["promises-not-handed-over"].mistake,
+    caughtBy: cassandraAgreedWritesAreSeen,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ putIfAbsent: 1 }, 300),
+        // With one replica, the joining node becomes the only owner of its ranges.
+        config: {
+          copies: 1,
+          joining: 1,
+          joinAfter: seconds(2),
+          ringDelay: seconds(1),
+          hints: false,
+        },
+        faults: [
+          packetLoss({
+            share: 0.4,
+            between: [storageNodes, storageNodes],
+            from: ms(0),
+            until: seconds(2),
+          }),
+        ],
+      }),
+  },
+  {
+    name: "old-transactions-remembered",
+    statement: bugs["old-transactions-remembered"].mistake,
+    caughtBy: acknowledgedWritesSurvive,
+    reproduction: () =>
+      createReproduction({
+        workload: writtenWorkload(writtenAndDeleted),
+        config: { paxosVariant: "v2", strongReads: "SERIAL", gcGrace: seconds(1) },
+      }),
+  },
+  {
+    name: "serial-read-settles-nothing",
+    statement: bugs["serial-read-settles-nothing"].mistake,
+    caughtBy: serialReadsSettle,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ get: 0.5, conditionalPut: 0.5 }),
+        faults: [lossyNetwork],
+      }),
+  },
+  {
+    name: "agreed-write-stamped-by-the-clock",
+    statement: bugs["agreed-write-stamped-by-the-clock"].mistake,
+    caughtBy: linearizable,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ conditionalIncrement: 1 }),
+        config: { clockError: ms(50) },
+      }),
+  },
+  {
+    name: "no-duplicate-filter",
+    statement: bugs["no-duplicate-filter"].mistake,
+    caughtBy: linearizable,
+    reproduction: () =>
+      createReproduction({
+        workload: createSerialWorkload({ get: 0.2, conditionalPut: 0.8 }, 20),
+        faults: [
+          duplication({ share: 0.5, from: ms(0), until: seconds(5) }),
+          reordering({ share: 0.3, delay: ms(40), from: ms(0), until: seconds(5) }),
+        ],
+      }),
+  },
+];

@@ -1,0 +1,86 @@
+import { oneWayCut, oneWayCutFault } from "../../../sim/faults/one-way-cut.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
+import { createSimulation } from "../../../sim/kernel/simulation.ts";
+import { at, type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
+import { duration, onOff } from "../../../sim/parts/setting.ts";
+import { createRaftCluster } from "../../../sim/systems/raft-election/cluster.ts";
+import { estimateProportion } from "../estimates.ts";
+import type { Model, SampleOptions } from "../model.ts";
+
+const settings = {
+  preVote: onOff({
+    default: false,
+    meaning: "Whether a server runs a pre-vote before starting an election.",
+    source: "Ongaro 2014, §9.6; etcd, PreVote",
+  }),
+  lasts: duration({
+    default: seconds(20),
+    least: seconds(5),
+    most: seconds(3_600),
+    meaning: "How long the leader and one of the two followers cannot reach each other.",
+    source: "modeling choice; the Cloudflare incident lasted six minutes",
+  }),
+};
+
+interface ClusterCounts {
+  readonly all: number;
+  readonly restless: number;
+}
+
+/**
+ * Three Raft servers in a partial network partition: two cannot reach each other, and the third
+ * reaches both.
+ */
+export const partialPartitionModel: Model<typeof settings, ClusterCounts> = {
+  name: "half-heard-leader",
+  about: "three Raft servers, one of which cannot reach the leader",
+  usualSamples: 300,
+  settings,
+  measured: [],
+  run: ({ preVote, lasts }, { samples, seed }: SampleOptions) => {
+    const last = Array.from({ length: samples }, (_, index) =>
+      findLastElectionTime(preVote, lasts, seed + index),
+    );
+    const end = partitionStart + lasts;
+    return { all: samples, restless: last.filter((each) => each > end - seconds(3)).length };
+  },
+  measures: {
+    restless: {
+      about: "fraction of clusters that keep electing leaders until the partition ends",
+      unit: "share",
+      of: ({ all, restless }) => estimateProportion(restless, all),
+    },
+  },
+};
+
+const partitionStart = seconds(2);
+
+function findLastElectionTime(preVote: boolean, lasts: Duration, seed: number): SimTime {
+  const until = (partitionStart + lasts) as Duration;
+  const electionTimer = { min: ms(150), max: ms(300) };
+  let last = at(ms(0));
+  const delay = constant(ms(1));
+  const simulation = createSimulation({
+    seed,
+    ...createRaftCluster({ servers: 3, electionTimer, firstLeader: "c", preVote }),
+    network: { withinZone: delay, acrossZones: delay },
+    faults: [
+      ["a", "c"],
+      ["c", "a"],
+    ].map(([sender = "", receiver = ""]) =>
+      oneWayCutFault(
+        oneWayCut({ senders: [sender], receivers: [receiver], from: partitionStart, until }),
+      ),
+    ),
+    mode: "fast",
+    observers: [
+      {
+        onMark(_from, name, now) {
+          if (name === "election-won") last = now;
+        },
+      },
+    ],
+  });
+  simulation.runUntil(at(until));
+  return last;
+}

@@ -1,0 +1,110 @@
+import type { Condition, Value } from "../parts/condition.ts";
+import {
+  type Call,
+  isPageCall,
+  isTransactCall,
+  type PageCall,
+  type TransactCall,
+  type WriteCall,
+} from "./call.ts";
+import { toItemKey } from "./item-key.ts";
+import type {
+  PageRequest,
+  Request,
+  RequestId,
+  ResultSelection,
+  TransactRequest,
+  Write,
+} from "./operation.ts";
+
+/**
+ * Builds the request message for one attempt at a call, with the given ID, value and resolved
+ * condition. For a transaction, `value` is the ID of its first attempt, which also forms its token.
+ */
+export function buildRequest(
+  call: Call,
+  id: RequestId,
+  value: Value,
+  condition: Condition | undefined,
+): Request {
+  if (isPageCall(call)) return buildPageRequest(call, id);
+  if (isTransactCall(call)) return buildTransaction(call, id, value);
+  const request = buildItemRequest(call, id, value, condition);
+  const { sort, table } = call;
+  if (sort === undefined) return table === undefined ? request : { table, ...request };
+  return table === undefined ? { sort, ...request } : { sort, table, ...request };
+}
+
+function buildItemRequest(
+  call: Exclude<Call, PageCall | TransactCall>,
+  id: RequestId,
+  value: Value,
+  condition: Condition | undefined,
+): Request {
+  if (call.kind !== "get") {
+    const write = buildWrite(call, id, value, condition);
+    const { consistency, requires, returnsOld } = call;
+    const withRequires = requires === undefined ? write : { ...write, requires };
+    const withReturnsOld =
+      returnsOld === undefined ? withRequires : { ...withRequires, returnsOld };
+    return consistency === undefined ? withReturnsOld : { ...withReturnsOld, consistency };
+  }
+  return { kind: "get", request: id, key: call.key, consistency: call.consistency };
+}
+
+function buildWrite(
+  call: WriteCall,
+  id: RequestId,
+  value: Value,
+  condition: Condition | undefined,
+): Write {
+  const { key, bytes } = call;
+  switch (call.kind) {
+    case "put": {
+      const put = { kind: "put", request: id, key, value, bytes, condition } as const;
+      return call.attributes === undefined ? put : { ...put, attributes: call.attributes };
+    }
+    case "update": {
+      const update = { kind: "update", request: id, key, add: call.add, bytes, condition } as const;
+      return call.sets === undefined ? update : { ...update, sets: call.sets };
+    }
+    case "delete":
+      return { kind: "delete", request: id, key, condition };
+  }
+}
+
+function buildPageRequest(call: PageCall, id: RequestId): PageRequest {
+  const { consistency, limit, startAfter } = call;
+  const page = {
+    request: id,
+    ...toItemKey(call),
+    consistency,
+    limit,
+    startAfter,
+    ...pickResultSelection(call),
+  };
+  if (call.kind === "scan") {
+    return { kind: "scan", ...page, ...(call.segment && { segment: call.segment }) };
+  }
+  const { wanted, backwards, index, fetches } = call;
+  const query = { kind: "query", ...page, wanted, backwards } as const;
+  if (index === undefined) return query;
+  return fetches === true ? { ...query, index, fetches } : { ...query, index };
+}
+
+const pickResultSelection = ({ filter, projection }: PageCall): ResultSelection => ({
+  ...(filter === undefined ? {} : { filter }),
+  ...(projection === undefined ? {} : { projection }),
+});
+
+function buildTransaction(call: TransactCall, id: RequestId, first: Value): TransactRequest {
+  const { key } = call;
+  if (call.kind === "transact-get") {
+    return { kind: "transact-get", request: id, key, items: call.items };
+  }
+  const actions = call.actions.map((action) =>
+    action.kind === "put" ? { ...action, value: action.value ?? first } : action,
+  );
+  const token = call.token ? { token: `t${first}` } : {};
+  return { kind: "transact-write", request: id, key, actions, ...token };
+}

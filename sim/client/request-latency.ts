@@ -1,0 +1,86 @@
+/**
+ * Latency as the caller sees it: from a request's first attempt to its last response, including
+ * backoff.
+ */
+
+import type { Operation } from "./history.ts";
+import type { RequestId } from "./operation.ts";
+
+export interface CallerLatencies {
+  /** Latencies of successful requests in µs, in the order of their successful attempts. */
+  readonly answered: readonly number[];
+  /** Latencies of requests that were rejected or abandoned. */
+  readonly others: readonly number[];
+}
+
+/**
+ * Computes latencies from attempts that are in order of invocation. Attempts without a response are
+ * ignored.
+ */
+export function computeCallerLatencies(attempts: readonly Operation[]): CallerLatencies {
+  const waits: { answered: number[]; others: number[] } = { answered: [], others: [] };
+  forEachCallerLatency(
+    attempts,
+    (wait) => waits.answered.push(wait),
+    (wait) => waits.others.push(wait),
+  );
+  return waits;
+}
+
+/**
+ * Reports each latency to a callback instead of storing it. `since` is the time of the request's
+ * first attempt.
+ */
+export function forEachCallerLatency(
+  attempts: readonly Operation[],
+  onSuccess: (wait: number, since: number) => void,
+  onFailure: (wait: number) => void,
+): void {
+  /** Requests that have not succeeded yet, with their start time and their latency so far. */
+  const open = new Map<RequestId, { readonly since: number; waited: number }>();
+  for (const { request, retryOf, invoked, completed, outcome } of attempts) {
+    const first = retryOf ?? request;
+    const before = retryOf === undefined ? undefined : open.get(first);
+    const since = before?.since ?? invoked;
+    if (completed === undefined) continue;
+    if (outcome === "ok") {
+      open.delete(first);
+      onSuccess(completed - since, since);
+    } else if (before === undefined) {
+      open.set(first, { since, waited: completed - since });
+    } else before.waited = completed - since;
+  }
+  for (const { waited } of open.values()) onFailure(waited);
+}
+
+/** One request as its caller saw it, from the first attempt to the last response. */
+export interface CallerRequest extends Pick<Operation, "invoked" | "completed" | "outcome"> {
+  /** Absent if there was only one attempt. */
+  readonly attempts?: readonly Operation[];
+}
+
+/**
+ * Groups attempts into requests, in order of first attempt. Their latencies match
+ * `computeCallerLatencies`.
+ */
+export function groupAttemptsByRequest(attempts: readonly Operation[]): readonly CallerRequest[] {
+  const calls = new Map<RequestId, CallerRequest>();
+  const firsts = new Map<RequestId, Operation>();
+  for (const attempt of attempts) {
+    const { request, retryOf, completed, outcome } = attempt;
+    const before = retryOf === undefined ? undefined : calls.get(retryOf);
+    if (retryOf === undefined || before === undefined) {
+      const first = retryOf ?? request;
+      calls.set(first, attempt);
+      firsts.set(first, attempt);
+      continue;
+    }
+    calls.set(retryOf, {
+      invoked: before.invoked,
+      completed: completed ?? before.completed,
+      outcome,
+      attempts: [...(before.attempts ?? [firsts.get(retryOf)!]), attempt],
+    });
+  }
+  return [...calls.values()];
+}

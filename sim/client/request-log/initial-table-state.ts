@@ -1,0 +1,105 @@
+import type { Stored } from "../../kernel/system.ts";
+import type { LocalTime } from "../../kernel/time.ts";
+import { readUnits, writeUnits } from "../../parts/capacity-units.ts";
+import { sortKeyBytes } from "../item-key.ts";
+import { attributeBytes, drawAttributes } from "../workload/attributes.ts";
+import { isGeneratedSortKey } from "../workload/sort-keys.ts";
+import { listHottestKeys } from "../workload/transactions.ts";
+import {
+  type DrawnWorkload,
+  isRecorded,
+  type RecordedWorkload,
+  type Workload,
+} from "../workload/workload.ts";
+
+/**
+ * Lists the items that must exist before a workload starts. In a recorded workload, a key exists,
+ * with the size given in the log, unless its first request creates it or has a size of 0.
+ */
+export function listPreloadedItems(workload: Workload | undefined): readonly Stored[] {
+  if (workload === undefined) return [];
+  if (!isRecorded(workload)) return workload.finds ? listHottestItems(workload) : [];
+  const { log } = workload.arrivals;
+  if (log.calls !== undefined) return listPreloadedItems(workload.original);
+  const { table } = workload;
+  const visited = new Set<number>();
+  const stored: Stored[] = [];
+  log.keys.forEach((key, entry) => {
+    if (visited.has(key)) return;
+    visited.add(key);
+    const operation = log.operations[entry];
+    const bytes = log.bytes[entry] ?? 0;
+    if (operation === "put" || operation === "put-if-absent" || bytes === 0) return;
+    const name = log.keyNames[key]!;
+    stored.push({ key: name, value: 0, bytes, ...(table === undefined ? {} : { table }) });
+  });
+  return stored;
+}
+
+/**
+ * Default number of preloaded items. It is limited because each item takes memory on three
+ * replicas.
+ */
+const defaultItemCount = 20_000;
+
+/** Returns the items that a generated workload requests most often, at the size that it writes. */
+function listHottestItems(workload: DrawnWorkload): readonly Stored[] {
+  const { keyBytes, valueBytes, sort, table, finds } = workload;
+  const maxItems = typeof finds === "number" ? finds : defaultItemCount;
+  if (isGeneratedSortKey(sort)) return [];
+  const sorts = sort?.kind === "drawn" ? Math.min(sort.of, maxItems) : 0;
+  const names = listHottestKeys(workload, Math.ceil(maxItems / Math.max(1, sorts)));
+  return names.flatMap((key): readonly Stored[] => {
+    const item = { key, value: 0, bytes: (keyBytes ?? key.length) + valueBytes };
+    const placed = table === undefined ? item : { ...item, table };
+    if (sort === undefined) return [withAttributes(placed, workload)];
+    return Array.from({ length: sorts }, (_, sortIndex) =>
+      withAttributes(
+        { ...placed, sort: sortIndex, bytes: item.bytes + sortKeyBytes(sortIndex) },
+        workload,
+      ),
+    );
+  });
+}
+
+/**
+ * Gives the item its unindexed attributes, as if it had been written at the start. It gets no index
+ * keys.
+ */
+function withAttributes(item: Stored, { attributes = [] }: DrawnWorkload): Stored {
+  const unindexedChoices = attributes.filter(({ unindexed }) => unindexed === true);
+  if (unindexedChoices.length === 0) return item;
+  const choices = unindexedChoices.map((choice) => ({ ...choice, stays: true }));
+  const drawn = drawAttributes(item, choices, () => 0, 0 as LocalTime);
+  return { ...item, attributes: drawn, bytes: item.bytes + attributeBytes(drawn) };
+}
+
+/**
+ * Returns the table's previous peak throughput in units per second. This is the log's busiest
+ * minute at its original speed, because the table has served that traffic before.
+ */
+export function computePreviousPeak({ arrivals: { log }, reads }: RecordedWorkload): Units {
+  const length = (log.times.at(-1) ?? 0) / 1e6;
+  const span = Math.min(60, Math.max(1, Math.ceil(length)));
+  const peak: Units = { read: 0, write: 0 };
+  let current: Units = { read: 0, write: 0 };
+  let minute = 0;
+  log.operations.forEach((operation, entry) => {
+    const at = Math.floor((log.times[entry] ?? 0) / 60e6);
+    if (at !== minute) current = { read: 0, write: 0 };
+    minute = at;
+    const bytes = log.bytes[entry] ?? 0;
+    if (operation === "get") {
+      const consistency = log.consistencies?.[entry] ?? (reads === "eventual" ? reads : "strong");
+      current.read += readUnits(bytes, consistency) / span;
+    } else current.write += writeUnits(0, bytes) / span;
+    peak.read = Math.max(peak.read, current.read);
+    peak.write = Math.max(peak.write, current.write);
+  });
+  return { read: Math.ceil(peak.read), write: Math.ceil(peak.write) };
+}
+
+interface Units {
+  read: number;
+  write: number;
+}

@@ -1,0 +1,73 @@
+/** Sends attempts when a connection is free and the client's rate limiter allows it. */
+
+import { after, type Duration, type LocalTime } from "../kernel/time.ts";
+import type { ClientEffects, ClientState, QueuedAttempt } from "./client-state.ts";
+import { adaptSendingRate, takeToken } from "./sending-rate.ts";
+
+/** Sends the attempt now, or queues it behind those that are already waiting. */
+export function sendOrQueue(
+  state: ClientState,
+  attempt: QueuedAttempt,
+  at: LocalTime,
+  effects: ClientEffects,
+): void {
+  // Final reads bypass the queue and the rate limiter.
+  const skipsQueue = attempt.errand.phase === "audit";
+  if (
+    hasFreeConnection(state) &&
+    (skipsQueue || (!state.queued?.length && tryTakeToken(state, at, effects)))
+  ) {
+    return send(state, attempt, at, effects);
+  }
+  effects.mark(hasFreeConnection(state) ? "held-back" : "waits-for-a-socket");
+  state.queued ??= [];
+  state.queued.push(attempt);
+}
+
+/** Each request in flight uses its own connection. */
+const hasFreeConnection = ({ pending, setup: { settings } }: ClientState): boolean =>
+  settings.sockets === 0 || pending.size < settings.sockets;
+
+/** Takes a rate limiter token if one is available. Otherwise sets a timer for when one will be. */
+function tryTakeToken(state: ClientState, at: LocalTime, effects: ClientEffects): boolean {
+  const wait = takeToken(state.sendingRate, at);
+  if (wait === undefined) return true;
+  effects.setTimer("sending-rate", wait, wait);
+  return false;
+}
+
+export function sendQueued(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+  while (state.queued?.length && hasFreeConnection(state) && tryTakeToken(state, at, effects)) {
+    send(state, state.queued.shift()!, at, effects);
+  }
+}
+
+/** Updates the rate limiter after an attempt, in adaptive retry mode. */
+export function updateRateLimiter(state: ClientState, isThrottled: boolean, at: LocalTime): void {
+  if (state.setup.settings.adaptive !== true) return;
+  state.sendingRate = adaptSendingRate(state.sendingRate, isThrottled, at);
+}
+
+/** The timeout starts now, so time spent waiting for a connection does not count. */
+function send(
+  state: ClientState,
+  { errand, request }: QueuedAttempt,
+  at: LocalTime,
+  effects: ClientEffects,
+): void {
+  const { entry, settings } = state.setup;
+  const deadline = after(at, settings.timeout);
+  state.pending.set(request.request, { errand, request: request.request, deadline });
+  effects.send(entry, request, errand.call.bytes);
+  ensureTimeoutTimer(state, settings.timeout, effects);
+}
+
+export function ensureTimeoutTimer(
+  state: ClientState,
+  wait: Duration,
+  effects: ClientEffects,
+): void {
+  if (state.watching) return;
+  state.watching = true;
+  effects.setTimer("time-out", wait, wait);
+}

@@ -1,0 +1,26 @@
+/** The interval in which a fault is active: `from` is inclusive and `until` is exclusive. */
+
+import { at, type Duration, type SimTime } from "../kernel/time.ts";
+import { instantField } from "./field.ts";
+
+export interface FaultInterval {
+  /** Measured from the start of the run. */
+  readonly from: Duration;
+  readonly until: Duration;
+}
+
+/** The fields that almost every kind of fault has. */
+export const intervalFields = {
+  from: instantField("the start time"),
+  until: instantField("the end time"),
+};
+
+/** Returns an error message if the interval is empty, and otherwise undefined. */
+export const checkInterval = ({ from, until }: FaultInterval): string | undefined =>
+  until > from ? undefined : `"until" is ${until}; expected a time after "from", which is ${from}`;
+
+/** Converts the interval to simulation times, for a `Fault`. */
+export const toSimTimes = ({ from, until }: FaultInterval): { from: SimTime; until: SimTime } => ({
+  from: at(from),
+  until: at(until),
+});

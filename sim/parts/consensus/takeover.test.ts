@@ -1,0 +1,67 @@
+import test from "ava";
+import { type Ballot, noBallot } from "../ballot.ts";
+import { type Lsn, recordsBetween } from "../replicated-log.ts";
+import { onPromised, requestPromises, startElection } from "./election.ts";
+import type { Entry } from "./entry.ts";
+import { beginHandOver } from "./hand-over.ts";
+import { putRecord } from "./log.ts";
+import { b, c, entry, member } from "./member.test-helper.ts";
+
+/** Elects a member that has `own` in its log, with one promise that reports `records`. */
+function elect(
+  own: readonly Entry[],
+  committed: number,
+  records: readonly Entry[],
+  peerCommitted = 0,
+) {
+  const { state, does } = member();
+  for (const record of own) putRecord(state, record);
+  state.committed = committed as Lsn;
+  state.highest = 500 as Ballot;
+  does(startElection);
+  does(requestPromises);
+  const promise = {
+    kind: "promised",
+    ballot: state.promised,
+    records,
+    committed: peerCommitted as Lsn,
+    leases: [],
+    released: noBallot,
+  } as const;
+  does((context) => onPromised(context, b, promise));
+  return {
+    role: state.role,
+    keys: recordsBetween(state.log, 1, state.log.last).map(({ key }) => key),
+  };
+}
+
+const reproposed = { ...entry(1, 192, ""), origin: 128 as Ballot };
+
+test("a new leader does not inherit the rest of a log that an earlier leader replaced", (t) => {
+  t.deepEqual(elect([entry(1, 128, "")], 0, [entry(1, 64), entry(2, 64)]).keys, ["", ""]);
+  t.deepEqual(elect([entry(1, 128, "")], 1, [entry(2, 64)]).keys, ["", ""]);
+});
+
+test("a new leader inherits a record whose predecessor was merely re-proposed", (t) => {
+  t.deepEqual(elect([reproposed], 0, [entry(1, 128, ""), entry(2, 128)]).keys, ["", "x", ""]);
+});
+
+test("a follower keeps a leader's records when that leader's first record is proposed again", (t) => {
+  const { state } = member();
+  for (const record of [entry(1, 128, ""), entry(2, 128), reproposed]) putRecord(state, record);
+  t.is(state.log.last, 2 as Lsn);
+});
+
+test("a candidate does not substitute its own records for committed ones that a voter has trimmed", (t) => {
+  t.is(elect([entry(1, 64, "stale")], 0, [entry(2, 128)], 2).role, "follower");
+  t.is(elect([entry(1, 64, "stale")], 0, [entry(1, 128, ""), entry(2, 128)], 2).role, "waiting");
+});
+
+test("a leader picks another successor after one has ignored its handover", (t) => {
+  const { does, leads } = member();
+  const successors = [64, 128].map((ballot) => {
+    leads(ballot);
+    return does(beginHandOver).sent[0]?.to;
+  });
+  t.deepEqual(successors, [b, c]);
+});

@@ -1,0 +1,301 @@
+/**
+ * The read path. The coordinator requests the row from one replica and digests from as many more as
+ * the consistency level requires. On a digest mismatch, it requests full rows and repairs stale
+ * replicas before responding to the client.
+ */
+
+import type { Address } from "../../kernel/role.ts";
+import { after, between, type Duration, type LocalTime } from "../../kernel/time.ts";
+import { noteLatency } from "./latencies.ts";
+import { countResponse, hasAllResponses, type RequiredResponses } from "./levels.ts";
+import type { CassandraEffects, Read, ReadResponse } from "./messages.ts";
+import {
+  canSatisfyLevel,
+  getDataCenter,
+  getReplicas,
+  getRequiredResponses,
+  isInDataCenter,
+  sortByProximity,
+} from "./placement.ts";
+import {
+  computeDigest,
+  computeRowBytes,
+  emptyRow,
+  itemValue,
+  mergeRows,
+  type Row,
+} from "./rows.ts";
+import { hasCassandraBug, isDown, type NodeState, type ReadCall } from "./state.ts";
+import { readLocalRow, storeRow } from "./storage.ts";
+
+type ReadParameters = Pick<ReadCall, "client" | "request" | "key" | "level">;
+
+/** Returns false, without contacting any replica, if too few are alive. */
+export function coordinateRead(
+  state: NodeState,
+  { client, request, key, level }: ReadParameters,
+  at: LocalTime,
+  effects: CassandraEffects,
+): boolean {
+  const replicas = getReplicas(state, key);
+  const call = ++state.calls;
+  const needs = getRequiredResponses(state, level);
+  const contacted = selectLiveReplicas(state, needs, sortByProximity(state, replicas, call));
+  if (!canSatisfyLevel(state, needs, contacted)) return false;
+  const read: ReadCall = {
+    call,
+    client,
+    request,
+    key,
+    level,
+    since: at,
+    stage: "digests",
+    needs,
+    asked: contacted,
+    found: [],
+    merged: undefined,
+    // Speculative retry is impossible if all replicas have been contacted.
+    slowAt: contacted.length === replicas.length ? undefined : after(at, state.slowRead),
+  };
+  state.reads.set(call, read);
+  for (let index = 0; index < contacted.length; index += 1) {
+    sendRead(state, read, contacted[index]!, index > 0, at, effects);
+  }
+  if (!state.reads.has(call)) return true;
+  scheduleSpeculativeRetry(state, at, effects);
+  watchReads(state, at, effects);
+  return true;
+}
+
+/** Selects the first live nodes that satisfy the required responses. */
+export function selectLiveReplicas(
+  state: NodeState,
+  needs: readonly RequiredResponses[],
+  nodes: readonly Address[],
+): readonly Address[] {
+  const chosen: Address[] = [];
+  for (const { dataCentre, count } of needs) {
+    let left = count;
+    for (const node of nodes) {
+      if (left === 0) break;
+      if (isDown(state, node) || !isInDataCenter(state, node, dataCentre)) continue;
+      chosen.push(node);
+      left -= 1;
+    }
+  }
+  return chosen;
+}
+
+function sendRead(
+  state: NodeState,
+  { call, key }: ReadCall,
+  node: Address,
+  isDigest: boolean,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  const request: Read = { kind: "read", call, key, isDigest };
+  if (node === state.self)
+    onFound(state, node, createReadResponse(state, request, at), at, effects);
+  else effects.send(node, request, key.length);
+}
+
+function createReadResponse(
+  state: NodeState,
+  { call, key, isDigest }: Read,
+  at: LocalTime,
+): ReadResponse {
+  const row = readLocalRow(state, key, at);
+  return { kind: "found", call, digest: computeDigest(row), row: isDigest ? undefined : row };
+}
+
+export function onRead(
+  state: NodeState,
+  from: Address,
+  request: Read,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  const found = createReadResponse(state, request, at);
+  effects.send(from, found, found.row === undefined ? 16 : computeRowBytes(found.row));
+}
+
+export function onFound(
+  state: NodeState,
+  from: Address,
+  { call, digest, row }: ReadResponse,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  const read = state.reads.get(call);
+  if (read === undefined || read.stage === "repair") return;
+  const { found, needs, stage } = read;
+  // A digest can arrive late, after full rows have been requested.
+  if (stage === "rows" && row === undefined) return;
+  if (found.some((answer) => answer.from === from)) return;
+  found.push({ from, digest, row });
+  countResponse(needs, getDataCenter(state, from));
+  if (!hasAllResponses(needs)) return;
+  if (stage === "rows") return reconcile(state, read, at, effects);
+  const first = found.find((answer) => answer.row !== undefined);
+  if (first?.row === undefined) return;
+  const digestsMatch = found.every((answer) => answer.digest === first.digest);
+  if (digestsMatch || hasCassandraBug(state, "digests-not-compared")) {
+    return respondToClient(state, read, first.row, at, effects);
+  }
+  effects.mark("digests-differ");
+  read.asked = found.map((each) => each.from);
+  read.found = [];
+  beginStage(state, read, "rows", at, effects);
+  for (const node of read.asked) sendRead(state, read, node, false, at, effects);
+}
+
+function beginStage(
+  state: NodeState,
+  read: ReadCall,
+  stage: ReadCall["stage"],
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  read.stage = stage;
+  read.needs = getRequiredResponses(state, read.level);
+  read.slowAt = after(at, state.slowRead);
+  scheduleSpeculativeRetry(state, at, effects);
+}
+
+/** Merges the rows from all contacted replicas and repairs the stale ones. */
+function reconcile(
+  state: NodeState,
+  read: ReadCall,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  const all = read.found.reduce((row, each) => mergeRows(row, each.row!), emptyRow);
+  if (state.setup.config.readRepair === "NONE")
+    return respondToClient(state, read, all, at, effects);
+  beginStage(state, read, "repair", at, effects);
+  read.merged = all;
+  const staleReplicas: Address[] = [];
+  for (const { from, row } of read.found) {
+    if (computeDigest(mergeRows(row!, all)) !== computeDigest(row!)) staleReplicas.push(from);
+    else countResponse(read.needs, getDataCenter(state, from));
+  }
+  if (staleReplicas.length > 0) effects.mark("read-repair");
+  for (const node of staleReplicas) sendReadRepair(state, read, all, node, at, effects);
+  const isDone = hasAllResponses(read.needs) || hasCassandraBug(state, "repair-not-awaited");
+  if (isDone && state.reads.has(read.call)) respondToClient(state, read, all, at, effects);
+}
+
+function sendReadRepair(
+  state: NodeState,
+  { call, key }: ReadCall,
+  row: Row,
+  node: Address,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  if (node !== state.self) {
+    return effects.send(node, { kind: "write", call, key, row }, key.length + computeRowBytes(row));
+  }
+  const isAlreadyStored = storeRow(state, key, row, effects, { to: node, call });
+  if (isAlreadyStored) onRepaired(state, call, node, at, effects);
+}
+
+/** Handles a replica's acknowledgment of a read repair. */
+export function onRepaired(
+  state: NodeState,
+  call: number,
+  from: Address,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  const read = state.reads.get(call);
+  if (read?.merged === undefined) return;
+  countResponse(read.needs, getDataCenter(state, from));
+  if (hasAllResponses(read.needs)) respondToClient(state, read, read.merged, at, effects);
+}
+
+function respondToClient(
+  state: NodeState,
+  { call, client, request, since }: ReadCall,
+  row: Row,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  state.reads.delete(call);
+  noteLatency(state, between(since, at));
+  effects.send(client, { kind: "done", request, value: itemValue(row, at) }, computeRowBytes(row));
+}
+
+/** Sets a single timer for the earliest speculative retry among the reads in progress. */
+function scheduleSpeculativeRetry(
+  state: NodeState,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  if (!state.setup.config.speculativeRetry) return;
+  let first = Number.POSITIVE_INFINITY;
+  for (const { slowAt } of state.reads.values())
+    if (slowAt !== undefined && slowAt < first) first = slowAt;
+  if (first >= state.looksAgainAt) return;
+  state.looksAgainAt = first;
+  const wait = Math.max(1, first - at) as Duration;
+  effects.setTimer("slow-reads", wait, wait);
+}
+
+/**
+ * Speculative retry: for each read that has exceeded the p99 latency, sends the read or repair to
+ * one more live replica.
+ */
+export function onSlowReads(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
+  state.looksAgainAt = Number.POSITIVE_INFINITY;
+  for (const read of [...state.reads.values()]) {
+    if (read.slowAt === undefined || read.slowAt > at) continue;
+    read.slowAt = undefined;
+    retrySpeculatively(state, read, at, effects);
+  }
+  scheduleSpeculativeRetry(state, at, effects);
+}
+
+function retrySpeculatively(
+  state: NodeState,
+  read: ReadCall,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  const { call, key, asked: contacted, needs, stage, found } = read;
+  const spare = sortByProximity(state, getReplicas(state, key), call).find(
+    (node) =>
+      !contacted.includes(node) &&
+      !isDown(state, node) &&
+      needs.some(({ dataCentre, count }) => count > 0 && isInDataCenter(state, node, dataCentre)),
+  );
+  if (spare === undefined) return;
+  effects.mark("speculative-retry");
+  read.asked = [...contacted, spare];
+  if (stage === "repair") return sendReadRepair(state, read, read.merged!, spare, at, effects);
+  const isDigest = stage === "digests" && found.some(({ row }) => row !== undefined);
+  sendRead(state, read, spare, isDigest, at, effects);
+}
+
+/** All reads have the same timeout, so one timer for the oldest is enough. */
+function watchReads(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
+  if (state.isWatchingReads) return;
+  const [oldest] = state.reads.values();
+  if (oldest === undefined) return;
+  state.isWatchingReads = true;
+  const wait = Math.max(1, after(oldest.since, state.setup.config.readTimeout) - at) as Duration;
+  effects.setTimer("read-time-out", wait, wait);
+}
+
+export function onReadTimeOut(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
+  const { readTimeout } = state.setup.config;
+  state.isWatchingReads = false;
+  for (const [call, { client, request, since }] of state.reads) {
+    if (after(since, readTimeout) > at) break;
+    state.reads.delete(call);
+    effects.mark("read-timed-out");
+    effects.send(client, { kind: "failed", request, reason: "read-timeout" });
+  }
+  watchReads(state, at, effects);
+}

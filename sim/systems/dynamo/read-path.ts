@@ -1,0 +1,128 @@
+/**
+ * The read path. The coordinator contacts N nodes, responds after R have replied, and repairs stale
+ * replicas.
+ */
+
+import type { Get } from "../../client/operation.ts";
+import type { Address } from "../../kernel/role.ts";
+import type { LocalTime } from "../../kernel/time.ts";
+import type { Value } from "../../parts/condition.ts";
+import {
+  beginCall,
+  countResponses,
+  endCall,
+  hasPendingResponses,
+  recordReplicaResponse,
+  retryWithSubstitutes,
+  sendToTargets,
+} from "./coordination.ts";
+import type { DynamoEffects } from "./messages.ts";
+import { type CoordinatedRequest, hasDynamoBug, type NodeState, type Target } from "./state.ts";
+import { getLocalVersions, storeVersions } from "./storage.ts";
+import { areSameVersions, formatContext, mergeVersions, type Versions } from "./versions.ts";
+
+export interface ReadParameters {
+  readonly client: Address;
+  readonly request: Get;
+  readonly key: string;
+  readonly targets: readonly Target[];
+}
+
+export function coordinateRead(
+  state: NodeState,
+  asked: ReadParameters,
+  at: LocalTime,
+  effects: DynamoEffects,
+): void {
+  const call = beginCall(state, asked, undefined, at);
+  const { key, targets } = asked;
+  const others = targets.filter(({ node }) => node !== state.self);
+  sendToTargets(state, call, others, effects);
+  if (others.length < targets.length) {
+    onFound(state, call, state.self, getLocalVersions(state, key), effects);
+  }
+}
+
+export function onFound(
+  state: NodeState,
+  call: number,
+  from: Address,
+  versions: Versions,
+  effects: DynamoEffects,
+): void {
+  const coordinated = recordReplicaResponse(state, call, from);
+  if (coordinated === undefined) return;
+  coordinated.found.push({ from, versions });
+  const { reads } = state.setup.config;
+  const needed = hasDynamoBug(state, "one-answer-is-enough") ? 1 : reads;
+  if (!coordinated.isAnswered && countResponses(coordinated) >= needed) {
+    respondToClient(state, coordinated, effects);
+  }
+  if (!hasPendingResponses(coordinated)) finishRead(state, call, effects);
+}
+
+function respondToClient(
+  state: NodeState,
+  coordinated: CoordinatedRequest,
+  effects: DynamoEffects,
+): void {
+  const { client, request, found } = coordinated;
+  coordinated.isAnswered = true;
+  const versions = mergeResponses(state, coordinated);
+  const context = formatContext(versions, found[0]?.from);
+  const values = listDistinctValues(versions);
+  if (values.length < 2) {
+    return effects.send(client, { kind: "done", request, value: values[0], context });
+  }
+  effects.mark("siblings-read");
+  effects.send(client, { kind: "done", request, value: undefined, siblings: values, context });
+}
+
+function mergeResponses({ setup }: NodeState, { found }: CoordinatedRequest): Versions {
+  let newest: Versions = found[0]?.versions ?? [];
+  for (const { versions } of found) {
+    if (!areSameVersions(newest, versions)) newest = mergeVersions(newest, versions, setup.config);
+  }
+  return newest;
+}
+
+/** Returns the distinct values. A delete has no value, and a retried write counts once. */
+function listDistinctValues(versions: Versions): readonly Value[] {
+  const values: Value[] = [];
+  for (const { value } of versions) {
+    if (value !== undefined && !values.includes(value)) values.push(value);
+  }
+  return values;
+}
+
+/** Ends the read and sends read repairs to the home replicas that were stale. */
+function finishRead(state: NodeState, call: number, effects: DynamoEffects): void {
+  const coordinated = state.coordinated.get(call)!;
+  const { key, found, asked } = coordinated;
+  endCall(state, call, effects);
+  if (!state.setup.config.readRepair) return;
+  const versions = mergeResponses(state, coordinated);
+  for (const { from, versions: replicaVersions } of found) {
+    const isHome = asked.some(({ node, standsFor }) => node === from && standsFor === undefined);
+    if (!isHome || areSameVersions(replicaVersions, versions)) continue;
+    effects.mark("read-repair");
+    if (from === state.self) storeVersions(state, key, versions, effects);
+    else effects.send(from, { kind: "repair", items: [{ key, versions }] });
+  }
+}
+
+/**
+ * Handles a read timeout. Once the client has its response, unresponsive nodes are no longer
+ * awaited.
+ */
+export function onReadTimeout(
+  state: NodeState,
+  call: number,
+  at: LocalTime,
+  effects: DynamoEffects,
+): void {
+  const { client, request, isAnswered } = state.coordinated.get(call)!;
+  if (!isAnswered && retryWithSubstitutes(state, call, at, effects)) return;
+  if (!isAnswered) effects.send(client, { kind: "failed", request, reason: "no-answer" });
+  finishRead(state, call, effects);
+}

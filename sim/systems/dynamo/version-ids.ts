@@ -1,0 +1,55 @@
+/**
+ * Version IDs, each a coordinator name and that coordinator's counter. A vector clock stores one
+ * counter per name, so a version supersedes all earlier versions with the same name. With
+ * `tellsWritesApart`, a write that has not seen the coordinator's latest version of the key gets a
+ * separate name.
+ */
+
+import { getNodeCount, type VectorClock } from "../../parts/vector-clock.ts";
+import type { DynamoRecord } from "./messages.ts";
+import type { NodeState } from "./state.ts";
+import type { Version } from "./versions.ts";
+
+/** Allocates the ID for a write whose client has read the versions that `clientClock` covers. */
+export function allocateVersionId(
+  state: NodeState,
+  key: string,
+  clientClock: VectorClock,
+): Pick<Version, "node" | "count"> {
+  state.count += 1;
+  const { name, count, made, setup } = state;
+  if (!setup.config.tellsWritesApart) return { node: name, count };
+  const latest = made?.get(key) ?? [];
+  const continued = latest.find(
+    (version) => getNodeCount(clientClock, version.node) >= version.count,
+  );
+  const node = continued?.node ?? (latest.length === 0 ? name : `${name}/${latest.length + 1}`);
+  recordVersion(state, key, { node, count });
+  return { node, count };
+}
+
+function recordVersion(
+  state: NodeState,
+  key: string,
+  version: Pick<Version, "node" | "count">,
+): void {
+  const { node, count } = version;
+  state.made ??= new Map();
+  // A late hint or repair can put an older version after a newer one on disk.
+  if (state.made.get(key)?.some((each) => each.node === node && each.count > count)) return;
+  const others = (state.made.get(key) ?? []).filter((each) => each.node !== node);
+  state.made.set(key, [...others, { node, count }]);
+}
+
+/** Restores the version counter from disk after a restart. */
+export function restoreVersionCounter(state: NodeState, records: readonly DynamoRecord[]): void {
+  const { name, setup } = state;
+  for (const record of records) {
+    if (record.kind !== "keep") continue;
+    for (const { node, count } of record.versions) {
+      if (node !== name && !node.startsWith(`${name}/`)) continue;
+      state.count = Math.max(state.count, count);
+      if (setup.config.tellsWritesApart) recordVersion(state, record.key, { node, count });
+    }
+  }
+}

@@ -1,0 +1,70 @@
+/** Requests that wait at a router while it fetches more tokens. */
+
+import type { RequestId } from "../../../client/operation.ts";
+import type { Effects } from "../../../kernel/role.ts";
+import { between, type LocalTime } from "../../../kernel/time.ts";
+import type { Throttle } from "../errors.ts";
+import { type Demand, estimateUnits, getDemandDirection } from "./demand.ts";
+import type { LocalTokens, RouterTable, WaitingRequest } from "./local-tokens.ts";
+import type { AdmissionConfig } from "./settings.ts";
+import { throttle } from "./throttles.ts";
+
+/** The admission decision for a request that waited. */
+export interface AdmissionDecision {
+  readonly request: RequestId;
+  /** Undefined if the request is admitted. */
+  readonly throttle: Throttle | undefined;
+}
+
+/**
+ * Returns true if tokens may arrive soon, because a token request is in flight or can be sent now.
+ */
+export function canWaitForTokens(
+  { askedAt, unanswered }: RouterTable,
+  { saved }: LocalTokens,
+  at: LocalTime,
+  { tokenPatience, tokenSpacing }: AdmissionConfig,
+): boolean {
+  if (unanswered !== undefined) return between(unanswered, at) < tokenPatience;
+  return saved !== false || askedAt === undefined || between(askedAt, at) >= tokenSpacing;
+}
+
+/**
+ * Decides on all waiting requests in arrival order. A request that arrived after the token request
+ * was sent can wait for the next one, if the table may have burst capacity left.
+ */
+export function decideWaitingRequests(
+  table: RouterTable,
+  mayStay: boolean,
+  effects: Pick<Effects<never, never>, "mark">,
+): readonly AdmissionDecision[] {
+  const decisions: AdmissionDecision[] = [];
+  const stillWaiting: WaitingRequest[] = [];
+  for (const waiting of table.waiting ?? []) {
+    const { request, demand, told } = waiting;
+    const tokens = table[getDemandDirection(demand)];
+    const isAdmitted = tokens.spent < tokens.upTo;
+    if (!isAdmitted && mayStay && !told && tokens.saved !== false) stillWaiting.push(waiting);
+    else
+      decisions.push({ request, throttle: chargeOrThrottle(tokens, demand, isAdmitted, effects) });
+  }
+  table.waiting = stillWaiting;
+  return decisions;
+}
+
+/** Charges an admitted request, or returns the throttling error for one that is not admitted. */
+export function chargeOrThrottle(
+  tokens: LocalTokens,
+  demand: Demand,
+  isAdmitted: boolean,
+  effects: Pick<Effects<never, never>, "mark">,
+): Throttle | undefined {
+  const units = estimateUnits(demand);
+  if (isAdmitted) {
+    tokens.spent += units;
+    return undefined;
+  }
+  tokens.refused += units;
+  effects.mark("table-throttled");
+  return throttle(tokens.limit, { direction: getDemandDirection(demand), resource: demand.table });
+}

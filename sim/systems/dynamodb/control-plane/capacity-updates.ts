@@ -1,0 +1,135 @@
+/**
+ * Carries out changes to table throughput, both those in the setup and those that auto scaling
+ * requests. When a change takes effect, the control plane notifies the global admission control
+ * servers and the storage nodes. It repeats the notification periodically, because messages can be
+ * lost and nodes can restart.
+ *
+ * Storage nodes then request the splits that an increase needs (`storage-node/capacity.ts`). Until
+ * those finish, each partition is still capped at its limit. The paper does not give the order of
+ * splits and increases. If splits came first, the new partitions would temporarily have only half
+ * of the old capacity each.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import type { TableRates } from "../admission/messages.ts";
+import type { UpdateTable } from "../auto-scaling/messages.ts";
+import type { ControlEffects, ControlState, FleetSetup } from "./control-state.ts";
+import { type EvaluatedChange, evaluateTableChanges, type TableChange } from "./table-changes.ts";
+
+/**
+ * Schedules the changes. After a restart, changes whose time has passed are applied immediately.
+ *
+ * @param accepted The changes that were accepted before the restart, in addition to those in the
+ * setup.
+ */
+export function planChanges(
+  state: ControlState,
+  fleet: FleetSetup,
+  accepted: readonly TableChange[],
+  restarted: boolean,
+  now: LocalTime,
+  effects: ControlEffects,
+): void {
+  if (accepted.length > 0) state.capacity.asked = accepted;
+  for (const change of evaluateAllChanges(state, fleet)) {
+    const effectiveAt = "refused" in change ? change.at : change.at + fleet.config.tableUpdate;
+    const remaining = (restarted ? effectiveAt - now : effectiveAt) as Duration;
+    if (remaining >= 0) effects.setTimer(getTimerName(state, fleet, change), remaining, remaining);
+    else if ("rates" in change) state.capacity.rates.set(change.table, change.rates);
+  }
+}
+
+/** An accepted change is persisted first, so that it survives a crash. */
+export function onUpdateTable(
+  state: ControlState,
+  fleet: FleetSetup,
+  from: Address,
+  { table, read, write }: UpdateTable,
+  now: LocalTime,
+  effects: ControlEffects,
+): void {
+  const change: TableChange = { table, read, write, at: now as number as Duration };
+  const outcome = evaluateAllChanges(state, fleet, [change]).find((one) =>
+    isSameChange(one, change),
+  );
+  if (outcome === undefined || "refused" in outcome) {
+    effects.mark(`table-change-refused-${outcome?.refused}`);
+    effects.send(from, { kind: "update-refused", table });
+  } else effects.persist(change);
+}
+
+export function onAccepted(
+  state: ControlState,
+  { config }: FleetSetup,
+  change: TableChange,
+  effects: ControlEffects,
+): void {
+  const { asked: accepted = [] } = state.capacity;
+  state.capacity.asked = [...accepted, change];
+  effects.setTimer(`update-${accepted.length}`, config.tableUpdate, config.tableUpdate);
+}
+
+/** Applies the change that the timer belongs to. Returns false for any other timer. */
+export function onChangeTimer(
+  state: ControlState,
+  fleet: FleetSetup,
+  timer: string,
+  effects: ControlEffects,
+): boolean {
+  if (!/^(change|update)-/.test(timer)) return false;
+  const change = evaluateAllChanges(state, fleet).find(
+    (one) => getTimerName(state, fleet, one) === timer,
+  );
+  if (change === undefined) return false;
+  if ("refused" in change) effects.mark(`table-change-refused-${change.refused}`);
+  else {
+    effects.mark("table-changed");
+    state.capacity.rates.set(change.table, change.rates);
+    broadcastRates(state, fleet, effects);
+  }
+  return true;
+}
+
+/**
+ * Sends the current capacity of every changed table to the admission servers, storage nodes and
+ * auto scaling.
+ */
+export function broadcastRates(
+  { capacity: { rates } }: ControlState,
+  { nodes, admission = [], scaling }: FleetSetup,
+  effects: ControlEffects,
+): void {
+  for (const [table, each] of rates) {
+    for (const server of admission) sendRates(server, table, each, effects);
+    for (const { address } of nodes) sendRates(address, table, each, effects);
+    if (scaling !== undefined) sendRates(scaling, table, each, effects);
+  }
+}
+
+function sendRates(to: Address, table: string, rates: TableRates, effects: ControlEffects): void {
+  effects.send(to, { kind: "rates-changed", table, rates });
+}
+
+/** Evaluates all past and planned changes in time order. */
+export const evaluateAllChanges = (
+  { capacity: { asked: accepted = [] } }: Pick<ControlState, "capacity">,
+  { changes = [], tables, config }: FleetSetup,
+  now: readonly TableChange[] = [],
+): readonly EvaluatedChange[] =>
+  evaluateTableChanges([...changes, ...accepted, ...now], tables, config);
+
+const isSameChange = (one: TableChange, other: TableChange): boolean =>
+  one.table === other.table && one.at === other.at;
+
+/** Names a change's timer after its index among the requested or planned changes. */
+function getTimerName(
+  { capacity: { asked: accepted = [] } }: ControlState,
+  { changes = [] }: FleetSetup,
+  change: TableChange,
+): string {
+  const index = accepted.findIndex((one) => isSameChange(one, change));
+  if (index !== -1) return `update-${index}`;
+  const planned = [...changes].sort((one, other) => one.at - other.at);
+  return `change-${planned.findIndex((one) => isSameChange(one, change))}`;
+}

@@ -1,0 +1,83 @@
+/** Preloads items onto the disks of a table's replicas before a run begins. */
+
+import type { Stored } from "../../../kernel/system.ts";
+import { createBallot } from "../../../parts/ballot.ts";
+import { contains } from "../../../parts/key-range.ts";
+import { itemKey } from "../../../parts/primary-key.ts";
+import type { Lsn } from "../../../parts/replicated-log.ts";
+import { streamSince } from "../derived.ts";
+import { formatRegionalTableName } from "../global-tables/regions.ts";
+import type { DiskRecord, Item } from "../messages/records.ts";
+import type { Route } from "../messages/routing.ts";
+import type { TableSpec } from "../tables.ts";
+
+export type StoredItems = readonly (readonly [string, Item])[];
+
+/**
+ * The log position of all preloaded writes. Replicas have the resulting items but not the log
+ * records.
+ */
+export const preloadLsn = 1 as Lsn;
+
+/**
+ * Returns the items that belong to existing tables. An item for any Region of a global table is
+ * copied to all its Regions. Preloaded items have no indexed attributes and therefore no index
+ * entries.
+ */
+export function selectPreloadedItems(
+  stored: readonly Stored[],
+  tables: readonly TableSpec[],
+): readonly Stored[] {
+  const byName = new Map(tables.map((table) => [table.name, table]));
+  const seenIds = new Set<string>();
+  return stored.flatMap((item) => {
+    const table = byName.get(item.table ?? "");
+    if (table === undefined) return [];
+    const { name, replica } = table;
+    const id = `${replica?.of ?? name} ${itemKey(item.key, item.sort)}`;
+    if (seenIds.has(id)) return [];
+    seenIds.add(id);
+    if (replica === undefined) return [item];
+    return replica.regions.map((region) => ({
+      ...item,
+      table: formatRegionalTableName(region, replica.of),
+    }));
+  });
+}
+
+/** Groups the preloaded items by partition. */
+export function groupItemsByPartition(
+  routes: readonly Route[],
+  stored: readonly Stored[],
+): ReadonlyMap<string, StoredItems> {
+  const byPartition = new Map<string, (readonly [string, Item])[]>();
+  for (const { key, sort, table, value, bytes, attributes } of stored) {
+    const name = itemKey(key, sort);
+    const route = routes.find((each) => each.table === table && contains(each.range, name));
+    if (route === undefined) continue;
+    const items = byPartition.get(route.id) ?? [];
+    const item = { value, bytes, lsn: preloadLsn };
+    items.push([name, attributes === undefined ? item : { extras: { attributes }, ...item }]);
+    byPartition.set(route.id, items);
+  }
+  return byPartition;
+}
+
+/** @param hasStream Whether the table has a stream, which then starts after the preloaded items. */
+export function createPreloadCheckpoint(
+  { members, leader, range }: Route,
+  ballast: number,
+  items: StoredItems,
+  hasStream: boolean,
+): DiskRecord {
+  const membership = { lsn: 0 as Lsn, members, roster: members };
+  const followed = hasStream ? { followed: [[streamSince, preloadLsn] as const] } : {};
+  return {
+    kind: "checkpoint",
+    promised: createBallot(1, members.indexOf(leader ?? members[0]!)),
+    items,
+    upTo: preloadLsn,
+    records: [],
+    group: { membership, range, ballast, ...followed },
+  };
+}

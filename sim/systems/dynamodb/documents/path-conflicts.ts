@@ -1,0 +1,47 @@
+/** Checks that the paths of an update or projection neither overlap nor conflict. */
+
+import type { Path } from "./expression.ts";
+import { formatDocumentPath } from "./expression-reader.ts";
+
+/** A node in the trie of paths. */
+interface PathNode {
+  readonly inside: Map<string | number, PathNode>;
+  /** The first path that ends at or passes through this node. */
+  readonly path: Path;
+  ends: boolean;
+}
+
+/**
+ * Returns the API's error message for the last path that overlaps or conflicts with an earlier one,
+ * or undefined if none does.
+ */
+export function findPathConflict(paths: readonly Path[]): string | undefined {
+  if (paths.length < 2) return undefined;
+  const roots: PathNode["inside"] = new Map();
+  let found: string | undefined;
+  for (const path of paths) found = insertPath(roots, path) ?? found;
+  return found;
+}
+
+function insertPath(roots: PathNode["inside"], path: Path): string | undefined {
+  let inside = roots;
+  for (const [index, step] of path.entries()) {
+    const isLast = index === path.length - 1;
+    const node = inside.get(step);
+    if (node === undefined) {
+      // A name and an index as siblings mean that one path treats the value as a map and the other
+      // as a list.
+      const [sibling] = inside.values();
+      inside.set(step, { inside: new Map(), path, ends: isLast });
+      if (sibling !== undefined && typeof sibling.path[index] !== typeof step) {
+        return formatConflict("conflict", sibling.path, path);
+      }
+      inside = inside.get(step)!.inside;
+    } else if (node.ends || isLast) return formatConflict("overlap", node.path, path);
+    else inside = node.inside;
+  }
+  return undefined;
+}
+
+const formatConflict = (how: "overlap" | "conflict", one: Path, two: Path): string =>
+  `Two document paths ${how} with each other; must remove or rewrite one of these paths; path one: ${formatDocumentPath(one)}, path two: ${formatDocumentPath(two)}`;

@@ -1,0 +1,69 @@
+/**
+ * How a leader versions writes to a global table. A client's write gets a new version, and a write
+ * replicated from another Region already has one (developer guide, global tables: last writer
+ * wins).
+ */
+
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { Replicate } from "../messages/internal-requests.ts";
+import type { ItemExtras } from "../messages/records.ts";
+import type { CurrentItem, Outcome } from "../replication-group/outcome.ts";
+import { buggy, type ReplicaState } from "../replication-group/state.ts";
+import { isChange } from "../streams/stream-record.ts";
+import { isNewer, nextVersion, type Version } from "./versions.ts";
+
+type WriteOutcome = Extract<Outcome, { kind: "write" }>;
+
+/**
+ * A replicated write takes effect only if it is newer than the stored item. A delete leaves its
+ * version in a tombstone, so that an older write arriving later cannot bring the item back.
+ */
+export function resolveReplicatedWrite(
+  { value, bytes, version, attributes }: Replicate,
+  found: CurrentItem,
+): Outcome {
+  const storedVersion = found.extras?.global;
+  if (storedVersion !== undefined && !isNewer(version, storedVersion)) return { kind: "nothing" };
+  const extras = attributes === undefined ? undefined : { attributes };
+  return { kind: "write", value, bytes, extras: { ...extras, global: version } };
+}
+
+/**
+ * Assigns a version to a write made in this Region. A write that changes nothing keeps the item's
+ * version, because it produces no stream record and the other Regions would never learn of a newer
+ * version.
+ */
+export function assignGlobalVersion(
+  state: ReplicaState,
+  outcome: WriteOutcome,
+  found: CurrentItem,
+  at: LocalTime,
+): WriteOutcome {
+  const region = state.setup.derived?.table.replica?.region;
+  if (region === undefined) return outcome;
+  const storedVersion = found.extras?.global;
+  const isNew = isChange(found, outcome) || buggy(state, "stamped-without-a-change");
+  const global = isNew ? createVersion(state, region, storedVersion, at) : storedVersion;
+  return global === undefined ? outcome : { ...outcome, extras: withVersion(outcome, global) };
+}
+
+function createVersion(
+  state: ReplicaState,
+  region: string,
+  storedVersion: Version | undefined,
+  at: LocalTime,
+): Version {
+  const byClock = buggy(state, "stamp-by-the-clock-alone");
+  return nextVersion(region, at, byClock ? undefined : storedVersion);
+}
+
+/** Sets the version and keeps the write's other extras. */
+const withVersion = ({ extras }: WriteOutcome, global: Version): ItemExtras => ({
+  ...extras,
+  global,
+});
+
+/** True if an injected bug makes the Region ignore or lose the stored version. */
+export const forgetsVersion = (state: ReplicaState, { value }: CurrentItem): boolean =>
+  buggy(state, "last-arrival-wins") ||
+  (value === undefined && buggy(state, "deleted-item-forgets-its-stamp"));

@@ -1,0 +1,38 @@
+/** Configuration and state of a global table replicator. */
+
+import type { RequestId } from "../../../client/operation.ts";
+import type { Address } from "../../../kernel/role.ts";
+import type { SlotPool } from "../../../parts/slot-pool.ts";
+import type { StreamRecord } from "../streams/messages.ts";
+
+/** The source Region, and the destination Region and table. */
+export interface ReplicationRoute {
+  readonly from: string;
+  readonly to: string;
+  /** The replica table in the destination Region. */
+  readonly table: string;
+  readonly routers: readonly Address[];
+}
+
+interface PendingReplication {
+  readonly shard: string;
+  readonly record: StreamRecord;
+  /** The attempt in flight, or undefined during a backoff. */
+  request: RequestId | undefined;
+  /** The number of times the write has been rejected. */
+  refused: number;
+}
+
+/**
+ * A replicator's writes in flight. This state is only in memory, so the batch is sent again after a
+ * crash.
+ */
+export interface ReplicatorState {
+  sendings: SlotPool<PendingReplication>;
+  /** Maps the request ID of each attempt to its slot in `sendings`. */
+  asked: Map<RequestId, number>;
+  /** Index of the router in use. */
+  router: number;
+  /** Counter for request IDs. */
+  requests: number;
+}

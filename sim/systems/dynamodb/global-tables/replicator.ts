@@ -1,0 +1,141 @@
+/**
+ * The replicator of a global table is a stream consumer that sends each change to a request router
+ * in another Region (developer guide, global tables; AWS Prescriptive Guidance: the stream is read
+ * and applied with conditional writes).
+ *
+ * A batch is complete when all of its writes are acknowledged. If a batch has several changes to
+ * one item, only the last is sent. Changes that came from another Region are left to that Region's
+ * replicator.
+ */
+
+import type { RequestId, Response } from "../../../client/operation.ts";
+import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import { acquireSlot, createSlotPool, releaseSlot } from "../../../parts/slot-pool.ts";
+import { createInternalRequestId } from "../internal-request-ids.ts";
+import type { Replicate } from "../messages/internal-requests.ts";
+import type { ConsumerEffects, ConsumerState } from "../streams/consumer/state.ts";
+import type { StreamRecord } from "../streams/messages.ts";
+import type { ReplicatorState } from "./replicator-state.ts";
+
+/**
+ * The request counter starts at the clock value so that IDs are not reused after a restart. This is
+ * safe because a replicator sends less than one request per microsecond.
+ */
+export const createReplicatorState = (at: LocalTime): ReplicatorState => ({
+  sendings: createSlotPool(),
+  asked: new Map(),
+  router: 0,
+  requests: Math.max(0, at),
+});
+
+/** Sends the records of the batch that need replication. Returns true if there were any. */
+export function replicate(
+  state: ConsumerState,
+  shard: string,
+  records: readonly StreamRecord[],
+  effects: ConsumerEffects,
+): boolean {
+  const { replication } = state.setup;
+  if (replication === undefined) return false;
+  const localChanges = keepLastPerItem(records).filter(
+    ({ version }) => version?.region === replication.from,
+  );
+  const merged = records.length - keepLastPerItem(records).length;
+  for (let count = 0; count < merged; count += 1) effects.mark("change-merged");
+  for (const record of localChanges) {
+    const sending = { shard, record, request: undefined, refused: 0 };
+    send(state, acquireSlot(state.replicating.sendings, sending), effects);
+  }
+  return localChanges.length > 0;
+}
+
+/** Keeps only the last record of each item, in stream order. */
+function keepLastPerItem(records: readonly StreamRecord[]): readonly StreamRecord[] {
+  const last = new Map<string, StreamRecord>();
+  for (const record of records) last.set(record.key, record);
+  return records.filter((record) => last.get(record.key) === record);
+}
+
+function send({ self, setup, replicating }: ConsumerState, slot: number, effects: ConsumerEffects) {
+  const { replication, config } = setup;
+  const sending = replicating.sendings.taken.get(slot);
+  if (replication === undefined || sending === undefined) return;
+  const { routers, table } = replication;
+  replicating.requests += 1;
+  const request = createInternalRequestId(self, replicating.requests);
+  sending.request = request;
+  replicating.asked.set(request, slot);
+  const message = createReplicateMessage(sending.record, table, request);
+  effects.send(routers[replicating.router % routers.length]!, message, message.bytes);
+  const { replicationPatience } = config;
+  effects.setTimer(formatTimerName(slot), replicationPatience, replicationPatience);
+}
+
+function createReplicateMessage(
+  { key, after, version }: StreamRecord,
+  table: string,
+  request: RequestId,
+): Replicate {
+  if (version === undefined)
+    throw new RangeError(`cannot replicate ${key}: its stream record has no version`);
+  return {
+    kind: "replicate",
+    request,
+    key,
+    table,
+    value: after?.value,
+    bytes: after?.bytes ?? 0,
+    version,
+    attributes: after?.attributes,
+  };
+}
+
+const formatTimerName = (slot: number): string => `replicate ${slot}`;
+
+export const isReplicateTimer = (timer: string): boolean => timer.startsWith("replicate ");
+
+/**
+ * The retry backoff has ended, or the request timed out. After a timeout, the next router is tried.
+ */
+export function onReplicateTimer(
+  state: ConsumerState,
+  timer: string,
+  effects: ConsumerEffects,
+): void {
+  const slot = Number(timer.slice("replicate ".length));
+  const { replicating } = state;
+  const request = replicating.sendings.taken.get(slot)?.request;
+  if (request !== undefined) {
+    effects.mark("other-region-silent");
+    replicating.asked.delete(request);
+    replicating.router += 1;
+  }
+  send(state, slot, effects);
+}
+
+/** Handles a router's response. Returns the shard if the response completes its batch. */
+export function onReplicated(
+  { replicating, setup }: ConsumerState,
+  response: Response,
+  effects: ConsumerEffects,
+): string | undefined {
+  const slot = replicating.asked.get(response.request);
+  const sending = slot === undefined ? undefined : replicating.sendings.taken.get(slot);
+  if (slot === undefined || sending === undefined) return undefined;
+  replicating.asked.delete(response.request);
+  if (response.kind !== "done") {
+    const { replicationRetry: baseWait, replicationRetryMost: maxWait } = setup.config;
+    const wait = Math.min(maxWait, baseWait * (1 << Math.min(sending.refused, 20)));
+    sending.request = undefined;
+    sending.refused += 1;
+    effects.mark("replication-refused");
+    effects.setTimer(formatTimerName(slot), Math.ceil(wait / 2) as Duration, wait as Duration);
+    return undefined;
+  }
+  effects.cancelTimer(formatTimerName(slot));
+  releaseSlot(replicating.sendings, slot);
+  const { shard } = sending;
+  for (const other of replicating.sendings.taken.values())
+    if (other.shard === shard) return undefined;
+  return shard;
+}

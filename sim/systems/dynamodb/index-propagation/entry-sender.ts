@@ -1,0 +1,145 @@
+/**
+ * Sends entries to a GSI after the propagation delay, and retries after a timeout or a rejection.
+ */
+
+import type { Response } from "../../../client/operation.ts";
+import type { Duration } from "../../../kernel/time.ts";
+import { acquireSlot, releaseSlot } from "../../../parts/slot-pool.ts";
+import { createInternalRequestId } from "../internal-request-ids.ts";
+import type { ReplicaEffects } from "../messages.ts";
+import type { ReplicaState } from "../replication-group/state.ts";
+import type { PendingIndexWrite } from "./index-queues.ts";
+import { computeSkewedDelay } from "./skewed-delay.ts";
+
+const formatTimerName = (slot: number): string => `index ${slot}`;
+
+/** Returns the slot number in a timer name, or undefined if the timer is not for an index write. */
+export const parseIndexWriteTimer = (timer: string): number | undefined =>
+  timer.startsWith("index ") ? Number(timer.slice("index ".length)) : undefined;
+
+/** Queues an entry. Unless it has already waited, it is sent after a random propagation delay. */
+export function queueIndexWrite(
+  state: ReplicaState,
+  entry: PendingIndexWrite,
+  hasWaited: boolean,
+  effects: ReplicaEffects,
+): void {
+  const { propagating } = state;
+  if (propagating === undefined) return;
+  const slot = acquireSlot(propagating.sendings, entry);
+  const { indexFeeding, indexDelay, indexDelaySlow, indexDelayMost } = state.setup.config;
+  if (hasWaited || indexFeeding === "synchronous") return send(state, slot, effects);
+  const shape = { median: indexDelay, slow: indexDelaySlow, most: indexDelayMost };
+  const delay = computeSkewedDelay(
+    shape,
+    effects.pick(randomResolution) / randomResolution,
+  ) as Duration;
+  effects.setTimer(formatTimerName(slot), delay, delay);
+}
+
+const randomResolution = 1 << 20;
+
+function send(state: ReplicaState, slot: number, effects: ReplicaEffects): void {
+  const { propagating, setup } = state;
+  const sending = propagating?.sendings.taken.get(slot);
+  const routers = setup.derived?.routers ?? [];
+  const router = routers[(propagating?.router ?? 0) % routers.length];
+  if (propagating === undefined || sending === undefined || router === undefined) return;
+  const { feed, key, value, bytes, source, expired } = sending;
+  const table = propagating.feeds[feed]?.name ?? "";
+  state.ownRequests += 1;
+  const request = createInternalRequestId(state.self, state.ownRequests);
+  sending.request = request;
+  propagating.asked.set(request, slot);
+  const baseWrite = { kind: "index-write", request, key, table, value, bytes, source } as const;
+  const write = { ...baseWrite, extras: {} };
+  effects.send(router, expired === undefined ? write : { expired, ...write }, bytes);
+  const { indexPatience } = setup.config;
+  effects.setTimer(formatTimerName(slot), indexPatience, indexPatience);
+}
+
+/**
+ * The propagation delay or backoff has ended, or the request timed out. After a timeout, the next
+ * router is tried.
+ */
+export function onIndexWriteTimer(
+  state: ReplicaState,
+  slot: number,
+  effects: ReplicaEffects,
+): void {
+  const { propagating } = state;
+  const sending = propagating?.sendings.taken.get(slot);
+  if (propagating === undefined || sending === undefined) return;
+  if (sending.request !== undefined) {
+    effects.mark("index-router-silent");
+    propagating.asked.delete(sending.request);
+    propagating.router += 1;
+  }
+  send(state, slot, effects);
+}
+
+/**
+ * Handles a router's response. Returns the entry if the index confirmed it, and schedules a retry
+ * otherwise.
+ */
+export function handleIndexWriteResponse(
+  state: ReplicaState,
+  response: Response,
+  effects: ReplicaEffects,
+): PendingIndexWrite | undefined {
+  const { propagating } = state;
+  const slot = propagating?.asked.get(response.request);
+  if (propagating === undefined || slot === undefined) return undefined;
+  propagating.asked.delete(response.request);
+  const sending = propagating.sendings.taken.get(slot);
+  if (sending === undefined) return undefined;
+  if (response.kind === "done") {
+    releaseSlot(propagating.sendings, slot);
+    effects.cancelTimer(formatTimerName(slot));
+    return sending;
+  }
+  if (response.kind === "rejected" && response.throttle !== undefined) {
+    effects.mark("index-throttled");
+    propagating.feeds[sending.feed]!.throttle = response.throttle;
+  }
+  scheduleRetry(state, slot, sending, effects);
+  return undefined;
+}
+
+function scheduleRetry(
+  state: ReplicaState,
+  slot: number,
+  sending: PendingIndexWrite,
+  effects: ReplicaEffects,
+): void {
+  const { indexRetry, indexRetryMost } = state.setup.config;
+  sending.request = undefined;
+  const wait = Math.min(indexRetryMost, indexRetry * (1 << Math.min(sending.refused, 20)));
+  sending.refused += 1;
+  effects.setTimer(formatTimerName(slot), Math.ceil(wait / 2) as Duration, wait as Duration);
+}
+
+/** Discards all pending index writes when the replica stops being the leader. */
+export function stopPropagating(state: ReplicaState, effects: ReplicaEffects): void {
+  for (const slot of state.propagating?.sendings.taken.keys() ?? []) {
+    effects.cancelTimer(formatTimerName(slot));
+  }
+  effects.cancelTimer("index-creation");
+  state.propagating = undefined;
+}
+
+/** Discards the pending writes to one index. */
+export function dropPendingIndexWrites(
+  state: ReplicaState,
+  feed: number,
+  effects: ReplicaEffects,
+): void {
+  const { propagating } = state;
+  if (propagating === undefined) return;
+  for (const [slot, sending] of [...propagating.sendings.taken]) {
+    if (sending.feed !== feed) continue;
+    if (sending.request !== undefined) propagating.asked.delete(sending.request);
+    releaseSlot(propagating.sendings, slot);
+    effects.cancelTimer(formatTimerName(slot));
+  }
+}

@@ -1,0 +1,43 @@
+/**
+ * Reads the creation and deletion state of a GSI from the markers in a partition's log
+ * (`backfill.ts`, `deletion.ts`).
+ */
+
+import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { ReplicaState } from "../replication-group/state.ts";
+import type { IndexSpec } from "../tables.ts";
+
+/** Marker names. Markers are stored in `followed`, next to the positions of the log consumers. */
+export const formatBegunMarker = (name: string): string => `${name} begun`;
+export const formatScannedMarker = (name: string): string => `${name} scanned`;
+export const formatDeletedMarker = (name: string): string => `${name} deleted`;
+
+export const isIndexDeleted = (
+  { followed }: Pick<ReplicaState, "followed">,
+  name: string,
+): boolean => followed?.has(formatDeletedMarker(name)) === true;
+
+/**
+ * True if writes are currently propagated to the index. An index created with its table needs no
+ * start marker.
+ */
+export const isIndexPropagating = (
+  { followed }: Pick<ReplicaState, "followed">,
+  { from }: IndexSpec,
+  name: string,
+): boolean =>
+  !isIndexDeleted({ followed }, name) &&
+  (from === undefined || followed?.has(formatBegunMarker(name)) === true);
+
+/** True if the write at this log position is propagated to the index. */
+export function isPropagatedAt(
+  { followed }: Pick<ReplicaState, "followed">,
+  { from }: IndexSpec,
+  name: string,
+  lsn: Lsn,
+): boolean {
+  if (isIndexDeleted({ followed }, name)) return false;
+  if (from === undefined) return true;
+  const since = followed?.get(formatBegunMarker(name));
+  return since !== undefined && lsn > since;
+}

@@ -1,0 +1,11 @@
+import type { SortKey } from "../../../client/operation.ts";
+import type { Value } from "../../../parts/condition.ts";
+
+/** The keys and projected value of an index entry, without its B-tree key. */
+export interface ProjectedEntry {
+  /** The partition key of a GSI. Undefined for an LSI, which uses the item's partition key. */
+  readonly partition: SortKey | undefined;
+  readonly sort: SortKey | undefined;
+  readonly value: Value;
+  readonly bytes: number;
+}

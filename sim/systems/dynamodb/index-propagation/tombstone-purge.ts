@@ -1,0 +1,45 @@
+/**
+ * Purges tombstones. An index keeps a tombstone with the position of the write that removed an
+ * entry, so that a delayed older change cannot bring the entry back. Tombstones can be purged
+ * eventually: a new table leader that resends old changes also resends the later removal, so only a
+ * message delayed for longer than `indexPurge` could do harm. Purges go through the log, so all
+ * members apply them at the same position.
+ */
+
+import { type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
+import { computeTombstoneCutoff, isGlobalTableReplica } from "../global-tables/tombstones.ts";
+import type { ReplicaEffects } from "../messages.ts";
+import { logGroupCommand } from "../replication-group/group-commands.ts";
+import type { ReplicaState } from "../replication-group/state.ts";
+
+/** A timer cannot be longer than 71 minutes. */
+const maxPurgeInterval = seconds(3_600);
+
+const minDuration = (one: Duration, other: Duration): Duration => (one < other ? one : other);
+
+/** Leader only: schedules a purge if there are tombstones. */
+export function schedulePurge(state: ReplicaState, effects: ReplicaEffects): void {
+  const { purging } = state;
+  if (purging === undefined || purging.armed || purging.gone === 0) return;
+  if (state.role !== "leader") return;
+  purging.armed = true;
+  purging.upTo = state.committed;
+  const { indexPurge, tombstoneLife } = state.setup.config;
+  const interval = isGlobalTableReplica(state)
+    ? minDuration(tombstoneLife, maxPurgeInterval)
+    : indexPurge;
+  effects.setTimer("purge", interval, interval);
+}
+
+export function onPurgeTimer(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+  const { purging } = state;
+  if (purging === undefined || !purging.armed) return;
+  purging.armed = false;
+  if (state.role !== "leader") return;
+  const { upTo } = purging;
+  const purge = { kind: "purge", upTo } as const;
+  const order = isGlobalTableReplica(state)
+    ? { ...purge, before: computeTombstoneCutoff(state, at) }
+    : purge;
+  logGroupCommand(state, order, at, effects);
+}

@@ -1,0 +1,44 @@
+/**
+ * Tombstones: removed index entries and deleted global table items, which are kept until they are
+ * purged (`tombstone-purge.ts`).
+ */
+
+import { remove } from "../../../parts/ordered-map.ts";
+import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { GroupCommand, Item } from "../messages/records.ts";
+import type { ReplicaState } from "../replication-group/state.ts";
+import type { PurgeState } from "./purge-state.ts";
+
+export const isTombstoneItem = ({ value, extras }: Pick<Item, "value" | "extras">): boolean =>
+  value === undefined && (extras?.source !== undefined || extras?.global !== undefined);
+
+/** Counts tombstones from scratch, for a table that has not been tracking them. */
+export function countTombstones({ items }: ReplicaState): PurgeState {
+  let gone = 0;
+  for (const bucket of items.buckets)
+    for (const item of bucket.values()) if (isTombstoneItem(item)) gone += 1;
+  return { gone, armed: false, upTo: 0 as Lsn };
+}
+
+type Purge = Omit<Extract<GroupCommand, { kind: "purge" }>, "kind">;
+
+const isPurgeable = ({ lsn, extras }: Item, { upTo, before }: Purge): boolean =>
+  lsn <= upTo && (before === undefined || (extras?.global?.stamp ?? 0) < before);
+
+/**
+ * Applies a committed purge record: removes the tombstones up to its log position and, if it has
+ * one, before its cutoff time.
+ */
+export function applyPurge(state: ReplicaState, purge: Purge): void {
+  const purgedKeys: string[] = [];
+  let remaining = 0;
+  for (const bucket of state.items.buckets) {
+    for (const [key, item] of bucket) {
+      if (!isTombstoneItem(item)) continue;
+      if (isPurgeable(item, purge)) purgedKeys.push(key);
+      else remaining += 1;
+    }
+  }
+  for (const key of purgedKeys) remove(state.items, key);
+  if (state.purging !== undefined) state.purging.gone = remaining;
+}

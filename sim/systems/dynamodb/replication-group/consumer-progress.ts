@@ -1,0 +1,69 @@
+/** The leader tracks the progress of its log consumers and periodically records it in the log. */
+
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { Lsn } from "../../../parts/replicated-log.ts";
+import { recordAt } from "../../../parts/replicated-log.ts";
+import type { ReplicaEffects } from "../messages.ts";
+import { getConsumerPosition } from "./consumer-positions.ts";
+import { logGroupCommand } from "./group-commands.ts";
+import { isLeading, type ReplicaState } from "./state.ts";
+
+/**
+ * Positions are logged immediately once a consumer is this many records ahead of its logged
+ * position.
+ */
+const maxUnloggedProgress = 256;
+
+/**
+ * Leader only: records that a consumer has reached `upTo`. Updates are batched before they are
+ * logged.
+ */
+export function recordConsumerProgress(
+  state: ReplicaState,
+  name: string,
+  upTo: Lsn,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  if (!isLeading(state)) return;
+  const before = state.following?.get(name) ?? getConsumerPosition(state, name);
+  if (upTo <= before) return;
+  state.following ??= new Map();
+  state.following.set(name, upTo);
+  if (upTo - getConsumerPosition(state, name) >= maxUnloggedProgress)
+    return logConsumerPositions(state, at, effects);
+  if (state.followTimer) return;
+  state.followTimer = true;
+  const { followInterval } = state.setup.config;
+  effects.setTimer("followed", followInterval, followInterval);
+}
+
+export function onConsumerProgressTimer(
+  state: ReplicaState,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  state.followTimer = false;
+  if (state.role === "leader") logConsumerPositions(state, at, effects);
+}
+
+/**
+ * Logs consumer positions, unless only progress records have been added since the last time. This
+ * lets an idle group stay idle.
+ */
+function logConsumerPositions(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+  const moved = [...(state.following ?? [])].filter(([name, upTo]) =>
+    hasAdvanced(state, getConsumerPosition(state, name), upTo),
+  );
+  state.following = undefined;
+  if (moved.length > 0) logGroupCommand(state, { kind: "followed", upTo: moved }, at, effects);
+}
+
+/** Two log consumers would otherwise keep logging their progress over each other's progress records. */
+function hasAdvanced({ log }: ReplicaState, from: Lsn, upTo: Lsn): boolean {
+  if (upTo <= from + 1) return false;
+  for (let lsn = from + 1; lsn <= upTo; lsn += 1) {
+    if (recordAt(log, lsn)?.order?.kind !== "followed") return true;
+  }
+  return false;
+}

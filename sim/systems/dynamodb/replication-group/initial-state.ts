@@ -1,0 +1,103 @@
+/** The initial state of a replica, built from its setup alone. */
+
+import type { Address } from "../../../kernel/role.ts";
+import type { LocalTime } from "../../../kernel/time.ts";
+import { noBallot } from "../../../parts/ballot.ts";
+import { createMemberState } from "../../../parts/consensus/restart.ts";
+import { wholeRange } from "../../../parts/key-range.ts";
+import { emptyOrderedMap } from "../../../parts/ordered-map.ts";
+import { emptyWindow } from "../../../parts/replay-window.ts";
+import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { PurgeState } from "../index-propagation/purge-state.ts";
+import type { LogRecord } from "../messages/records.ts";
+import { isIndexTable } from "../tables.ts";
+import type { ReplicaSetup } from "./setup.ts";
+import type { ReplicaState } from "./state.ts";
+import type { Maintenance } from "./state-types.ts";
+
+export function createReplicaState(
+  self: Address,
+  setup: ReplicaSetup,
+  at: LocalTime,
+): ReplicaState {
+  const { members, witness } = setup;
+  const logMembers = witness === undefined ? [] : [witness];
+  const member = createMemberState<LogRecord>(
+    self,
+    setup,
+    { members, roster: members, logMembers },
+    at,
+  );
+  // Copy field by field. A spread makes property access slow, and the healthy-day scenario about
+  // 25% slower.
+  return {
+    self,
+    setup,
+    members,
+    roster: members,
+    logMembers,
+    peers: member.peers,
+    memberships: member.memberships,
+    role: member.role,
+    promised: member.promised,
+    promiseDurable: member.promiseDurable,
+    highest: member.highest,
+    owed: member.owed,
+    leader: member.leader,
+    log: member.log,
+    durable: member.durable,
+    matched: member.matched,
+    committed: member.committed,
+    heard: member.heard,
+    grants: member.grants,
+    leaseEnd: member.leaseEnd,
+    lastRenewal: member.lastRenewal,
+    released: member.released,
+    ownFrom: member.ownFrom,
+    progress: member.progress,
+    candidacy: member.candidacy,
+    unanswered: member.unanswered,
+    draining: member.draining,
+    successor: member.successor,
+    told: member.told,
+    noticeDue: member.noticeDue,
+    beating: member.beating,
+    isRoused: member.isRoused,
+    range: setup.range ?? wholeRange,
+    ballast: setup.ballast ?? 0,
+    leaving: undefined,
+    routeVersion: 0 as Lsn,
+    items: emptyOrderedMap(),
+    checkpointed: 0 as Lsn,
+    pending: [],
+    tentative: undefined,
+    reads: undefined,
+    pages: undefined,
+    nextTicket: 0,
+    seen: emptyWindow(),
+    recovered: undefined,
+    delegated: undefined,
+    covered: [],
+    followed: undefined,
+    following: undefined,
+    followTimer: false,
+    followedIn: noBallot,
+    ownRequests: Math.max(0, at),
+    ...(setup.control === undefined ? {} : { upkeep: createMaintenance() }),
+    ...(isIndexTable(setup.table ?? "") ? { purging: createPurgeState() } : {}),
+  };
+}
+
+const createPurgeState = (): PurgeState => ({ gone: 0, armed: false, upTo: 0 as Lsn });
+
+const createMaintenance = (): Maintenance => ({
+  answered: new Map(),
+  healing: false,
+  moving: undefined,
+  scrub: undefined,
+  archived: 0 as Lsn,
+  archiveUpTo: 0 as Lsn,
+  unarchived: 0,
+  archiving: false,
+  keepsHouse: false,
+});

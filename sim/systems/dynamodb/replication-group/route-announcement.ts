@@ -1,0 +1,21 @@
+/** A replica reports its partition's route to the storage node that hosts it. */
+
+import type { Route } from "../messages/routing.ts";
+import type { ReplicaEffects } from "../messages.ts";
+import type { ReplicaState } from "./state.ts";
+
+/** Sends the leader, members and key range as this replica knows them. */
+export function announceRoute(state: ReplicaState, effects: ReplicaEffects): void {
+  const { partition, table = "" } = state.setup;
+  if (partition === undefined) return;
+  const { range, routeVersion: version, leader } = state;
+  const members = state.members.filter((member) => !state.logMembers.includes(member));
+  const { length: splits } = state.children ?? [];
+  const route = { table, id: partition, range, version, members, leader };
+  sendRouteToNode(state, splits === 0 ? route : { splits, ...route }, effects);
+}
+
+export function sendRouteToNode(state: ReplicaState, route: Route, effects: ReplicaEffects): void {
+  const { node } = state.setup;
+  if (node !== undefined) effects.send(node, { kind: "route-changed", route });
+}

@@ -1,0 +1,38 @@
+/**
+ * The transactions that have prepared an item. Normally there is at most one. With
+ * `transactionsWaitTogether` there can be several that each replace the whole item, and the newest
+ * wins in whatever order they finish.
+ */
+
+import type { ItemExtras } from "../../messages/records.ts";
+import type { PartAction, PreparedPart } from "../../messages/transactions.ts";
+import { isBlindChange } from "../document-writes.ts";
+import type { SingleWrite } from "../outcome.ts";
+
+export function listPreparedParts(extras: ItemExtras | undefined): readonly PreparedPart[] {
+  if (extras?.transaction === undefined) return noParts;
+  const { transaction, further = noParts } = extras;
+  return [transaction, ...further];
+}
+
+const noParts: readonly PreparedPart[] = [];
+
+/** Returns the extras with the prepared transactions replaced by `parts`. */
+export function withPreparedParts(
+  extras: ItemExtras | undefined,
+  parts: readonly PreparedPart[],
+): ItemExtras {
+  const { transaction: _first, further: _rest, ...otherExtras } = extras ?? {};
+  const [transaction, ...further] = parts;
+  if (transaction === undefined) return otherExtras;
+  return { ...otherExtras, transaction, ...(further.length === 0 ? {} : { further }) };
+}
+
+/**
+ * True for a blind write: an unconditional put or delete, which does not depend on the current
+ * item.
+ */
+export function isBlind(write: PartAction | SingleWrite): boolean {
+  if (write.kind === "change-document") return isBlindChange(write.change);
+  return (write.kind === "put" || write.kind === "delete") && write.condition === undefined;
+}

@@ -1,0 +1,86 @@
+/**
+ * Timestamps that place transactions and single writes in one serial order (Idziorek et al., USENIX
+ * ATC '23, §3.2, §3.3). They are only kept if the fleet supports transactions, so other fleets have
+ * no overhead.
+ */
+
+import type { Lsn } from "../../../../parts/replicated-log.ts";
+import type { Config } from "../../config.ts";
+import type { Item, ItemExtras } from "../../messages/records.ts";
+import type { Timestamp } from "../../messages/transactions.ts";
+import { getSingleWriteTimestampAfter } from "../../transactions/timestamps.ts";
+import type { ReplicaState } from "../state.ts";
+import { getReadTimestamp, readsLeaveTimestamps } from "./read-timestamps.ts";
+
+/** The information that a leader needs to check a write's timestamp order. */
+export interface TimestampContext {
+  /** The highest timestamp of any delete in the partition, or 0 if there has been none. */
+  readonly deleteStamp: Timestamp;
+  /**
+   * Timestamp of the last read transaction that may have read the item. Absent if reads do not
+   * leave timestamps.
+   */
+  readonly readStamp?: Timestamp;
+  readonly config: Config;
+}
+
+type TimestampedItem = Pick<Item, "value" | "lsn" | "extras">;
+
+/** Returns undefined if the table does not support transactions. */
+export function getTimestampContext(
+  state: ReplicaState,
+  key: string,
+): TimestampContext | undefined {
+  const { setup, deleteStamp = 0, deletesLogged = 0 } = state;
+  if (setup.transactions === undefined) return undefined;
+  const highest = Math.max(deleteStamp, deletesLogged) as Timestamp;
+  const context = { deleteStamp: highest, config: setup.config };
+  return readsLeaveTimestamps(setup.config)
+    ? { readStamp: getReadTimestamp(state, key), ...context }
+    : context;
+}
+
+/**
+ * Returns the log position of the write that set the item's value. A prepare does not change it.
+ */
+export const getValueLsn = ({ lsn, extras }: Pick<Item, "lsn" | "extras">): Lsn =>
+  extras?.made ?? lsn;
+
+/**
+ * Returns the timestamp of the item's last write or, for a missing item, of the partition's last
+ * delete.
+ */
+export function getLastWriteTimestamp(
+  { value, extras }: TimestampedItem,
+  { deleteStamp }: TimestampContext,
+): Timestamp {
+  if (value === undefined) return deleteStamp;
+  return extras?.stamp ?? (0 as Timestamp);
+}
+
+/**
+ * Returns the earliest timestamp after the item's last write and last read. A transaction that
+ * already has its timestamp but has not arrived yet can then still follow. With a timestamp from
+ * the leader's clock, that transaction would be canceled (ATC '23, Fig. 11, shows similar
+ * cancellation rates for single writes and write transactions).
+ */
+export function computeNextTimestamp(
+  found: TimestampedItem,
+  stamping: TimestampContext,
+): Timestamp {
+  const { readStamp = 0, config } = stamping;
+  const last = getLastWriteTimestamp(found, stamping);
+  const ignoresReaders = config.bugs.includes("writes-slip-before-readers");
+  return getSingleWriteTimestampAfter(
+    ignoresReaders || last > readStamp ? last : (readStamp as Timestamp),
+  );
+}
+
+/**
+ * Returns the extras with a new timestamp and without the previous write's transaction metadata.
+ */
+export function withTimestamp(extras: ItemExtras | undefined, stamp: Timestamp): ItemExtras {
+  if (extras === undefined) return { stamp };
+  const { made: _before, transaction: _waitedFor, further: _too, ...others } = extras;
+  return { ...others, stamp };
+}

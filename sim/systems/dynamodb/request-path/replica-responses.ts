@@ -1,0 +1,54 @@
+/** Handles responses from replicas. `routing.ts` handles `wrong-partition`. */
+
+import type { Response } from "../../../client/operation.ts";
+import type { Address } from "../../../kernel/role.ts";
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { NotLeader } from "../messages/group.ts";
+import { getHostAddress } from "../tables.ts";
+import { getLeaderHint, nextMember, setLeaderHint } from "./leader-hints.ts";
+import { onPartitionPage } from "./pagination.ts";
+import { forward, holdForRetry } from "./replica-forwarder.ts";
+import { completeRequest } from "./request-completion.ts";
+import { isEventualRead } from "./requests.ts";
+import { findPendingRequest, type RouterEffects, type RouterState } from "./state.ts";
+
+export function onResponse(
+  state: RouterState,
+  response: Response,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const pending = findPendingRequest(state, response.request);
+  if (pending === undefined) return;
+  if (pending.walk !== undefined && response.kind === "done") {
+    return onPartitionPage(state, pending, response, at, effects);
+  }
+  const { request, step } = pending;
+  const clientResponse = step === undefined ? response : { ...response, request: request.request };
+  completeRequest(state, pending, clientResponse, effects);
+}
+
+/**
+ * The request had no effect, so follow the replica's leader hint, or wait briefly and try another
+ * replica.
+ */
+export function onNotLeader(
+  state: RouterState,
+  from: Address,
+  { request, leader }: NotLeader,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const pending = findPendingRequest(state, request);
+  if (pending?.target === undefined || pending.stage !== "sent") return;
+  const { route, target } = pending;
+  if (route === undefined || getHostAddress(target) !== getHostAddress(from)) return;
+  const hint = getLeaderHint(state, route);
+  if (leader !== undefined && pending.hints < route.members.length) {
+    pending.hints += 1;
+    if (!isEventualRead(pending.request)) setLeaderHint(state, hint, leader);
+    return forward(state, pending, route, leader, at, effects);
+  }
+  if (hint.leader === target) setLeaderHint(state, hint, nextMember(route, target));
+  holdForRetry(state, pending, effects);
+}

@@ -1,0 +1,89 @@
+/**
+ * How a router handles replicas that cannot serve or do not respond.
+ *
+ * The paper describes neither case. In this model, while there is no leader the router retries for
+ * a limited time and then rejects the request. A write that got no response may have taken effect,
+ * so it is never resent. The client gets an error saying that the outcome is unknown, and decides
+ * what to do.
+ */
+
+import type { Response } from "../../../client/operation.ts";
+import { after, between, type LocalTime } from "../../../kernel/time.ts";
+import { skipSilentLocalReplica } from "../global-tables/local-replica-routing.ts";
+import { getLeaderHint, isSilent, nextMember, setLeaderHint } from "./leader-hints.ts";
+import { forward, scheduleTimeoutSweep } from "./replica-forwarder.ts";
+import { completeRequest } from "./request-completion.ts";
+import { isRead } from "./requests.ts";
+import { lookUpRoute } from "./route-lookup.ts";
+import { findCachedRoute } from "./routing.ts";
+import type { RoutedRequest, RouterEffects, RouterState } from "./state.ts";
+
+/** Resends held requests, and rejects those that have waited too long. */
+export function retryHeldRequests(state: RouterState, at: LocalTime, effects: RouterEffects): void {
+  state.retrying = false;
+  const { routerGivesUp } = state.setup.config;
+  for (const pending of [...state.pending.values()]) {
+    if (pending.stage !== "held") continue;
+    if (between(pending.arrived, at) < routerGivesUp) {
+      resend(state, pending, at, effects);
+      continue;
+    }
+    const { request } = pending.request;
+    completeRequest(state, pending, { kind: "rejected", request, reason: "no-leader" }, effects);
+  }
+}
+
+/**
+ * Resends to the leader. This includes eventually consistent reads, because another replica has
+ * already failed to serve them.
+ */
+function resend(
+  state: RouterState,
+  pending: RoutedRequest,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const route = findCachedRoute(state, pending);
+  if (route === undefined) return lookUpRoute(state, pending, at, effects);
+  pending.refused = undefined;
+  forward(state, pending, route, getLeaderHint(state, route).leader, at, effects);
+}
+
+/** Finds timed-out requests, treats their replicas as down, and tries other replicas. */
+export function sweepTimedOutRequests(
+  state: RouterState,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  state.sweeping = false;
+  const { routerPatience } = state.setup.config;
+  let waiting = false;
+  for (const pending of [...state.pending.values()]) {
+    if (pending.stage !== "sent") continue;
+    if (at < after(pending.sent, routerPatience)) waiting = true;
+    else onReplicaTimeout(state, pending, at, effects);
+  }
+  if (waiting) scheduleTimeoutSweep(state, effects);
+}
+
+function onReplicaTimeout(
+  state: RouterState,
+  pending: RoutedRequest,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const { request, target, route } = pending;
+  if (target === undefined || route === undefined) return;
+  effects.mark("replica-silent");
+  skipSilentLocalReplica(state, pending, at);
+  const hint = getLeaderHint(state, route);
+  if (hint.leader === target && isSilent(state, hint, at)) {
+    setLeaderHint(state, hint, nextMember(route, target));
+  }
+  const tooLate = between(pending.arrived, at) >= state.setup.config.routerGivesUp;
+  if (isRead(request) && !tooLate) {
+    return forward(state, pending, route, nextMember(route, target), at, effects);
+  }
+  const failed: Response = { kind: "failed", request: request.request, reason: "no-answer" };
+  completeRequest(state, pending, failed, effects);
+}

@@ -1,0 +1,103 @@
+/**
+ * Route lookups at the metadata service (ATC '22, §6.6). If `routeRefresh` is on-every-hit, every
+ * cache access causes a lookup, whether it hits or misses. The load on the metadata service then
+ * depends only on the request rate, and a cold cache delays requests without adding load. With
+ * on-miss, the earlier design, a hit costs nothing but a cold cache causes a burst of lookups.
+ *
+ * A lookup that blocks a request is hedged to another server with exponential backoff, so that one
+ * slow or dead server does not stall it and many requests do not overload the others.
+ */
+
+import { after, between, type Duration, type LocalTime } from "../../../kernel/time.ts";
+import type { LookUp } from "../messages/routing.ts";
+import { completeRequest } from "./request-completion.ts";
+import { getRequestTable } from "./requests.ts";
+import type { RoutedRequest, RouterEffects, RouterState } from "./state.ts";
+
+/** Refreshes the route in the background. The request has already been forwarded. */
+export function refreshRoute(
+  state: RouterState,
+  pending: RoutedRequest,
+  effects: RouterEffects,
+): void {
+  const { metadata } = state.setup;
+  sendLookup(state, pending, effects.pick(metadata.length), "route", effects);
+}
+
+/** Looks up the route and makes the request wait for the result. */
+export function lookUpRoute(
+  state: RouterState,
+  pending: RoutedRequest,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const { metadata } = state.setup;
+  pending.stage = "looking";
+  pending.asks = 1;
+  pending.asked = effects.pick(metadata.length);
+  pending.askedAt = at;
+  sendLookup(state, pending, pending.asked, getLookupScope(state), effects);
+  scheduleHedge(state, effects);
+}
+
+/** The original design fetched a table's entire map on first use. */
+const getLookupScope = ({ setup }: RouterState): LookUp["wanted"] =>
+  setup.config.routeRefresh === "on-miss" ? "table" : "route";
+
+function sendLookup(
+  { setup }: RouterState,
+  { request, cursor: key }: RoutedRequest,
+  server: number,
+  wanted: LookUp["wanted"],
+  effects: RouterEffects,
+): void {
+  effects.mark("metadata-lookup");
+  const table = getRequestTable(request);
+  effects.send(setup.metadata[server]!, {
+    kind: "look-up",
+    request: request.request,
+    table,
+    key,
+    wanted,
+  });
+}
+
+function scheduleHedge(state: RouterState, effects: RouterEffects): void {
+  if (state.hedging) return;
+  state.hedging = true;
+  const { lookUpHedge } = state.setup.config;
+  effects.setTimer("hedge", lookUpHedge, lookUpHedge);
+}
+
+/** Hedges slow lookups to another server, and rejects requests that have waited too long. */
+export function hedgeLookups(state: RouterState, at: LocalTime, effects: RouterEffects): void {
+  state.hedging = false;
+  const { lookUpHedge, routerGivesUp } = state.setup.config;
+  let waiting = false;
+  for (const pending of [...state.pending.values()]) {
+    if (pending.stage !== "looking") continue;
+    if (between(pending.arrived, at) >= routerGivesUp) {
+      const { request } = pending.request;
+      completeRequest(state, pending, { kind: "rejected", request, reason: "no-leader" }, effects);
+      continue;
+    }
+    waiting = true;
+    const wait = (lookUpHedge * (1 << Math.min(20, pending.asks - 1))) as Duration;
+    if (at >= after(pending.askedAt, wait)) retryAtAnotherServer(state, pending, at, effects);
+  }
+  if (waiting) scheduleHedge(state, effects);
+}
+
+function retryAtAnotherServer(
+  state: RouterState,
+  pending: RoutedRequest,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const { length } = state.setup.metadata;
+  effects.mark("look-up-hedged");
+  pending.asks += 1;
+  pending.asked = length === 1 ? 0 : (pending.asked + 1 + effects.pick(length - 1)) % length;
+  pending.askedAt = at;
+  sendLookup(state, pending, pending.asked, getLookupScope(state), effects);
+}

@@ -1,0 +1,69 @@
+/**
+ * Propagates a route change to every metadata server (ATC '22, §6.6). The server that receives the
+ * change forwards it to all others and resends it until they acknowledge it.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import type { Duration } from "../../../kernel/time.ts";
+import type { Route, RoutePassed } from "../messages/routing.ts";
+import type { MetadataEffects, MetadataState } from "./metadata-state.ts";
+
+/**
+ * Schedules forwarding after a random delay with the configured median and p99. The delay is long
+ * in 2% of cases.
+ */
+export function scheduleRoutePropagation(
+  state: MetadataState,
+  route: Route,
+  effects: MetadataEffects,
+): void {
+  const { peers, config } = state.setup;
+  if (peers.length === 0) return;
+  state.passing.set(route.id, { route, waiting: [...peers], sent: false });
+  const { metadataPush: median, metadataPushSlow: slow } = config;
+  const typicalMax = Math.ceil(1.5 * median) as Duration;
+  if (effects.pick(100) >= 2) {
+    effects.setTimer(`pass-${route.id}`, Math.floor(median / 2) as Duration, typicalMax);
+  } else {
+    effects.setTimer(
+      `pass-${route.id}`,
+      typicalMax,
+      Math.max(typicalMax, 2 * slow - typicalMax) as Duration,
+    );
+  }
+}
+
+/** Sends the change to the peers that have not acknowledged it. */
+export function sendRouteChange(state: MetadataState, id: string, effects: MetadataEffects): void {
+  const passing = state.passing.get(id);
+  if (passing === undefined) return;
+  passing.sent = true;
+  for (const server of passing.waiting) {
+    effects.send(server, { kind: "pass-route", route: passing.route });
+  }
+  scheduleResend(state, effects);
+}
+
+export function onRouteAcknowledged(
+  state: MetadataState,
+  from: Address,
+  { partition, version }: RoutePassed,
+): void {
+  const passing = state.passing.get(partition);
+  if (passing === undefined || passing.route.version !== version) return;
+  passing.waiting = passing.waiting.filter((server) => server !== from);
+  if (passing.waiting.length === 0) state.passing.delete(partition);
+}
+
+/** Resends all unacknowledged changes. */
+export function resendRouteChanges(state: MetadataState, effects: MetadataEffects): void {
+  state.repeating = false;
+  for (const [id, { sent }] of state.passing) if (sent) sendRouteChange(state, id, effects);
+}
+
+function scheduleResend(state: MetadataState, effects: MetadataEffects): void {
+  if (state.repeating) return;
+  state.repeating = true;
+  const { metadataRepeat } = state.setup.config;
+  effects.setTimer("repeat", metadataRepeat, metadataRepeat);
+}

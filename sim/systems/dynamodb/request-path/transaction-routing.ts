@@ -1,0 +1,87 @@
+/**
+ * Routes transactions to a coordinator (ATC '23, §3.1): one in the same zone or, while that one is
+ * unresponsive, another. The router does not resend transactions; it relies on the client's timeout
+ * and idempotency token.
+ */
+
+import type { RequestId, Response } from "../../../client/operation.ts";
+import type { Address } from "../../../kernel/role.ts";
+import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
+import type { AnyTransaction } from "../messages/internal-requests.ts";
+import { computeMessageBytes } from "./requests.ts";
+import {
+  type ForwardedTransaction,
+  getRouterTables,
+  type RouterEffects,
+  type RouterState,
+} from "./state.ts";
+import { findValidationFailure, rejectInvalidRequest } from "./validation.ts";
+
+export function onTransaction(
+  state: RouterState,
+  client: Address,
+  request: AnyTransaction,
+  at: LocalTime,
+  effects: RouterEffects,
+): void {
+  const forwarded = getForwardedTransactions(state);
+  // Ignore a network duplicate.
+  if (forwarded.has(request.request)) return;
+  const error = findValidationFailure(request, getRouterTables(state), at);
+  if (error !== undefined) return rejectInvalidRequest(client, request, error, effects);
+  const coordinator = pickCoordinator(state, at);
+  if (coordinator === undefined) {
+    const { request: id } = request;
+    return effects.send(client, { kind: "rejected", request: id, reason: "unsupported" });
+  }
+  forwarded.set(request.request, { client, coordinator, sent: at });
+  effects.send(coordinator, request, computeMessageBytes(request));
+  if (forwarded.size === 1) scheduleSweep(state, effects);
+}
+
+function getForwardedTransactions(state: RouterState): Map<RequestId, ForwardedTransaction> {
+  state.transactions ??= new Map();
+  return state.transactions;
+}
+
+/**
+ * Returns the first coordinator that is not known to be unresponsive, or undefined if transactions
+ * are disabled.
+ */
+function pickCoordinator({ setup, resting }: RouterState, at: LocalTime): Address | undefined {
+  const { coordinators = [] } = setup;
+  return (
+    coordinators.find((coordinator) => (resting?.get(coordinator) ?? at) <= at) ?? coordinators[0]
+  );
+}
+
+export function onTransactionResponse(
+  state: RouterState,
+  coordinator: Address,
+  response: Response,
+  effects: RouterEffects,
+): void {
+  state.resting?.delete(coordinator);
+  const forwarded = getForwardedTransactions(state).get(response.request);
+  if (forwarded === undefined) return;
+  getForwardedTransactions(state).delete(response.request);
+  effects.send(forwarded.client, response, computeMessageBytes(response));
+}
+
+/** Drops timed-out transactions and avoids their coordinators for a while. */
+export function sweepTransactions(state: RouterState, at: LocalTime, effects: RouterEffects): void {
+  const { balancerPatience, balancerRest } = state.setup.config;
+  for (const [request, { coordinator, sent }] of [...getForwardedTransactions(state)]) {
+    if (at < after(sent, balancerPatience)) continue;
+    getForwardedTransactions(state).delete(request);
+    effects.mark("coordinator-silent");
+    state.resting ??= new Map();
+    state.resting.set(coordinator, after(at, balancerRest));
+  }
+  if (getForwardedTransactions(state).size > 0) scheduleSweep(state, effects);
+}
+
+function scheduleSweep({ setup }: RouterState, effects: RouterEffects): void {
+  const interval = Math.ceil(setup.config.balancerPatience / 4) as Duration;
+  effects.setTimer("transactions", interval, interval);
+}

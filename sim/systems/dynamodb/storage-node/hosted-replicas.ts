@@ -1,0 +1,119 @@
+/**
+ * Tracks the replicas that a storage node hosts: those in the initial layout, plus those assigned
+ * by the control plane, minus those discarded. Changes are persisted, so that the node knows where
+ * to send requests after a crash.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import { createDerivedDataSetup, type DerivedDataSetup } from "../derived.ts";
+import type { HostReplica } from "../messages/healing.ts";
+import type { NodeRecord } from "../messages/records.ts";
+import type { ReplicaSetup } from "../replication-group/setup.ts";
+import { replicaOn } from "../tables.ts";
+import { isLedger } from "../transactions/ledger.ts";
+import { hostsPartition, type NodeEffects, type NodeState } from "./node-state.ts";
+
+/** Restores the persisted changes. */
+export function restoreHostedReplicas(state: NodeState, records: readonly NodeRecord[]): void {
+  for (const { kind, partition } of records) state.hosting.set(partition, kind === "hosted");
+}
+
+/**
+ * Creates a replica at the control plane's request. The replica copies data from its group and then
+ * asks to join.
+ */
+export function onHostReplica(
+  state: NodeState,
+  { partition, table, range, wanted, members }: HostReplica,
+  effects: NodeEffects,
+): void {
+  if (hostsPartition(state, partition) || state.giving.has(partition)) return;
+  const groupSetup = { partition, table, range, members, firstLeader: undefined };
+  hostReplica(state, { ...groupSetup, kind: wanted, joins: true }, [], effects);
+}
+
+type GroupSetup = Omit<ReplicaSetup, "config" | "node" | "control" | "archive" | "derived">;
+
+/** Starts hosting a replica, combining the node's shared configuration with the replica's own. */
+export function hostReplica(
+  state: NodeState,
+  groupSetup: GroupSetup & Pick<Required<ReplicaSetup>, "partition" | "table">,
+  disk: readonly unknown[],
+  effects: NodeEffects,
+): void {
+  const { partition, table } = groupSetup;
+  const { config, control, archive, helpers } = state.setup;
+  const derived = getCurrentDerived(state, table);
+  const transactions = isLedger(table) ? undefined : state.setup.transactions;
+  const setup: ReplicaSetup = {
+    ...groupSetup,
+    config,
+    node: state.self,
+    ...(control === undefined ? {} : { control }),
+    ...(archive === undefined ? {} : { archive }),
+    ...(derived === undefined ? {} : { derived }),
+    ...(helpers === undefined ? {} : { helpers }),
+    ...(transactions === undefined ? {} : { transactions }),
+  };
+  state.hosting.set(partition, true);
+  effects.persist({ kind: "hosted", partition });
+  effects.host({ address: replicaOn(partition, state.self), role: "replica", setup, disk });
+}
+
+/** Returns the table's current indexes and stream. */
+function getCurrentDerived(
+  { setup, tables }: NodeState,
+  table: string,
+): DerivedDataSetup | undefined {
+  const spec = tables?.specs.get(table);
+  const { helpers } = setup;
+  if (spec === undefined || helpers === undefined) return setup.derived?.get(table);
+  return createDerivedDataSetup(spec, helpers);
+}
+
+/**
+ * Discards a local replica. The replica and its disk are removed once that decision is persisted.
+ */
+export function onDiscardReplica(state: NodeState, partition: string, effects: NodeEffects): void {
+  if (!hostsPartition(state, partition)) return;
+  effects.mark("replica-given-up");
+  state.hosting.set(partition, false);
+  state.giving.add(partition);
+  state.covers.set(partition, undefined);
+  state.follows.set(partition, undefined);
+  effects.persist({ kind: "given-up", partition });
+}
+
+export function onHostingPersisted(
+  state: NodeState,
+  { kind, partition }: NodeRecord,
+  effects: NodeEffects,
+): void {
+  if (kind === "given-up" && state.giving.delete(partition)) {
+    effects.unhost(replicaOn(partition, state.self));
+  }
+}
+
+/**
+ * Drains the node before an update: local leaders transfer leadership, and local replicas stop
+ * starting elections.
+ */
+export function onDrainNode(state: NodeState, effects: NodeEffects): void {
+  effects.mark("node-drained");
+  for (const partition of listHostedPartitions(state)) {
+    const replica: Address = replicaOn(partition, state.self);
+    effects.send(replica, { kind: "drain" });
+  }
+}
+
+/** Returns all hosted partitions in a deterministic order. */
+export function listHostedPartitions(state: NodeState): string[] {
+  const found: string[] = [];
+  for (const partition of state.setup.routes.keys()) {
+    if (hostsPartition(state, partition)) found.push(partition);
+  }
+  for (const [partition, isHosted] of state.hosting) {
+    if (isHosted && !state.setup.routes.has(partition)) found.push(partition);
+  }
+  return found;
+}

@@ -1,0 +1,56 @@
+/**
+ * Caches the address of each partition's replica on a storage node. Looking up a newly built string
+ * in a map would cost more than the rest of forwarding a message. The addresses depend only on the
+ * setup, so they are cached per setup and are not part of the state.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import { type Ballot, createBallot } from "../../../parts/ballot.ts";
+import { getHostAddress, replicaOn } from "../tables.ts";
+import type { NodeSetup } from "./node-setup.ts";
+
+/**
+ * The address and initial placement of a partition's replica on this node, whether or not the node
+ * hosts it.
+ */
+interface LocalPlacement {
+  readonly replica: Address;
+  /** True if the node hosts the replica at the start of the run. */
+  readonly isFirst: boolean;
+  /** If the replica is the initial leader: its ballot and its followers' nodes. */
+  readonly leads: { readonly ballot: Ballot; readonly peers: readonly Address[] } | undefined;
+}
+
+interface Node {
+  readonly self: Address;
+  readonly setup: NodeSetup;
+}
+
+const placementsBySetup = new WeakMap<NodeSetup, Map<string, LocalPlacement>>();
+
+export function getLocalPlacement({ self, setup }: Node, partition: string): LocalPlacement {
+  let placements = placementsBySetup.get(setup);
+  if (placements === undefined) {
+    placements = new Map();
+    placementsBySetup.set(setup, placements);
+  }
+  let placement = placements.get(partition);
+  if (placement === undefined) {
+    placement = createPlacement(self, setup, partition);
+    placements.set(partition, placement);
+  }
+  return placement;
+}
+
+function createPlacement(self: Address, { routes }: NodeSetup, partition: string): LocalPlacement {
+  const replica = replicaOn(partition, self);
+  const { members = [], leader } = routes.get(partition) ?? {};
+  const isFirst = members.includes(replica);
+  if (leader !== replica) return { replica, isFirst, leads: undefined };
+  const peers = members.filter((member) => member !== replica).map(getHostAddress);
+  return { replica, isFirst, leads: { ballot: createBallot(1, members.indexOf(replica)), peers } };
+}
+
+/** Returns the address of the partition's replica on this node. */
+export const getLocalReplicaAddress = (node: Node, partition: string): Address =>
+  getLocalPlacement(node, partition).replica;

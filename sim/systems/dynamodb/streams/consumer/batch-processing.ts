@@ -1,0 +1,191 @@
+/**
+ * Processes a consumer's batch: applies, checkpoints, retries, bisects or sets aside its records.
+ * The shard position and the result are one disk record. If they were written separately, a crash
+ * between the writes would lose or repeat a batch.
+ */
+
+import type { Duration } from "../../../../kernel/time.ts";
+import type { Lsn } from "../../../../parts/replicated-log.ts";
+import { replicate } from "../../global-tables/replicator.ts";
+import type { StreamApplied } from "../facts.ts";
+import type { ShardIterator, StreamRecord } from "../messages.ts";
+import { applyRecords, failsOn, getCompletedRecords } from "./apply.ts";
+import { assignToLanes, onLaneDone, startLanes } from "./lanes.ts";
+import {
+  type ConsumerEffects,
+  type ConsumerState,
+  createConsumerCheckpoint,
+  type ShardReader,
+} from "./state.ts";
+
+export function beginBatch(
+  state: ConsumerState,
+  reading: ShardReader,
+  page: { readonly records: readonly StreamRecord[]; readonly next: ShardIterator | undefined },
+  effects: ConsumerEffects,
+): void {
+  const { consumerRetry: wait } = state.setup.config;
+  const { records, next } = page;
+  const ends = next === undefined;
+  const batch = { records, ends, next, size: records.length, failures: 0, wait };
+  if ((state.setup.spec.parallel ?? 1) > 1) {
+    reading.batch = { ...batch, lanes: assignToLanes(state, records) };
+    return startLanes(state, reading, effects);
+  }
+  reading.batch = batch;
+  if (state.setup.spec.mistake === "checkpoint-first") {
+    reading.done = records[records.length - 1]?.sequence;
+    writeCheckpoint(state, effects);
+  }
+  scheduleWork(state, reading, effects);
+}
+
+function scheduleWork(
+  { setup }: ConsumerState,
+  { id }: ShardReader,
+  effects: ConsumerEffects,
+): void {
+  effects.setTimer(`work ${id}`, setup.config.consumerWork, setup.config.consumerWork);
+}
+
+/** The code has run on the first `size` records of the batch, or a backoff has ended. */
+export function onWorkDone(state: ConsumerState, timer: string, effects: ConsumerEffects): void {
+  const [timerKind, ...shard] = timer.split(" ");
+  const reading = state.readings.get(shard.join(" "));
+  if (reading?.batch === undefined) return;
+  const { config } = state.setup;
+  if (timerKind?.startsWith("lane-"))
+    return onLaneTimer(state, reading, Number(timerKind.slice(5)), effects);
+  if (timerKind === "retry") return scheduleWork(state, reading, effects);
+  const attempted = getCompletedRecords(state, reading.batch.records.slice(0, reading.batch.size));
+  if (timerKind === "mark") return advanceBatch(state, reading, attempted, effects);
+  if (failsOn(state, attempted)) return onFailure(state, reading, attempted, effects);
+  if (replicate(state, reading.id, attempted, effects)) {
+    if (!config.bugs.includes("replication-noted-when-sent")) return;
+  }
+  applyRecords(state, attempted);
+  noteApplied(reading, attempted, effects);
+  if (state.setup.spec.mistake === "apply-first") {
+    writeCheckpoint(state, effects);
+    const { consumerWork } = config;
+    return effects.setTimer(`mark ${reading.id}`, consumerWork, consumerWork);
+  }
+  advanceBatch(state, reading, attempted, effects);
+}
+
+/** Once all lanes have finished, applies their results together. */
+function onLaneTimer(
+  state: ConsumerState,
+  reading: ShardReader,
+  lane: number,
+  effects: ConsumerEffects,
+): void {
+  if (!onLaneDone(state, reading, lane, effects)) return;
+  const { records = [], lanes = [] } = reading.batch ?? {};
+  const aside = lanes.flatMap((one) => one.aside);
+  state.aside = [...state.aside, ...aside];
+  const done = records.filter(({ sequence }) => !aside.includes(sequence));
+  applyRecords(state, done);
+  noteApplied(reading, done, effects);
+  advanceBatch(state, reading, records, effects);
+}
+
+/**
+ * Completes a batch that the other Region has fully acknowledged.
+ *
+ * @param shard undefined if no batch has completed
+ */
+export function onBatchReplicated(
+  state: ConsumerState,
+  shard: string | undefined,
+  effects: ConsumerEffects,
+): void {
+  const reading = shard === undefined ? undefined : state.readings.get(shard);
+  if (reading?.batch === undefined) return;
+  const { records } = reading.batch;
+  applyRecords(state, records);
+  noteApplied(reading, records, effects);
+  advanceBatch(state, reading, records, effects);
+}
+
+function noteApplied(
+  { id: shard }: ShardReader,
+  attempted: readonly StreamRecord[],
+  effects: ConsumerEffects,
+): void {
+  const records = attempted.map(({ sequence, key }) => ({ sequence, key }));
+  const fact: StreamApplied = { kind: "stream-applied", shard, records };
+  effects.note(fact);
+}
+
+/**
+ * Checkpoints the processed records, then continues with the rest of the batch or the next batch.
+ */
+function advanceBatch(
+  state: ConsumerState,
+  reading: ShardReader,
+  attempted: readonly StreamRecord[],
+  effects: ConsumerEffects,
+): void {
+  const { batch } = reading;
+  const last = attempted[attempted.length - 1];
+  if (batch === undefined || last === undefined) return;
+  reading.done = last.sequence;
+  const rest = batch.records.slice(attempted.length);
+  if (rest.length > 0) {
+    const { consumerRetry: wait } = state.setup.config;
+    reading.batch = { ...batch, records: rest, size: rest.length, failures: 0, wait };
+    scheduleWork(state, reading, effects);
+  } else {
+    reading.iterator = batch.next;
+    reading.over = batch.ends;
+    reading.batch = undefined;
+    if (batch.ends) effects.mark("shard-read-out");
+  }
+  writeCheckpoint(state, effects);
+}
+
+/** Retries a failed batch after a backoff, bisects it or sets it aside, as configured. */
+function onFailure(
+  state: ConsumerState,
+  reading: ShardReader,
+  attempted: readonly StreamRecord[],
+  effects: ConsumerEffects,
+): void {
+  const { batch } = reading;
+  if (batch === undefined) return;
+  const { bisect = false, retries = Number.POSITIVE_INFINITY } = state.setup.spec;
+  effects.mark("batch-failed");
+  batch.failures += 1;
+  if (bisect && batch.size > 1) {
+    batch.size = Math.ceil(batch.size / 2);
+    batch.failures = 0;
+    return scheduleWork(state, reading, effects);
+  }
+  if (batch.failures > retries) {
+    effects.mark("records-put-aside");
+    state.aside = [...state.aside, ...attempted.map(({ sequence }): Lsn => sequence)];
+    return advanceBatch(state, reading, attempted, effects);
+  }
+  const { wait } = batch;
+  const { consumerRetryMost } = state.setup.config;
+  batch.wait = Math.min(2 * wait, consumerRetryMost) as Duration;
+  effects.setTimer(`retry ${reading.id}`, wait, wait);
+}
+
+/** Finishes a closed shard that has no more records. */
+export function finishShard(
+  state: ConsumerState,
+  reading: ShardReader,
+  effects: ConsumerEffects,
+): void {
+  reading.over = true;
+  reading.done ??= reading.iterator?.after;
+  effects.mark("shard-read-out");
+  writeCheckpoint(state, effects);
+}
+
+/** Persists the consumer's state and position in one record. */
+function writeCheckpoint(state: ConsumerState, effects: ConsumerEffects): void {
+  effects.checkpoint(createConsumerCheckpoint(state));
+}

@@ -1,0 +1,38 @@
+/**
+ * Decides what goes into a batch, using Lambda's event filter and batching window (Lambda developer
+ * guide, with DynamoDB).
+ */
+
+import { between, type LocalTime } from "../../../../kernel/time.ts";
+import type { StreamRecord } from "../messages.ts";
+import { defaultBatchSize } from "./lanes.ts";
+import type { ConsumerSpec } from "./spec.ts";
+import type { ConsumerState, ShardReader } from "./state.ts";
+
+/** Returns the records that match the consumer's event filter. */
+export const applyEventFilter = (
+  { setup: { spec } }: ConsumerState,
+  records: readonly StreamRecord[],
+): readonly StreamRecord[] =>
+  spec.only === undefined ? records : records.filter(createFilter(spec.only));
+
+const createFilter =
+  (only: NonNullable<ConsumerSpec["only"]>) =>
+  ({ event, byService }: StreamRecord): boolean =>
+    only === "expired" ? byService === true : event === only.toUpperCase();
+
+/**
+ * True if the consumer should wait for more records, because the batch is not full and its window
+ * has not ended.
+ */
+export function shouldWaitForMore(
+  { setup: { spec } }: ConsumerState,
+  reading: ShardReader,
+  recordCount: number,
+  at: LocalTime,
+): boolean {
+  const { window, batch = defaultBatchSize, parallel = 1 } = spec;
+  if (window === undefined || recordCount >= batch * parallel) return false;
+  reading.gathering ??= at;
+  return between(reading.gathering, at) < window;
+}

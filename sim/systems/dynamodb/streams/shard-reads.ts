@@ -1,0 +1,168 @@
+/** Serves GetShardIterator and GetRecords for a shard (API reference, DynamoDB Streams). */
+
+import type { Address } from "../../../kernel/role.ts";
+import { between, type LocalTime } from "../../../kernel/time.ts";
+import type { Lsn } from "../../../parts/replicated-log.ts";
+import type {
+  GetIterator,
+  GetRecords,
+  IteratorType,
+  ShardIterator,
+  StreamReadRejected,
+  StreamRecord,
+} from "./messages.ts";
+import { getRecordsAfter, type ShardRecords } from "./packed-records.ts";
+import { admitReader } from "./readers.ts";
+import type { StreamServerEffects, StreamServerState } from "./server-state.ts";
+import { parseShardPartition } from "./shard-placement.ts";
+import type { PartitionShards, Shard } from "./shards.ts";
+
+/** Maximum size of one response. */
+const maxResponseBytes = 1_048_576;
+
+/** Returns the call number, if any, for the response to echo. */
+export const echoCallNumber = ({ call }: { readonly call?: number }): { readonly call?: number } =>
+  call === undefined ? {} : { call };
+
+export function onGetIterator(
+  state: StreamServerState,
+  to: Address,
+  { shard: id, type, ...request }: GetIterator,
+  at: LocalTime,
+  effects: StreamServerEffects,
+): void {
+  const found = findShard(state, id);
+  const iterator: ShardIterator | undefined = found && {
+    shard: id,
+    after: resolveStartPosition(found, type),
+    issued: at,
+  };
+  effects.send(to, { kind: "iterator-given", shard: id, iterator, ...echoCallNumber(request) });
+}
+
+function resolveStartPosition({ shelf, shard }: ShardLookup, type: IteratorType): Lsn {
+  switch (type.kind) {
+    case "trim-horizon":
+      return shard.trimmed;
+    case "latest":
+      return Math.max(shard.from, Math.min(shelf.shown, shard.to ?? shelf.shown)) as Lsn;
+    case "at-sequence":
+      return (type.sequence - 1) as Lsn;
+    case "after-sequence":
+      return type.sequence;
+  }
+}
+
+export function onGetRecords(
+  state: StreamServerState,
+  to: Address,
+  { iterator, limit, isReplicator, ...request }: GetRecords,
+  at: LocalTime,
+  effects: StreamServerEffects,
+): void {
+  const { shard: id, after } = iterator;
+  const found = findShard(state, id);
+  const reader = isReplicator === true ? undefined : to;
+  const reason = findRejectionReason(state, reader, iterator, found, at);
+  if (reason !== undefined || found === undefined) {
+    effects.mark(`reader-refused-${reason}`);
+    return effects.send(to, {
+      kind: "stream-refused",
+      shard: id,
+      reason: reason ?? "no-such-shard",
+      ...(reason === "trimmed" && { asked: after }),
+      ...echoCallNumber(request),
+    });
+  }
+  const { config, packing } = state.setup;
+  const stored = getRecordsAfter(found.shard, after, packing);
+  const { records, came, more } = readPage(
+    found,
+    stored,
+    after,
+    Math.min(limit, config.streamPage),
+  );
+  const last = records[records.length - 1]?.sequence ?? after;
+  const isExhausted = isShardExhausted(state, found, more);
+  const next = isExhausted ? undefined : { shard: id, after: last, issued: at };
+  const bytes = records.reduce((sum, record) => sum + record.bytes, 0);
+  const page = { kind: "stream-records", shard: id, asked: after, records, next } as const;
+  if (request.call === undefined) return effects.send(to, page, bytes);
+  effects.send(to, { ...page, came, call: request.call }, bytes);
+}
+
+/** @param reader undefined for a caller that does not count toward the reader limit */
+function findRejectionReason(
+  { setup, readers }: StreamServerState,
+  reader: Address | undefined,
+  { shard: id, after, issued }: ShardIterator,
+  found: ShardLookup | undefined,
+  at: LocalTime,
+): StreamReadRejected["reason"] | undefined {
+  if (found === undefined) return "no-such-shard";
+  if (between(issued, at) > setup.config.streamIteratorLife) return "expired-iterator";
+  if (after < found.shard.trimmed) return "trimmed";
+  if (reader === undefined) return undefined;
+  const shardReaders = readers.get(id) ?? new Map();
+  readers.set(id, shardReaders);
+  return admitReader(shardReaders, reader, at, setup.config) ? undefined : "limit-exceeded";
+}
+
+/** Reads the visible records after a position, up to the limits of one response. */
+function readPage(
+  { shelf, shard }: ShardLookup,
+  stored: ShardRecords,
+  after: Lsn,
+  limit: number,
+): ShardRecords & { readonly more: boolean } {
+  const records: StreamRecord[] = [];
+  const first = findFirstAfter(stored.records, after);
+  const page = (more: boolean): ShardRecords & { readonly more: boolean } => ({
+    records,
+    came: stored.came.slice(first, first + records.length),
+    more,
+  });
+  let bytes = 0;
+  for (let index = first; index < stored.records.length; index += 1) {
+    const record = stored.records[index]!;
+    if (record.sequence > shelf.shown) return page(true);
+    if (records.length >= limit || bytes >= maxResponseBytes) return page(true);
+    records.push(record);
+    bytes += record.bytes;
+  }
+  // Packed records are always followed by unpacked ones.
+  return page(stored !== shard);
+}
+
+function findFirstAfter(records: readonly StreamRecord[], after: Lsn): number {
+  let low = 0;
+  let high = records.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (records[middle]!.sequence > after) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/** A closed shard ends once all of its records are visible and have been read. */
+function isShardExhausted(
+  { setup }: StreamServerState,
+  { shelf, shard }: ShardLookup,
+  more: boolean,
+): boolean {
+  if (shard.to === undefined) return false;
+  if (setup.config.bugs.includes("closed-shard-ends-early")) return true;
+  return !more && shelf.shown >= shard.to;
+}
+
+interface ShardLookup {
+  readonly shelf: PartitionShards;
+  readonly shard: Shard;
+}
+
+function findShard({ shelves }: StreamServerState, id: string): ShardLookup | undefined {
+  const shelf = shelves.get(parseShardPartition(id));
+  const shard = shelf?.shards.find((one) => one.id === id);
+  return shelf === undefined || shard === undefined ? undefined : { shelf, shard };
+}

@@ -1,0 +1,82 @@
+/**
+ * The leader's side of a stream. It sends committed changes to the server that holds the
+ * partition's shard, in log order and one batch at a time. The server accepts each position only
+ * once, so a new leader can safely resend records.
+ *
+ * Public sources say only that each partition has a shard. In this model, the server is a separate
+ * machine so that readers do not load the group, and batches are read from the log so that no
+ * second buffer is needed while a server is down.
+ */
+
+import type { LocalTime } from "../../../kernel/time.ts";
+import { type Lsn, recordAt } from "../../../parts/replicated-log.ts";
+import { streamName, streamSince } from "../derived.ts";
+import type { ReplicaEffects } from "../messages.ts";
+import { getConsumerPosition } from "../replication-group/consumer-positions.ts";
+import { recordConsumerProgress } from "../replication-group/consumer-progress.ts";
+import { buggy, type ReplicaState } from "../replication-group/state.ts";
+import type { ShardSplit, StreamAck, StreamAppend, StreamRecord } from "./messages.ts";
+import { findShardServer } from "./shard-placement.ts";
+import { toStreamRecord } from "./stream-record.ts";
+
+/** Sends the next batch, unless one is awaiting acknowledgment. */
+export function publishToStream(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+  const { derived, partition } = state.setup;
+  if (derived?.table.stream === undefined || partition === undefined) return;
+  state.publishing ??= { kept: getConsumerPosition(state, streamName), waiting: false };
+  if (state.publishing.waiting) return;
+  const append = buildNextBatch(state, state.publishing.kept);
+  if (append === undefined) return;
+  state.publishing.waiting = true;
+  if (buggy(state, "stream-followed-when-sent")) {
+    recordConsumerProgress(state, streamName, append.upTo, at, effects);
+  }
+  const bytes = append.records.reduce((sum, record) => sum + record.bytes, 0);
+  effects.send(findShardServer(partition, derived.streams), append, bytes);
+  const { streamResend } = state.setup.config;
+  effects.setTimer("stream", streamResend, streamResend);
+}
+
+/** Builds a batch of the changes after `after`. Returns undefined if there are no new records. */
+function buildNextBatch(state: ReplicaState, after: Lsn): StreamAppend | undefined {
+  const { derived, partition = "", config } = state.setup;
+  const end = buggy(state, "stream-shows-uncommitted") ? state.log.last : state.committed;
+  const upTo = Math.min(end, after + config.streamBatch) as Lsn;
+  if (upTo <= after) return undefined;
+  const view = derived?.table.stream?.view ?? "keys-only";
+  const records: StreamRecord[] = [];
+  const splits: ShardSplit[] = [];
+  for (let lsn = after + 1; lsn <= upTo; lsn += 1) {
+    const record = recordAt(state.log, lsn);
+    if (record === undefined) continue;
+    if (record.order?.kind === "split") splits.push({ at: record.lsn, child: record.order.child });
+    const change = toStreamRecord(record, view, buggy(state, "stream-shows-what-changed-nothing"));
+    if (change !== undefined) records.push(change);
+  }
+  const table = derived?.table.name ?? "";
+  const append = { kind: "stream-append", table, partition, after, upTo, records, splits } as const;
+  const since = state.followed?.get(streamSince);
+  return since === undefined ? append : { ...append, since };
+}
+
+export function onStreamAcknowledged(
+  state: ReplicaState,
+  { upTo }: StreamAck,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  const { publishing } = state;
+  if (publishing === undefined || state.role !== "leader" || upTo < publishing.kept) return;
+  publishing.kept = upTo;
+  publishing.waiting = false;
+  effects.cancelTimer("stream");
+  recordConsumerProgress(state, streamName, upTo, at, effects);
+  publishToStream(state, at, effects);
+}
+
+/** The batch or its acknowledgment was lost, so resend it. */
+export function onStreamTimer(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+  if (state.publishing === undefined || state.role !== "leader") return;
+  state.publishing.waiting = false;
+  publishToStream(state, at, effects);
+}

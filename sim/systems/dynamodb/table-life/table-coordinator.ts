@@ -1,0 +1,163 @@
+/**
+ * The control plane's handling of tables that are created, updated and deleted during a run. It
+ * places the partitions, persists the change, and notifies every role that tracks tables. Steps are
+ * numbered, so a role that missed some or has restarted can request them. No published source
+ * describes this.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import type { ControlEffects, ControlState, FleetSetup } from "../control-plane/control-state.ts";
+import { layOut } from "../layout.ts";
+import type {
+  SetTable,
+  TableRecord,
+  TableSet,
+  TableStep,
+  TableStepsRequest,
+} from "../messages/tables.ts";
+import { applyDefaultPeaks } from "../partitions.ts";
+import { indexTable, isGlobal, type TableSpec, withIndexTables } from "../tables.ts";
+import { computeChangedRates } from "./changed-capacity.ts";
+import { scheduleIndexChanges } from "./changed-indexes.ts";
+import type { DecidedTables } from "./decided-tables.ts";
+
+const noChanges: DecidedTables = { number: 0, steps: [] };
+
+/** Restores the persisted table changes. */
+export function restoreTableChanges(
+  state: ControlState,
+  fleet: FleetSetup,
+  records: readonly TableRecord[],
+): void {
+  for (const record of records) applyTableRecord(state, fleet, record);
+}
+
+function applyTableRecord(
+  state: ControlState,
+  fleet: FleetSetup,
+  { number, steps }: TableRecord,
+): boolean {
+  const { tables = noChanges } = state;
+  if (number <= tables.number) return false;
+  for (const { table, spec } of steps) {
+    const before = getCurrentSpec(state, fleet, table);
+    const rates = before && spec && computeChangedRates(before, spec, number, fleet.config);
+    if (rates !== undefined) state.capacity.rates.set(table, rates);
+    if (spec === undefined) state.capacity.rates.delete(table);
+  }
+  state.tables = { number, steps: [...tables.steps, ...steps] };
+  return true;
+}
+
+export function onSetTable(
+  state: ControlState,
+  fleet: FleetSetup,
+  request: SetTable,
+  at: LocalTime,
+  effects: ControlEffects,
+): void {
+  const { number } = request;
+  if (number <= (state.tables?.number ?? 0)) return recordTableSet(number, effects);
+  effects.persist({ kind: "table-record", number, steps: planSteps(state, fleet, request, at) });
+}
+
+/** The change is on disk, so it takes effect. */
+export function onTablePersisted(
+  state: ControlState,
+  fleet: FleetSetup,
+  record: TableRecord,
+  effects: ControlEffects,
+): void {
+  const after = state.tables?.steps.length ?? 0;
+  if (!applyTableRecord(state, fleet, record)) return;
+  recordTableSet(record.number, effects);
+  effects.mark("table-set");
+  const message = { kind: "table-steps", after, steps: record.steps } as const;
+  for (const recipient of listTableTrackers(fleet)) effects.send(recipient, message);
+}
+
+function recordTableSet(number: number, effects: ControlEffects): void {
+  const fact: TableSet = { kind: "table-set", number };
+  effects.note(fact);
+}
+
+const listTableTrackers = ({ nodes, told = [] }: FleetSetup): readonly Address[] => [
+  ...nodes.map(({ address }) => address),
+  ...told,
+];
+
+/**
+ * Periodically announces the number of steps, so that roles that are behind request the missing
+ * ones.
+ */
+export function announceTableStepCount(
+  { tables }: ControlState,
+  fleet: FleetSetup,
+  effects: ControlEffects,
+): void {
+  if (tables === undefined) return;
+  const message = { kind: "table-steps", after: tables.steps.length, steps: [] } as const;
+  for (const recipient of listTableTrackers(fleet)) effects.send(recipient, message);
+}
+
+export function onTableStepsRequest(
+  { tables }: ControlState,
+  from: Address,
+  { have }: TableStepsRequest,
+  effects: ControlEffects,
+): void {
+  const steps = tables?.steps.slice(have) ?? [];
+  if (steps.length > 0) effects.send(from, { kind: "table-steps", after: have, steps });
+}
+
+function planSteps(
+  state: ControlState,
+  fleet: FleetSetup,
+  { table, spec: requested }: SetTable,
+  at: LocalTime,
+): readonly TableStep[] {
+  const known = getCurrentSpec(state, fleet, table);
+  const spec =
+    requested && known
+      ? scheduleIndexChanges(known, requested, at as number as Duration)
+      : requested;
+  if (spec === undefined) {
+    const indexes = (known?.indexes ?? []).filter(isGlobal);
+    const names = [table, ...indexes.map(({ name }) => indexTable(table, name))];
+    return names.map((name) => ({ table: name, spec: undefined, routes: [] }));
+  }
+  const steps: TableStep[] = [];
+  for (const each of applyDefaultPeaks(withIndexTables([spec]), fleet.config)) {
+    const before = getCurrentSpec(state, fleet, each.name);
+    if (JSON.stringify(before) === JSON.stringify(each)) continue;
+    const routes = before === undefined ? placePartitions(state, fleet, each, steps) : [];
+    steps.push({ table: each.name, spec: each, routes });
+  }
+  return steps;
+}
+
+function getCurrentSpec(
+  { tables }: ControlState,
+  fleet: FleetSetup,
+  table: string,
+): TableSpec | undefined {
+  const last = tables?.steps.findLast((step) => step.table === table);
+  return last === undefined ? fleet.tables.get(table) : last.spec;
+}
+
+/** Places new partitions as in the initial layout, continuing after the last one placed. */
+function placePartitions(
+  { tables }: ControlState,
+  { nodes, routes }: FleetSetup,
+  spec: TableSpec,
+  before: readonly TableStep[],
+): TableStep["routes"] {
+  const count = (steps: readonly TableStep[]): number =>
+    steps.reduce((sum, step) => sum + step.routes.length, 0);
+  const machines = new Map<string, number>();
+  for (const { zone } of nodes) machines.set(zone, (machines.get(zone) ?? 0) + 1);
+  const zones = [...machines].map(([name, machineCount]) => ({ name, machines: machineCount }));
+  const placedCount = routes.size + count(tables?.steps ?? []) + count(before);
+  return layOut(zones, [spec], placedCount).routes;
+}

@@ -1,0 +1,55 @@
+/** How routers, storage nodes and servers track table changes (`table-coordinator.ts`). */
+
+import type { Address, Effects } from "../../../kernel/role.ts";
+import type { TableStep, TableSteps } from "../messages/tables.ts";
+import type { DynamoMessage } from "../messages.ts";
+import type { TableSpec } from "../tables.ts";
+
+type Specs = ReadonlyMap<string, TableSpec>;
+
+/** The current table definitions, kept by a role once it has received a change. */
+export interface TrackedTables {
+  /** The number of steps received. */
+  readonly have: number;
+  readonly specs: Specs;
+}
+
+/**
+ * Returns the updated tables and the new steps. Returns undefined if nothing is new, or if there is
+ * a gap, in which case it requests the missing steps.
+ */
+export function applyTableSteps(
+  known: TrackedTables | undefined,
+  initialSpecs: Specs,
+  { after, steps }: TableSteps,
+  from: Address,
+  effects: Pick<Effects<DynamoMessage, never>, "send">,
+): (TrackedTables & { readonly fresh: readonly TableStep[] }) | undefined {
+  const have = known?.have ?? 0;
+  if (after > have) {
+    effects.send(from, { kind: "ask-table-steps", have });
+    return undefined;
+  }
+  const fresh = steps.slice(have - after);
+  if (fresh.length === 0) return undefined;
+  const specs = new Map(known?.specs ?? initialSpecs);
+  for (const { table, spec } of fresh) {
+    if (spec === undefined) specs.delete(table);
+    else specs.set(table, spec);
+  }
+  return { have: have + fresh.length, specs, fresh };
+}
+
+/**
+ * After a restart, requests all table changes immediately.
+ *
+ * @param control undefined if tables cannot change
+ */
+export function requestTablesAfterRestart(
+  control: Address | undefined,
+  restarted: boolean,
+  effects: Pick<Effects<DynamoMessage, never>, "send">,
+): void {
+  if (control !== undefined && restarted)
+    effects.send(control, { kind: "ask-table-steps", have: 0 });
+}

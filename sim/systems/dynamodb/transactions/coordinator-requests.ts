@@ -1,0 +1,103 @@
+/**
+ * Sends a coordinator's requests through routers and retries them until they get a final response.
+ */
+
+import type { Response } from "../../../client/operation.ts";
+import type { Address } from "../../../kernel/role.ts";
+import { after, type LocalTime } from "../../../kernel/time.ts";
+import { createInternalRequestId } from "../internal-request-ids.ts";
+import type { AnyRequest } from "../messages/internal-requests.ts";
+import { computeMessageBytes, isTransactionPart } from "../request-path/requests.ts";
+import type {
+  CoordinatorEffects,
+  CoordinatorRequest,
+  CoordinatorState,
+  RequestPurpose,
+} from "./coordinator-state.ts";
+
+export function sendCoordinatorRequest(
+  state: CoordinatorState,
+  purpose: RequestPurpose,
+  request: AnyRequest,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const { near } = state.setup;
+  send(state, { about: purpose, request, sent: at, refused: false }, near, effects);
+  scheduleSweep(state, effects);
+}
+
+function send(
+  state: CoordinatorState,
+  pending: CoordinatorRequest,
+  routers: readonly Address[],
+  effects: CoordinatorEffects,
+): void {
+  state.count += 1;
+  state.turn += 1;
+  const id = createInternalRequestId(state.self, state.count);
+  state.asks.set(id, pending);
+  const request = { ...pending.request, request: id };
+  const router = isTransactionPart(request)
+    ? state.setup.own
+    : routers[state.turn % routers.length]!;
+  effects.send(router, request, computeMessageBytes(request));
+}
+
+/**
+ * Returns the request that a response completes. Returns undefined if the request is no longer
+ * pending, or if it must be retried because it could not be served or its outcome is unknown.
+ */
+export function takeCompletedRequest(
+  state: CoordinatorState,
+  response: Response,
+): CoordinatorRequest | undefined {
+  const pending = state.asks.get(response.request);
+  if (pending === undefined) return undefined;
+  if (needsRetry(pending.request, response)) {
+    pending.refused = true;
+    return undefined;
+  }
+  state.asks.delete(response.request);
+  return pending;
+}
+
+/**
+ * True if the request must be retried. A request with an unknown outcome is retried only if it is
+ * idempotent.
+ */
+function needsRetry({ kind }: AnyRequest, response: Response): boolean {
+  if (response.kind === "failed") return kind !== "write-together";
+  if (response.kind !== "rejected") return false;
+  const isFirstPhase = kind === "prepare-part" || kind === "read-part" || kind === "write-together";
+  return response.reason === "no-leader" || (response.reason === "throttled" && !isFirstPhase);
+}
+
+function scheduleSweep(state: CoordinatorState, effects: CoordinatorEffects): void {
+  if (state.sweeping) return;
+  state.sweeping = true;
+  const { coordinatorRetry } = state.setup.config;
+  effects.setTimer("asks", coordinatorRetry, coordinatorRetry);
+}
+
+/** Retries rejected requests, and resends timed-out requests through another router. */
+export function retryCoordinatorRequests(
+  state: CoordinatorState,
+  isWanted: (purpose: RequestPurpose) => boolean,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  state.sweeping = false;
+  const { near, far, config } = state.setup;
+  for (const [id, pending] of [...state.asks]) {
+    const isTimedOut = at >= after(pending.sent, config.coordinatorPatience);
+    if (!pending.refused && !isTimedOut) continue;
+    state.asks.delete(id);
+    if (!isWanted(pending.about)) continue;
+    if (pending.request.kind === "write-together" && !pending.refused) continue;
+    effects.mark("coordinator-asks-again");
+    const routers = isTimedOut && !pending.refused ? [...near, ...far] : near;
+    send(state, { ...pending, sent: at, refused: false }, routers, effects);
+  }
+  if (state.asks.size > 0) scheduleSweep(state, effects);
+}

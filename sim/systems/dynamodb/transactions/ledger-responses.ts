@@ -1,0 +1,135 @@
+/**
+ * Handles responses from the ledger. An unexpected entry means that another coordinator is handling
+ * the same transaction or that the token was used before. The coordinator then reads the entry and
+ * continues from its state.
+ */
+
+import type { Response } from "../../../client/operation.ts";
+import { after, between, type LocalTime } from "../../../kernel/time.ts";
+import type { Value } from "../../../parts/condition.ts";
+import type { TransactionId } from "../messages/transactions.ts";
+import {
+  computeReplayCharge,
+  rejectTransaction,
+  respondToTransaction,
+} from "./client-responses.ts";
+import { sendCoordinatorRequest } from "./coordinator-requests.ts";
+import type {
+  CoordinatorEffects,
+  CoordinatorState,
+  WriteTransactionState,
+} from "./coordinator-state.ts";
+import {
+  createLedgerGet,
+  isSameBody,
+  type LedgerEntry,
+  parseLedgerEntry,
+  serializeLedgerEntry,
+} from "./ledger.ts";
+import { writeLedgerEntry } from "./ledger-writes.ts";
+import { getTimestampTime } from "./timestamps.ts";
+import { releaseLatePrepare } from "./transaction-recovery.ts";
+import { runTransactionStage } from "./transaction-stages.ts";
+
+/** Reads the ledger entry, because it is unknown or differs from what was expected. */
+function readEntry(
+  state: CoordinatorState,
+  { id }: WriteTransactionState,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  sendCoordinatorRequest(
+    state,
+    { kind: "ledger", id },
+    createLedgerGet(state.setup.region, id),
+    at,
+    effects,
+  );
+}
+
+export function onLedgerResponse(
+  state: CoordinatorState,
+  id: TransactionId,
+  response: Response,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const running = state.running.get(id);
+  if (running === undefined) return;
+  if (response.kind !== "done") {
+    effects.mark("ledger-entry-is-another");
+    return readEntry(state, running, at, effects);
+  }
+  const { entry } = running;
+  const { value } = response;
+  const isWritten = entry !== undefined && value === serializeLedgerEntry(entry);
+  if (!isWritten) return onEntry(state, running, value, at, effects);
+  running.text = String(value);
+  if (running.stage === "completing") state.running.delete(id);
+  else runTransactionStage(state, running, entry, at, effects);
+}
+
+/** Handles the result of a ledger read, or an entry that differs from the one being written. */
+function onEntry(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  value: Value | undefined,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  running.text = value === undefined ? undefined : String(value);
+  if (value === undefined) return onMissingEntry(state, running, at, effects);
+  const entry = parseLedgerEntry(value);
+  if (running.stage === "creating") return onExistingEntry(state, running, entry, at, effects);
+  if (entry.stage === "completed" && running.found !== undefined) {
+    releaseLatePrepare(state, running, at, effects);
+  }
+  runTransactionStage(state, running, entry, at, effects);
+}
+
+/**
+ * The transaction never started or has been purged, so any item that it prepared must be released.
+ */
+function onMissingEntry(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  if (running.stage === "creating") return writeLedgerEntry(state, running, at, effects);
+  state.running.delete(running.id);
+  releaseLatePrepare(state, running, at, effects);
+}
+
+/** Handles an existing entry for the same token. */
+function onExistingEntry(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  entry: LedgerEntry,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const { entry: ownEntry, asker } = running;
+  // The earlier write succeeded even though its response was lost.
+  if (ownEntry?.stamp === entry.stamp)
+    return runTransactionStage(state, running, entry, at, effects);
+  const { stalledAfter, tokenLife } = state.setup.config;
+  const rejectWith = (reason: "in-progress" | "idempotent-parameter-mismatch") => {
+    state.running.delete(running.id);
+    if (asker !== undefined) rejectTransaction(asker, reason, effects);
+  };
+  const { stage, completed } = entry;
+  if (completed !== undefined && between(completed, at) >= tokenLife) {
+    return writeLedgerEntry(state, running, at, effects);
+  }
+  if (ownEntry !== undefined && !isSameBody(ownEntry.actions, entry.actions)) {
+    return rejectWith("idempotent-parameter-mismatch");
+  }
+  if (stage === "completed") {
+    state.running.delete(running.id);
+    return respondToTransaction(running, entry, computeReplayCharge(entry), effects);
+  }
+  if (at < after(getTimestampTime(entry.stamp), stalledAfter)) return rejectWith("in-progress");
+  effects.mark("transaction-taken-over");
+  runTransactionStage(state, running, entry, at, effects);
+}

@@ -1,0 +1,103 @@
+/**
+ * Records each stage of a write transaction in the ledger before it is carried out. Each write is
+ * conditional on the entry that this coordinator last saw. `ledger-responses.ts` handles a failed
+ * condition.
+ */
+
+import type { LocalTime } from "../../../kernel/time.ts";
+import { sumCharges } from "../charge.ts";
+import { computePrepareCharge, respondToTransaction } from "./client-responses.ts";
+import { sendCoordinatorRequest } from "./coordinator-requests.ts";
+import {
+  buggy,
+  type CoordinatorEffects,
+  type CoordinatorState,
+  type WriteTransactionState,
+} from "./coordinator-state.ts";
+import { createLedgerPut, type LedgerEntry, serializeLedgerEntry } from "./ledger.ts";
+import { listCancellationReasons, listFailureDetails } from "./part-results.ts";
+
+export function createLedgerEntry(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  running.stage = "creating";
+  writeLedgerEntry(state, running, at, effects);
+}
+
+/** Decides to commit or cancel, once all items have responded to the prepare. */
+export function decideTransaction(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  entry: LedgerEntry,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  running.stage = "deciding";
+  const { answers } = running;
+  const units = answers.map((result) => result?.units ?? 0);
+  const isRejected = answers.some((result) => result?.kind === "refused");
+  running.entry = isRejected
+    ? {
+        ...entry,
+        stage: "cancelling",
+        reasons: listCancellationReasons(answers),
+        ...withDetails(answers),
+        units,
+      }
+    : { ...entry, stage: "committing", units };
+  writeLedgerEntry(state, running, at, effects);
+}
+
+function withDetails(answers: WriteTransactionState["answers"]): Pick<LedgerEntry, "details"> {
+  const details = listFailureDetails(answers);
+  return details === undefined ? {} : { details };
+}
+
+/** Every item has been written or released, so respond to the client and then update the ledger. */
+export function completeTransaction(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  entry: LedgerEntry,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  running.stage = "completing";
+  const parts = running.answers.map((result) =>
+    result?.kind === "done"
+      ? {
+          value: result.value,
+          version: result.version,
+          ...(result.before === undefined ? {} : { before: result.before }),
+        }
+      : { value: undefined, version: 0 },
+  );
+  const ended: LedgerEntry = { ...entry, stage: "completed", completed: at };
+  running.entry = entry.reasons === undefined ? { ...ended, parts } : ended;
+  // The index charges are known from the commit responses.
+  const indexCharges = running.answers.filter((result) => result !== undefined);
+  respondToTransaction(
+    running,
+    running.entry,
+    sumCharges([computePrepareCharge(entry), ...indexCharges]),
+    effects,
+  );
+  writeLedgerEntry(state, running, at, effects);
+}
+
+/** Writes the intended ledger entry, conditional on the last known one. */
+export function writeLedgerEntry(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const { id, entry, text, stage } = running;
+  if (entry === undefined) return;
+  const put = createLedgerPut(state.setup.region, id, serializeLedgerEntry(entry), text);
+  const isBlind = stage === "deciding" && buggy(state, "decides-by-itself");
+  const request = isBlind && put.kind === "put" ? { ...put, condition: undefined } : put;
+  sendCoordinatorRequest(state, { kind: "ledger", id }, request, at, effects);
+}

@@ -1,0 +1,172 @@
+/**
+ * A read transaction (ATC '23, §3.4) reads all items twice. If no item changed in between, the
+ * values were all current at one instant. It writes nothing and takes no locks.
+ *
+ * With `readsInOneRound` (§4), it has a timestamp and needs only one round: a leader responds if
+ * the item is unchanged as of that timestamp, and then rejects older writes
+ * (`replication-group/transactions/read-timestamps.ts`).
+ */
+
+import type { Response, TransactGet } from "../../../client/operation.ts";
+import type { Address } from "../../../kernel/role.ts";
+import { after, type LocalTime } from "../../../kernel/time.ts";
+import { itemKey } from "../../../parts/primary-key.ts";
+import type { Charge } from "../charge.ts";
+import { readsLeaveTimestamps } from "../replication-group/transactions/read-timestamps.ts";
+import { rejectTransaction } from "./client-responses.ts";
+import { sendCoordinatorRequest } from "./coordinator-requests.ts";
+import {
+  buggy,
+  type CoordinatorEffects,
+  type CoordinatorState,
+  type PartResult,
+  type ReadTransactionState,
+  type RequestPurpose,
+} from "./coordinator-state.ts";
+import { unassignedRequestId } from "./ledger.ts";
+import { isComplete, listCancellationReasons, toPartResult } from "./part-results.ts";
+import { issueTimestampAfter } from "./timestamps.ts";
+import { maxBytesPerTransaction, maxItemsPerTransaction } from "./write-transaction.ts";
+
+export function onTransactGet(
+  state: CoordinatorState,
+  router: Address,
+  { request, items }: TransactGet,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const asker = { router, request };
+  if (state.readings.has(request)) return;
+  if (items.length === 0 || items.length > maxItemsPerTransaction)
+    return rejectTransaction(asker, "unsupported", effects);
+  const itemKeys = items.map(({ table = "", key, sort }) => ({ table, key: itemKey(key, sort) }));
+  const reading: ReadTransactionState = {
+    asker,
+    items: itemKeys,
+    begun: at,
+    round: 0,
+    answers: [],
+    before: undefined,
+  };
+  state.readings.set(request, reading);
+  startRound(state, reading, at, effects);
+}
+
+function startRound(
+  state: CoordinatorState,
+  reading: ReadTransactionState,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  reading.round += 1;
+  reading.answers = reading.items.map(() => undefined);
+  const { config, number } = state.setup;
+  if (readsLeaveTimestamps(config)) state.stamp = issueTimestampAfter(state.stamp, at, number);
+  const timestamp = readsLeaveTimestamps(config) ? { stamp: state.stamp } : {};
+  reading.items.forEach((item, index) => {
+    const purpose = { kind: "read", reading: reading.asker.request, index } as const;
+    sendCoordinatorRequest(
+      state,
+      purpose,
+      { kind: "read-part", request: unassignedRequestId, ...timestamp, ...item },
+      at,
+      effects,
+    );
+  });
+}
+
+export function onReadPartResponse(
+  state: CoordinatorState,
+  { reading: request, index }: Extract<RequestPurpose, { kind: "read" }>,
+  response: Response,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const reading = state.readings.get(request);
+  if (reading === undefined) return;
+  reading.answers[index] ??= toPartResult(response);
+  if (!isComplete(reading.answers)) return;
+  const { answers, before, round } = reading;
+  if (sumBytes(answers) > maxBytesPerTransaction) {
+    state.readings.delete(request);
+    return rejectTransaction(reading.asker, "transaction-too-large", effects);
+  }
+  const { readRounds, readsInOneRound } = state.setup.config;
+  const isRejected = answers.some((result) => result?.kind === "refused");
+  const isStable =
+    before !== undefined &&
+    answers.every((result, position) => isSameVersion(result, before[position]));
+  if (!isRejected && (isStable || readsInOneRound || buggy(state, "reads-once"))) {
+    return succeed(state, reading, effects);
+  }
+  // A rejected round leaves nothing to compare with, so two more rounds are needed (one in
+  // one-round mode).
+  const needed = isRejected && !readsInOneRound ? 2 : 1;
+  if (round + needed > readRounds) return cancel(state, reading, effects);
+  reading.before = isRejected ? undefined : answers;
+  startRound(state, reading, at, effects);
+}
+
+const sumBytes = (answers: ReadTransactionState["answers"]): number =>
+  answers.reduce((sum, result) => sum + (result?.kind === "done" ? result.bytes : 0), 0);
+
+const isSameVersion = (one: PartResult | undefined, other: PartResult | undefined): boolean =>
+  one?.kind === "done" && other?.kind === "done" && one.version === other.version;
+
+function succeed(
+  state: CoordinatorState,
+  { asker, answers, round }: ReadTransactionState,
+  effects: CoordinatorEffects,
+): void {
+  const { router, request } = asker;
+  state.readings.delete(request);
+  effects.mark("read-transaction-done");
+  const done = answers.flatMap((result) => (result?.kind === "done" ? [result] : []));
+  const { units } = computeCharge(answers, round);
+  const parts = done.map(({ value, version }) => ({ value, version }));
+  effects.send(router, { kind: "done", request, value: undefined, version: 0, units, parts });
+}
+
+/**
+ * Cancels the transaction. Items that changed between rounds are reported as conflicts, as are
+ * prepared items.
+ */
+function cancel(
+  state: CoordinatorState,
+  { asker, answers, before, round }: ReadTransactionState,
+  effects: CoordinatorEffects,
+): void {
+  const { router, request } = asker;
+  state.readings.delete(request);
+  effects.mark("read-transaction-canceled");
+  const reasons = listCancellationReasons(answers).map((reason, index) => {
+    const hasChanged = before !== undefined && !isSameVersion(answers[index], before[index]);
+    return reason === "None" && hasChanged ? "TransactionConflict" : reason;
+  });
+  const reason = "transaction-canceled";
+  effects.send(router, {
+    kind: "rejected",
+    request,
+    reason,
+    reasons,
+    ...computeCharge(answers, round),
+  });
+}
+
+/**
+ * Charges at most two reads per item, however many rounds it took (developer guide, transactions).
+ */
+const computeCharge = (
+  answers: ReadTransactionState["answers"],
+  round: number,
+): Pick<Charge, "units"> => ({
+  units: Math.min(2, round) * answers.reduce((sum, result) => sum + (result?.units ?? 0), 0),
+});
+
+/** Drops read transactions so old that their clients have given up. */
+export function dropAbandonedReads(state: CoordinatorState, at: LocalTime): void {
+  const { stalledAfter } = state.setup.config;
+  for (const [request, { begun }] of state.readings) {
+    if (at >= after(begun, stalledAfter)) state.readings.delete(request);
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * Recovery: a coordinator completes a transaction that another coordinator started (ATC '23, §3.5).
+ */
+
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { FinishTransaction } from "../messages/transactions.ts";
+import { sendCoordinatorRequest } from "./coordinator-requests.ts";
+import type {
+  CoordinatorEffects,
+  CoordinatorState,
+  WriteTransactionState,
+} from "./coordinator-state.ts";
+import { createLedgerGet, unassignedRequestId } from "./ledger.ts";
+
+export function onFinishTransaction(
+  state: CoordinatorState,
+  { id, found }: FinishTransaction,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  if (state.running.has(id)) return;
+  effects.mark("transaction-recovered");
+  const running: WriteTransactionState = {
+    id,
+    asker: undefined,
+    stage: "looking",
+    entry: undefined,
+    text: undefined,
+    answers: [],
+    ...(found === undefined ? {} : { found }),
+  };
+  state.running.set(id, running);
+  sendCoordinatorRequest(
+    state,
+    { kind: "ledger", id },
+    createLedgerGet(state.setup.region, id),
+    at,
+    effects,
+  );
+}
+
+/**
+ * Releases an item that is prepared by a completed transaction, which happens if a prepare arrives
+ * late.
+ */
+export function releaseLatePrepare(
+  state: CoordinatorState,
+  { id, found }: WriteTransactionState,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  if (found === undefined) return;
+  effects.mark("late-prepare-released");
+  const request = { kind: "cancel-part", request: unassignedRequestId, ...found, id } as const;
+  sendCoordinatorRequest(state, { kind: "stray" }, request, at, effects);
+}

@@ -1,0 +1,71 @@
+/** Advances a write transaction from the stage recorded in the ledger. */
+
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { InternalRequest } from "../messages/internal-requests.ts";
+import type { PreparedPart, TransactionId } from "../messages/transactions.ts";
+import { computePrepareCharge, respondToTransaction } from "./client-responses.ts";
+import { sendCoordinatorRequest } from "./coordinator-requests.ts";
+import {
+  buggy,
+  type CoordinatorEffects,
+  type CoordinatorState,
+  type WriteTransactionState,
+} from "./coordinator-state.ts";
+import { type LedgerAction, type LedgerEntry, unassignedRequestId } from "./ledger.ts";
+import { decideTransaction } from "./ledger-writes.ts";
+
+/**
+ * Sends the current stage's request to every item, or responds to the client if the transaction is
+ * complete.
+ */
+export function runTransactionStage(
+  state: CoordinatorState,
+  running: WriteTransactionState,
+  entry: LedgerEntry,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  running.entry = entry;
+  running.answers = entry.actions.map(() => undefined);
+  if (entry.stage === "completed") {
+    state.running.delete(running.id);
+    return respondToTransaction(running, entry, computePrepareCharge(entry), effects);
+  }
+  if (entry.stage === "preparing" && buggy(state, "commit-without-prepare")) {
+    running.answers = entry.actions.map(() => skippedPrepareResult);
+    return decideTransaction(state, running, entry, at, effects);
+  }
+  running.stage = entry.stage === "preparing" ? "preparing" : "ending";
+  if (entry.stage === "committing" && buggy(state, "answers-before-commit")) {
+    respondToTransaction(running, entry, computePrepareCharge(entry), effects);
+  }
+  entry.actions.forEach((action, index) => {
+    const purpose = { kind: "part", id: running.id, index } as const;
+    sendCoordinatorRequest(
+      state,
+      purpose,
+      createPartRequest(running.id, entry, action),
+      at,
+      effects,
+    );
+  });
+}
+
+const skippedPrepareResult = {
+  kind: "done",
+  value: undefined,
+  version: 0,
+  units: 0,
+  bytes: 0,
+} as const;
+
+function createPartRequest(
+  id: TransactionId,
+  { stage, stamp }: LedgerEntry,
+  { table, key, action }: LedgerAction,
+): InternalRequest {
+  const item = { request: unassignedRequestId, table, key };
+  if (stage === "cancelling") return { kind: "cancel-part", ...item, id };
+  const part: PreparedPart = { id, stamp, action };
+  return { kind: stage === "preparing" ? "prepare-part" : "commit-part", ...item, part };
+}

@@ -1,0 +1,178 @@
+/**
+ * A write transaction (ATC '23, Listing 2) prepares all items. If every prepare succeeds, it
+ * commits them; otherwise it cancels them. The client gets its response once every item has been
+ * written or released (§3.3).
+ */
+
+import type { ChangeAction, Response, TransactAction } from "../../../client/operation.ts";
+import type { Address } from "../../../kernel/role.ts";
+import type { LocalTime } from "../../../kernel/time.ts";
+import { itemKey } from "../../../parts/primary-key.ts";
+import type { DocumentChange } from "../documents/change.ts";
+import type { DynamoDbRejectionReason } from "../errors.ts";
+import type { TransactDocuments } from "../messages/internal-requests.ts";
+import type { PartAction, TransactionId } from "../messages/transactions.ts";
+import { rejectTransaction } from "./client-responses.ts";
+import {
+  buggy,
+  type CoordinatorEffects,
+  type CoordinatorState,
+  type RequestPurpose,
+  type TransactionClient,
+  type WriteTransactionState,
+} from "./coordinator-state.ts";
+import { isSameBody, type LedgerAction, type LedgerEntry } from "./ledger.ts";
+import { completeTransaction, createLedgerEntry, decideTransaction } from "./ledger-writes.ts";
+import {
+  canRunInOneRound,
+  sendOneRoundTransaction,
+  toOneRoundResponse,
+} from "./one-round-transaction.ts";
+import { isComplete, toPartResult } from "./part-results.ts";
+import { issueTimestampAfter } from "./timestamps.ts";
+
+/**
+ * Limits on the number of items in a transaction and their total size (developer guide,
+ * transactions).
+ */
+export const maxItemsPerTransaction = 100;
+export const maxBytesPerTransaction = 4_194_304;
+
+export function onTransactWrite(
+  state: CoordinatorState,
+  router: Address,
+  request: TransactDocuments,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const asker = { router, request: request.request };
+  const actions = request.actions.map(toLedgerAction);
+  const id = chooseTransactionId(state, request);
+  const reason = findRejectionReason(state.running.get(id), actions);
+  if (reason !== undefined) return rejectTransaction(asker, reason, effects);
+  if (canRunInOneRound(state, request, actions)) {
+    return sendOneRoundTransaction(state, asker, request, actions, at, effects);
+  }
+  beginTwoPhase(state, asker, id, actions, at, effects);
+}
+
+/**
+ * Handles the leader's response to a one-round transaction, falling back to the two-phase protocol
+ * if needed.
+ */
+export function onOneRoundResponse(
+  state: CoordinatorState,
+  { asker, asked: requested }: Extract<RequestPurpose, { kind: "at-once" }>,
+  response: Response,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const clientResponse = toOneRoundResponse(asker, requested, response);
+  if (clientResponse !== undefined) return effects.send(asker.router, clientResponse);
+  beginTwoPhase(
+    state,
+    asker,
+    chooseTransactionId(state, requested),
+    requested.actions.map(toLedgerAction),
+    at,
+    effects,
+  );
+}
+
+/** Starts the two-phase protocol, which uses the ledger. */
+function beginTwoPhase(
+  state: CoordinatorState,
+  asker: TransactionClient,
+  id: TransactionId,
+  actions: readonly LedgerAction[],
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const { number } = state.setup;
+  state.stamp = issueTimestampAfter(state.stamp, at, number);
+  const entry: LedgerEntry = { stage: "preparing", stamp: state.stamp, actions };
+  const running: WriteTransactionState = {
+    id,
+    asker,
+    stage: "creating",
+    entry,
+    text: undefined,
+    answers: [],
+  };
+  state.running.set(id, running);
+  effects.mark("transaction-begun");
+  createLedgerEntry(state, running, at, effects);
+}
+
+/**
+ * Uses the idempotency token as the ID, so that a retry finds the same entry. Without a token,
+ * generates a unique ID.
+ */
+function chooseTransactionId(
+  state: CoordinatorState,
+  { token, request }: TransactDocuments,
+): TransactionId {
+  const isNew = token === undefined || buggy(state, "token-not-checked");
+  return (isNew ? `${state.self}/${request}` : token) as TransactionId;
+}
+
+function findRejectionReason(
+  running: WriteTransactionState | undefined,
+  actions: readonly LedgerAction[],
+): DynamoDbRejectionReason | undefined {
+  if (running?.entry !== undefined) {
+    return isSameBody(running.entry.actions, actions)
+      ? "in-progress"
+      : "idempotent-parameter-mismatch";
+  }
+  if (running !== undefined) return "in-progress";
+  const bytes = actions.reduce(
+    (sum, { action }) => sum + ("bytes" in action ? action.bytes : 0),
+    0,
+  );
+  if (bytes > maxBytesPerTransaction) return "transaction-too-large";
+  const items = new Set(actions.map(({ table, key }) => `${table}/${key}`));
+  const isValid =
+    actions.length > 0 && actions.length <= maxItemsPerTransaction && items.size === actions.length;
+  return isValid ? undefined : "unsupported";
+}
+
+function toLedgerAction(requested: TransactAction | ChangeAction): LedgerAction {
+  const { table = "", key, sort } = requested;
+  return { table, key: itemKey(key, sort), action: toPartAction(requested) };
+}
+
+function toPartAction({ condition, ...requested }: TransactAction | ChangeAction): PartAction {
+  const conditionField = condition === undefined ? {} : { condition };
+  switch (requested.kind) {
+    case "put": {
+      const { value, bytes, attributes } = requested;
+      const attributesField = attributes === undefined ? {} : { attributes };
+      return { kind: "put", value, bytes, ...attributesField, ...conditionField };
+    }
+    case "update":
+      return { kind: "update", add: requested.add, bytes: requested.bytes, ...conditionField };
+    case "change-document": {
+      const { kind, bytes } = requested;
+      return { kind, change: requested.change as DocumentChange, bytes };
+    }
+    default:
+      return { kind: requested.kind, ...conditionField };
+  }
+}
+
+export function onPartResponse(
+  state: CoordinatorState,
+  { id, index }: Extract<RequestPurpose, { kind: "part" }>,
+  response: Response,
+  at: LocalTime,
+  effects: CoordinatorEffects,
+): void {
+  const running = state.running.get(id);
+  if (running?.entry === undefined) return;
+  running.answers[index] ??= toPartResult(response);
+  if (!isComplete(running.answers)) return;
+  if (running.stage === "preparing")
+    return decideTransaction(state, running, running.entry, at, effects);
+  if (running.stage === "ending") completeTransaction(state, running, running.entry, at, effects);
+}

@@ -1,0 +1,54 @@
+/** Computes the effect of a write on a document, or the reason it is rejected. */
+
+import type { RejectReason, RequestId, TransactAction, Write } from "../../client/operation.ts";
+import { satisfies, type Value } from "../../parts/condition.ts";
+import { formatDocumentName, toDocumentKey } from "./document-key.ts";
+import type { Change, Content } from "./documents.ts";
+
+export type WriteAction = Write | Exclude<TransactAction, { readonly kind: "condition-check" }>;
+
+/** The document's content before the write. Undefined if it has never existed. */
+export type PriorContent = Pick<Content, "value" | "attributes"> | undefined;
+
+export function findWriteRejection(
+  action: Write | TransactAction,
+  before: PriorContent,
+): RejectReason | undefined {
+  if (action.condition !== undefined && !satisfies(action.condition, before?.value)) {
+    return "condition-failed";
+  }
+  return action.kind === "update" && typeof before?.value === "string" ? "unsupported" : undefined;
+}
+
+export function computeChange(
+  action: WriteAction,
+  before: PriorContent,
+  request: RequestId,
+): Change {
+  const { table, sort } = action;
+  const attributes = computeNewAttributes(action, before);
+  return {
+    key: formatDocumentName(action),
+    value: computeNewValue(action, before?.value),
+    bytes: action.kind === "delete" ? 0 : action.bytes,
+    request,
+    ...(table === undefined && sort === undefined ? {} : { of: toDocumentKey(action) }),
+    ...(attributes === undefined ? {} : { attributes }),
+  };
+}
+
+function computeNewValue(action: WriteAction, before: Value | undefined): Value | undefined {
+  switch (action.kind) {
+    case "put":
+      return action.value;
+    case "update":
+      return Number(before ?? 0) + action.add;
+    case "delete":
+      return undefined;
+  }
+}
+
+function computeNewAttributes(action: WriteAction, before: PriorContent): Content["attributes"] {
+  if (action.kind === "put") return action.attributes;
+  return action.kind === "update" && before?.value !== undefined ? before.attributes : undefined;
+}

@@ -1,0 +1,155 @@
+/**
+ * A secondary tails the oplog of its sync source, which is the primary or another secondary that is
+ * ahead of it.
+ */
+
+import type { Address } from "../../kernel/role.ts";
+import { type Duration, ms } from "../../kernel/time.ts";
+import type { Entry } from "./entry.ts";
+import {
+  flushJournal,
+  getReportedPosition,
+  reportsOnlyDurable,
+  scheduleJournalFlush,
+} from "./journal.ts";
+import type { Batch, MongoEffects } from "./messages.ts";
+import { addEntry, applyUpTo, hasEntry } from "./oplog.ts";
+import { getOpTimeLsn, getOpTimeTerm, type OpTime } from "./optime.ts";
+import { listOtherMembers, type MemberState } from "./state.ts";
+import { sendCommitPoint, sendNewEntries } from "./sync-source.ts";
+import { notePrimary, noteTerm } from "./terms.ts";
+
+/**
+ * Chooses the primary if it responds, otherwise the most advanced member. Ties go to the member
+ * that heard from the primary most recently. A member that knows no more than this one is not a
+ * candidate.
+ */
+function chooseSyncSource(state: MemberState): Address | undefined {
+  const { primary, self, peers, setup, last } = state;
+  const isResponsive = (member: Address): boolean => {
+    const peer = peers.get(member);
+    return peer !== undefined && state.at - peer.heardAt < getSourceTimeout(state);
+  };
+  if (primary !== undefined && primary !== self && isResponsive(primary)) return primary;
+  if (!setup.config.chaining) return undefined;
+  let best: Address | undefined;
+  let [furthest, ago] = [last, getSourceTimeout(state)];
+  for (const { address, isArbiter } of listOtherMembers(state)) {
+    if (isArbiter || !isResponsive(address)) continue;
+    const peer = peers.get(address)!;
+    if (peer.last < furthest || (peer.last === furthest && peer.primary.ago >= ago)) continue;
+    [best, furthest, ago] = [address, peer.last, peer.primary.ago];
+  }
+  return best;
+}
+
+/** Two heartbeat intervals, plus half an interval for network delay. */
+const getSourceTimeout = ({ setup }: MemberState): number => 2.5 * setup.config.heartbeatEvery;
+
+/** Checks that the sync source is still the best one and is still sending, and switches if not. */
+export function checkSyncSource(state: MemberState, effects: MongoEffects): void {
+  if (state.role !== "secondary") return;
+  const { source, at, heardSourceAt } = state;
+  const best = chooseSyncSource(state);
+  if (best === undefined || (best === source && at - heardSourceAt < getSourceTimeout(state)))
+    return;
+  startTailing(state, best, effects);
+}
+
+/** Retries shortly, because a new primary may be behind only briefly. */
+export const scheduleSyncSourceCheck = (effects: MongoEffects): void =>
+  effects.setTimer("follow", retryInterval, retryInterval);
+
+export function startTailing(state: MemberState, source: Address, effects: MongoEffects): void {
+  stopTailing(state, effects);
+  state.source = source;
+  state.heardSourceAt = state.at;
+  effects.send(source, { kind: "tail", after: state.last });
+}
+
+export function stopTailing(state: MemberState, effects: MongoEffects): void {
+  if (state.source !== undefined) effects.send(state.source, { kind: "stop-tailing" });
+  state.source = undefined;
+}
+
+export function onBatch(
+  state: MemberState,
+  from: Address,
+  batch: Batch,
+  effects: MongoEffects,
+): void {
+  noteTerm(state, batch.term, effects);
+  if (from !== state.source) return;
+  state.heardSourceAt = state.at;
+  notePrimary(state, batch);
+  if (batch.wantsPosition) reportOplogPosition(state, effects);
+  if (batch.entries.length === 0) return learnCommitted(state, batch.committed, effects);
+  const newEntries = extractNewEntries(state, batch);
+  if (newEntries === undefined) return restartTailing(state, from, effects);
+  if (newEntries.length === 0) return reportOplogPosition(state, effects);
+  for (const entry of newEntries) addEntry(state, entry);
+  if (state.tailers.size > 0) sendNewEntries(state, newEntries, effects);
+  if (reportsOnlyDurable(state)) flushJournal(state, effects);
+  else {
+    scheduleJournalFlush(state, effects);
+    reportOplogPosition(state, effects);
+  }
+  learnCommitted(state, batch.committed, effects);
+  scheduleApply(state, effects);
+}
+
+/**
+ * Returns the entries that extend this member's oplog, or undefined if there is a gap or the
+ * histories have diverged.
+ */
+function extractNewEntries(
+  { last }: MemberState,
+  { entries, after }: Batch,
+): readonly Entry[] | undefined {
+  const known = getOpTimeLsn(last) - entries[0]!.lsn + 1;
+  if (known === 0) return after === last ? entries : undefined;
+  if (known < 0) return undefined;
+  if (known > entries.length) return [];
+  return entries[known - 1]!.term === getOpTimeTerm(last) ? entries.slice(known) : undefined;
+}
+
+/**
+ * Requests the oplog again. This is rate-limited because other batches in flight would show the
+ * same gap.
+ */
+function restartTailing(state: MemberState, source: Address, effects: MongoEffects): void {
+  if (state.at - state.askedAgainAt < retryInterval) return;
+  state.askedAgainAt = state.at;
+  effects.mark("oplog-asked-again");
+  effects.send(source, { kind: "tail", after: state.last });
+}
+
+const retryInterval = ms(50);
+
+/** Reports this member's oplog position toward the primary. */
+export function reportOplogPosition(state: MemberState, effects: MongoEffects): void {
+  const { source, self, term } = state;
+  if (source === undefined) return;
+  const position = {
+    kind: "position",
+    member: self,
+    has: getReportedPosition(state),
+    passed: 0,
+  } as const;
+  effects.send(source, term > getOpTimeTerm(position.has) ? { ...position, term } : position);
+}
+
+/** Advances the majority commit point, if that entry is in this member's oplog. */
+export function learnCommitted(state: MemberState, committed: OpTime, effects: MongoEffects): void {
+  if (committed <= state.committed || !hasEntry(state, committed)) return;
+  state.committed = committed;
+  if (state.tailers.size > 0) sendCommitPoint(state, effects);
+}
+
+function scheduleApply(state: MemberState, effects: MongoEffects): void {
+  if (state.isApplying) return;
+  const { applyWithin } = state.setup.config;
+  if (applyWithin === 0) return applyUpTo(state, state.last);
+  state.isApplying = true;
+  effects.setTimer("apply", 1 as Duration, applyWithin);
+}

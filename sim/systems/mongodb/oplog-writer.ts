@@ -1,0 +1,160 @@
+/** The primary appends to its oplog and tracks the majority commit point. */
+
+import type { Address } from "../../kernel/role.ts";
+import { majority, positionReachedBy } from "../../parts/quorum.ts";
+import { type Lsn, recordAt } from "../../parts/replicated-log.ts";
+import { getImplicitWriteConcern, getRequiredCopies, type WriteConcern } from "./concerns.ts";
+import type { Change } from "./documents.ts";
+import { flushJournal, getReportedPosition, scheduleJournalFlush } from "./journal.ts";
+import type { MongoEffects, Position } from "./messages.ts";
+import { addEntry, applyUpTo } from "./oplog.ts";
+import { getOpTimeTerm, type OpTime } from "./optime.ts";
+import { sendResponse } from "./responses.ts";
+import { trackMigrationChanges } from "./sharding/migration-tracking.ts";
+import {
+  buggy,
+  type Confirmation,
+  type CountingWaiter,
+  type MemberSetup,
+  type MemberState,
+  type Waiter,
+} from "./state.ts";
+import { recordTailerPosition, sendCommitPoint, sendNewEntries } from "./sync-source.ts";
+import { noteTerm } from "./terms.ts";
+
+/**
+ * Appends and applies an oplog entry. `isUrgent` flushes the journal immediately, because a request
+ * is waiting for it.
+ */
+export function writeEntry(
+  state: MemberState,
+  changes: readonly Change[],
+  isUrgent: boolean,
+  effects: MongoEffects,
+): OpTime {
+  const entry = { lsn: (state.log.last + 1) as Lsn, term: state.term, at: state.at, changes };
+  trackMigrationChanges(state, changes);
+  addEntry(state, entry);
+  applyUpTo(state, state.last);
+  if (isUrgent) flushJournal(state, effects);
+  else scheduleJournalFlush(state, effects);
+  sendNewEntries(state, [entry], effects);
+  return state.last;
+}
+
+/** Returns the write concern for a write that specifies none. */
+export function getDefaultWriteConcern({ config, members }: MemberSetup): WriteConcern {
+  if (config.writes !== "implicit") return config.writes;
+  const arbiters = members.filter(({ isArbiter }) => isArbiter).length;
+  return getImplicitWriteConcern(members.length - arbiters, arbiters);
+}
+
+/** True if this write concern waits for the journal. */
+export const needsDisk = ({ setup }: MemberState, concern: WriteConcern): boolean =>
+  concern === "journaled" || (concern === "majority" && setup.config.majorityJournaled);
+
+/** Acknowledges a write as soon as its write concern is met. */
+export function respondWhenConcernMet(
+  { leading }: MemberState,
+  concern: WriteConcern,
+  waiter: Waiter,
+  effects: MongoEffects,
+): void {
+  if (concern === "majority") leading!.waiting.push(waiter);
+  else if (concern === "w:0" || concern === "w:1") {
+    effects.mark("write-acknowledged");
+    sendResponse(waiter.to, waiter.response, waiter.upTo, effects);
+  } else leading!.counting.push({ ...waiter, concern });
+}
+
+/** Sends a message to another node once a majority has the given optime. */
+export const sendWhenCommitted = ({ leading }: MemberState, confirmation: Confirmation): void =>
+  void leading!.confirmations!.push(confirmation);
+
+function sendDueConfirmations({ leading, committed }: MemberState, effects: MongoEffects): void {
+  const { confirmations = [] } = leading!;
+  while (confirmations.length > 0 && confirmations[0]!.upTo <= committed) {
+    const { to, message } = confirmations.shift()!;
+    effects.send(to, message);
+  }
+}
+
+/**
+ * Writes a no-op after an idle period, so that secondaries and drivers can measure replication lag.
+ */
+export function writePeriodicNoop(state: MemberState, effects: MongoEffects): void {
+  const { leading, log, setup, at } = state;
+  const lastAt = recordAt(log, log.last)?.at ?? at;
+  if (leading?.isWritable !== true || at - lastAt < setup.config.noopEvery) return;
+  writeEntry(state, [], false, effects);
+}
+
+export function onPosition(
+  state: MemberState,
+  from: Address,
+  position: Position,
+  effects: MongoEffects,
+): void {
+  const { member, has, passed, term = getOpTimeTerm(has) } = position;
+  // A member that has voted in a later term must not help an old primary to commit.
+  if (state.leading !== undefined) noteTerm(state, term, effects);
+  if (member === from) recordTailerPosition(state, from, has, effects);
+  const { leading, source, setup } = state;
+  if (leading === undefined) {
+    // Forward the position toward the primary.
+    if (source !== undefined && source !== member && passed < setup.members.length) {
+      effects.send(source, { ...position, passed: passed + 1 });
+    }
+    return;
+  }
+  leading.heard.set(member, state.at);
+  if (has <= (leading.positions.get(member) ?? 0)) return;
+  leading.positions.set(member, has);
+  advanceCommitPoint(state, effects);
+}
+
+/**
+ * Advances the majority commit point. Entries from earlier terms commit only together with an entry
+ * from the current term.
+ */
+export function advanceCommitPoint(state: MemberState, effects: MongoEffects): void {
+  const { leading, setup, term, committed } = state;
+  if (leading === undefined) return;
+  const needed = majority(setup.members.length);
+  const reached = positionReachedBy(
+    buggy(state, "majority-counts-one-short") ? needed - 1 : needed,
+    [getReportedPosition(state), ...leading.positions.values()],
+  ) as OpTime;
+  if (reached > committed && getOpTimeTerm(reached) === term) {
+    state.committed = reached;
+    const { waiting } = leading;
+    while (waiting.length > 0 && waiting[0]!.upTo <= reached) {
+      const { to, response, upTo } = waiting.shift()!;
+      effects.mark("write-acknowledged");
+      sendResponse(to, response, upTo, effects);
+    }
+    sendCommitPoint(state, effects);
+    sendDueConfirmations(state, effects);
+  }
+  if (leading.counting.length > 0) acknowledgeCountingWaiters(state, effects);
+}
+
+function acknowledgeCountingWaiters(state: MemberState, effects: MongoEffects): void {
+  const leading = state.leading!;
+  leading.counting = leading.counting.filter((waiter) => {
+    if (!isConcernMet(state, waiter)) return true;
+    effects.mark("write-acknowledged");
+    sendResponse(waiter.to, waiter.response, waiter.upTo, effects);
+    return false;
+  });
+}
+
+function isConcernMet(
+  { journal, leading }: MemberState,
+  { concern, upTo }: Pick<CountingWaiter, "concern" | "upTo">,
+): boolean {
+  if (concern === "journaled") return journal.has >= upTo;
+  let copies = 1;
+  for (const has of leading!.positions.values()) if (has >= upTo) copies += 1;
+  return copies >= getRequiredCopies(concern);
+}

@@ -1,0 +1,118 @@
+/**
+ * A new primary first catches up by fetching entries that other members have, so that those writes
+ * do not have to be rolled back. It then writes a no-op in its own term and starts accepting
+ * writes.
+ */
+
+import type { Address } from "../../kernel/role.ts";
+import type { Duration } from "../../kernel/time.ts";
+import { majority } from "../../parts/quorum.ts";
+import { createFlowControl } from "./flow-control.ts";
+import { sendHeartbeats } from "./heartbeats.ts";
+import type { MongoEffects } from "./messages.ts";
+import { applyUpTo } from "./oplog.ts";
+import { startTailing, stopTailing } from "./oplog-fetcher.ts";
+import { writeEntry } from "./oplog-writer.ts";
+import { getShardName, requestClusterMap } from "./sharding/ownership.ts";
+import {
+  buggy,
+  isCatchingUp,
+  isUp,
+  listOtherMembers,
+  type MemberState,
+  type PrimaryState,
+} from "./state.ts";
+import { notifyDrivers, stepDown } from "./terms.ts";
+
+export function becomePrimary(state: MemberState, effects: MongoEffects): void {
+  stopTailing(state, effects);
+  const others = listOtherMembers(state).map(({ address }) => address);
+  state.role = "primary";
+  state.primary = state.self;
+  state.leading = {
+    isWritable: false,
+    electedAt: state.at,
+    handingOverSince: undefined,
+    unheard: new Set(others),
+    heard: new Map(others.map((member) => [member, state.at])),
+    positions: new Map(),
+    waiting: [],
+    counting: [],
+    flow: createFlowControl(state.at),
+    open: new Map(),
+    blocked: [],
+    ...createClusterPrimaryState(state),
+  };
+  effects.mark("election-won");
+  effects.cancelTimer("election");
+  const { electionTimeout } = state.setup.config;
+  effects.setTimer("majority-lost", electionTimeout, electionTimeout);
+  sendHeartbeats(state, effects);
+  catchUp(state, effects);
+}
+
+function createClusterPrimaryState(
+  state: MemberState,
+): Pick<PrimaryState, "confirmations" | "sizes" | "shard"> {
+  if (state.setup.cluster === undefined) return {};
+  if (getShardName(state) === undefined) return { confirmations: [], sizes: new Map() };
+  const idle = { donation: undefined, reception: undefined, leftovers: [] };
+  return { confirmations: [], shard: { isSure: false, wanted: 0, ...idle } };
+}
+
+/**
+ * Advances the catch-up phase. Called whenever the new primary receives a heartbeat or oplog
+ * entries.
+ */
+export function catchUp(state: MemberState, effects: MongoEffects): void {
+  const { leading, peers, last, setup, source } = state;
+  if (leading === undefined || !isCatchingUp(state)) return;
+  if (state.at - leading.electedAt >= setup.config.catchUpTimeout)
+    return startAcceptingWrites(state, effects);
+  const reachable = listOtherMembers(state).filter(
+    ({ address, isArbiter }) => !isArbiter && isUp(state, address),
+  );
+  if (reachable.some(({ address }) => leading.unheard.has(address))) return;
+  let ahead: Address | undefined;
+  let furthest = last;
+  for (const { address } of reachable) {
+    const peerLast = peers.get(address)!.last;
+    if (peerLast > furthest) [ahead, furthest] = [address, peerLast];
+  }
+  if (ahead === undefined) return startAcceptingWrites(state, effects);
+  // The request or its response may have been lost.
+  const isAnswered = state.at - state.heardSourceAt < setup.config.heartbeatEvery;
+  if (source === ahead && isAnswered) return;
+  effects.mark("catching-up");
+  startTailing(state, ahead, effects);
+}
+
+export function startAcceptingWrites(state: MemberState, effects: MongoEffects): void {
+  const { leading } = state;
+  if (leading === undefined || !isCatchingUp(state)) return;
+  stopTailing(state, effects);
+  applyUpTo(state, state.last);
+  leading.isWritable = true;
+  effects.mark("primary-serves");
+  writeEntry(state, [], true, effects);
+  notifyDrivers(state, effects);
+  requestClusterMap(state, effects);
+}
+
+/**
+ * Steps down if the primary has not reached a majority, counting itself, for one election timeout.
+ */
+export function onMajorityTimer(state: MemberState, effects: MongoEffects): void {
+  const { leading, setup } = state;
+  if (leading === undefined) return;
+  const { electionTimeout } = setup.config;
+  const latest = [state.at, ...leading.heard.values()].sort((one, other) => other - one);
+  const silence = state.at - latest[majority(setup.members.length) - 1]!;
+  if (silence >= electionTimeout && !buggy(state, "never-steps-down")) {
+    return stepDown(state, effects);
+  }
+  const wait = (
+    silence < electionTimeout ? electionTimeout - silence : electionTimeout
+  ) as Duration;
+  effects.setTimer("majority-lost", wait, wait);
+}

@@ -1,0 +1,104 @@
+/**
+ * Queries and scans return one page of a member's visible documents. An index is stored on the same
+ * member and updated with the documents, so it never lags. Index lookups take no simulated time.
+ */
+
+import type { Page, PageItem, PageRequest } from "../../client/operation.ts";
+import { computeQueryBounds, itemKey } from "../../parts/primary-key.ts";
+import { toSortRange } from "../../parts/sort-range.ts";
+import type { DocumentKey } from "./document-key.ts";
+import { type Documents, getNewestVersion, getVersionAt, type Version } from "./documents.ts";
+import type { OpTime } from "./optime.ts";
+
+/** The number of documents in a cursor's first batch. */
+const firstBatchSize = 101;
+
+export interface DocumentMatch {
+  /** The document's sort position among all documents. */
+  readonly place: string;
+  readonly item: PageItem;
+}
+
+/** An index query supports only equality on a single value. */
+export const isSupportedQuery = (request: PageRequest): boolean =>
+  request.kind === "scan" || request.index === undefined || request.wanted.kind === "all";
+
+/**
+ * Returns the matching documents. `upTo` is the last optime that the read concern allows, or
+ * undefined for the newest.
+ */
+export function findMatchingDocuments(
+  documents: Documents,
+  request: PageRequest,
+  upTo: OpTime | undefined,
+  isVisible: (place: string) => boolean,
+): readonly DocumentMatch[] {
+  const filter = createFilter(request);
+  const matches: DocumentMatch[] = [];
+  for (const name of documents.keys()) {
+    const version =
+      upTo === undefined ? getNewestVersion(documents, name) : getVersionAt(documents, name, upTo);
+    if (version?.value === undefined || version.isInternal === true) continue;
+    const of = version.of ?? { key: name };
+    if (of.table !== request.table || !filter.document(of, version)) continue;
+    const place = itemKey(of.key, of.sort);
+    if (filter.place(place) && isVisible(place))
+      matches.push({ place, item: toPageItem(request, of, version) });
+  }
+  return matches;
+}
+
+/** Sorts the matches by key hash, ascending or descending, and returns the first page. */
+export function buildPage(matches: readonly DocumentMatch[], request: PageRequest): Page {
+  const { limit = firstBatchSize } = request;
+  const isBackwards = request.kind === "query" && request.backwards;
+  const ordered = [...matches].sort((one, other) =>
+    one.place < other.place === isBackwards ? 1 : -1,
+  );
+  const returned = ordered.slice(0, Math.min(limit, firstBatchSize));
+  return {
+    items: returned.map(({ item }) => item),
+    last: returned.length < ordered.length ? returned.at(-1)?.place : undefined,
+  };
+}
+
+interface QueryFilter {
+  document(of: DocumentKey, version: Version): boolean;
+  place(place: string): boolean;
+}
+
+function createFilter(request: PageRequest): QueryFilter {
+  const { startAfter } = request;
+  const isBackwards = request.kind === "query" && request.backwards;
+  const isAfterCursor = (place: string): boolean =>
+    startAfter === undefined || (isBackwards ? place < startAfter : place > startAfter);
+  if (request.kind === "scan") return { document: () => true, place: isAfterCursor };
+  const { index, key } = request;
+  if (index !== undefined) {
+    const has = (_of: DocumentKey, { attributes }: Version): boolean =>
+      attributes?.[index] !== undefined && String(attributes[index]) === key;
+    return { document: has, place: isAfterCursor };
+  }
+  const { from, to } = computeQueryBounds(key, toSortRange(request.wanted));
+  return {
+    document: (of) => of.key === key,
+    place: (place) => place >= from && place < to && isAfterCursor(place),
+  };
+}
+
+function toPageItem(
+  request: PageRequest,
+  { key, sort }: DocumentKey,
+  { value, bytes, at }: Version,
+): PageItem {
+  const isIndexed = request.kind === "query" && request.index !== undefined;
+  if (!isIndexed) return { key, sort, value: value!, bytes };
+  return {
+    key: request.key,
+    sort: undefined,
+    value: value!,
+    bytes,
+    of: { key, sort },
+    version: at,
+  };
+}

@@ -1,0 +1,114 @@
+/**
+ * Serves reads. The read concern determines what a read can return, and a read in a session must
+ * also reflect everything that the session has seen.
+ */
+
+import type { Get, PageRequest, Response } from "../../client/operation.ts";
+import type { Address } from "../../kernel/role.ts";
+import { seconds } from "../../kernel/time.ts";
+import type { ReadConcern } from "./concerns.ts";
+import { formatDocumentName } from "./document-key.ts";
+import { getNewestVersion, getVersionAt } from "./documents.ts";
+import type { MongoEffects, RoutedMongoRequest } from "./messages.ts";
+import { writeEntry } from "./oplog-writer.ts";
+import type { OpTime } from "./optime.ts";
+import { buildPage, findMatchingDocuments, isSupportedQuery } from "./queries.ts";
+import { getRecipient, sendResponse } from "./responses.ts";
+import type { Config } from "./settings.ts";
+import { isOwnedByShard } from "./sharding/ownership.ts";
+import { buggy, type MemberState } from "./state.ts";
+
+export function getReadConcern(
+  { consistency }: Pick<Get, "consistency">,
+  { strongReads, eventualReads }: Config,
+): ReadConcern {
+  if (consistency === "strong") return strongReads;
+  return consistency === "eventual" ? eventualReads : (consistency as ReadConcern);
+}
+
+/** Returns the last optime that is visible with this read concern. */
+function getVisibleOpTime(state: MemberState, concern: ReadConcern): OpTime {
+  const { applied, committed } = state;
+  const needsMajority =
+    (concern === "majority" || concern === "snapshot") &&
+    !buggy(state, "majority-reads-show-the-newest");
+  return needsMajority ? (Math.min(committed, applied) as OpTime) : applied;
+}
+
+export function onRead(
+  state: MemberState,
+  from: Address,
+  ask: RoutedMongoRequest,
+  request: Get | PageRequest,
+  effects: MongoEffects,
+): void {
+  const concern = getReadConcern(request, state.setup.config);
+  const upTo = getVisibleOpTime(state, concern);
+  if (ask.after !== undefined && upTo < ask.after && !buggy(state, "sessions-do-not-wait")) {
+    effects.mark("read-waits-for-its-session");
+    state.parked = [...state.parked, { from, ask, since: state.at }];
+    return;
+  }
+  const to = getRecipient(from, ask);
+  const { response, bytes } =
+    request.kind === "get" ? readDocument(state, request, upTo) : readPage(state, request, upTo);
+  if (concern !== "linearizable" || buggy(state, "no-proof-of-being-primary")) {
+    return sendResponse(to, response, upTo, effects, bytes);
+  }
+  // Committing a no-op proves that this member is still the only primary, and that a majority has
+  // what was read.
+  const proof = writeEntry(state, [], true, effects);
+  state.leading!.waiting.push({ upTo: proof, to, response });
+}
+
+interface ReadResult {
+  readonly response: Response;
+  readonly bytes: number;
+}
+
+function readDocument({ documents, applied }: MemberState, request: Get, upTo: OpTime): ReadResult {
+  const name = formatDocumentName(request);
+  // Fast path: when reading at the applied position, the newest version is the right one.
+  const found =
+    upTo === applied ? getNewestVersion(documents, name) : getVersionAt(documents, name, upTo);
+  const value = found?.value;
+  const version = found?.value === undefined ? 0 : found.at;
+  const response = { kind: "done", request: request.request, value, version } as const;
+  return { response, bytes: found?.bytes ?? 0 };
+}
+
+function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): ReadResult {
+  const { request } = pageRequest;
+  const concern = getReadConcern(pageRequest, state.setup.config);
+  if (!isSupportedQuery(pageRequest)) {
+    return { response: { kind: "rejected", request, reason: "unsupported" }, bytes: 0 };
+  }
+  const snapshot = upTo === state.applied ? undefined : upTo;
+  const isVisible = (place: string): boolean =>
+    concern === "available" || isOwnedByShard(state, place);
+  const page = buildPage(
+    findMatchingDocuments(state.documents, pageRequest, snapshot, isVisible),
+    pageRequest,
+  );
+  const bytes = page.items.reduce((sum, item) => sum + item.bytes, 0);
+  return { response: { kind: "done", request, value: undefined, page }, bytes };
+}
+
+/** Waiting reads are dropped after this time, long after their clients have given up. */
+const maxWait = seconds(10);
+
+/** Removes and returns the waiting reads that can now be retried. */
+export function takeReadyReads(state: MemberState): MemberState["parked"] {
+  const { parked, role, at } = state;
+  const isReady = ({ ask }: (typeof parked)[number]): boolean => {
+    const concern = getReadConcern(ask.request as Get, state.setup.config);
+    return (
+      (role !== "primary" && role !== "secondary") || getVisibleOpTime(state, concern) >= ask.after!
+    );
+  };
+  const ready = parked.filter(isReady);
+  if (ready.length > 0 || at - parked[0]!.since >= maxWait) {
+    state.parked = parked.filter((each) => !ready.includes(each) && at - each.since < maxWait);
+  }
+  return ready;
+}

@@ -1,0 +1,169 @@
+/**
+ * The donor's side of a range migration. It copies all documents, then sends the changes made in
+ * the meantime, blocking writes for the last of them. The config servers then commit the migration.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import { ms, seconds } from "../../../kernel/time.ts";
+import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import { type Change, getNewestVersion } from "../documents.ts";
+import type { MongoEffects } from "../messages.ts";
+import { buggy, type MemberState, type OutgoingMigration } from "../state.ts";
+import type { ClusterMap, Move } from "./cluster-map.ts";
+import type { MoveOver, MovePartResponse } from "./messages.ts";
+import { isInMigratedRange } from "./migration-tracking.ts";
+
+const resendAfter = ms(200);
+/** How long to wait for the recipient. The shorter timeout applies while writes are blocked. */
+const copyTimeout = seconds(5);
+const criticalSectionTimeout = ms(500);
+
+/**
+ * Called with each new map. Starts the migration that the map assigns to this shard, and stops one
+ * that it no longer lists.
+ */
+export function syncOutgoingMigration(
+  state: MemberState,
+  map: ClusterMap,
+  effects: MongoEffects,
+): void {
+  const { leading, setup } = state;
+  const shard = leading!.shard!;
+  const ownMove = map.moves.find(({ donor }) => donor === setup.cluster!.shard);
+  if (shard.donation !== undefined && shard.donation.move.id !== ownMove?.id) {
+    shard.donation = undefined;
+    effects.cancelTimer("move");
+  }
+  if (ownMove === undefined || shard.donation !== undefined) return;
+  shard.donation = planMigration(state, ownMove);
+  sendNext(state, shard.donation, effects);
+}
+
+/**
+ * Selects as many documents as fit in `rangeSize`, in hash order. Documents with the same key stay
+ * together.
+ */
+function planMigration(state: MemberState, move: Move): OutgoingMigration {
+  const { documents, setup, at } = state;
+  const found: { readonly name: string; readonly hash: string; readonly bytes: number }[] = [];
+  const sessionRecords: string[] = [];
+  for (const name of documents.keys()) {
+    const version = getNewestVersion(documents, name);
+    if (version?.value === undefined || !isInMigratedRange(move, name, version)) continue;
+    const { of, bytes, isInternal } = version;
+    if (isInternal === true) sessionRecords.push(name);
+    else found.push({ name, hash: getCachedKeyHash(of?.key ?? name), bytes });
+  }
+  found.sort((one, other) => (one.hash < other.hash ? -1 : 1));
+  let bytes = 0;
+  const end = found.findIndex((each, index) => {
+    bytes += each.bytes;
+    return bytes > setup.config.rangeSize && index > 0 && each.hash !== found[index - 1]!.hash;
+  });
+  const selected = end === -1 ? found : found.slice(0, end);
+  return {
+    move,
+    until: end === -1 ? move.to : found[end]!.hash,
+    phase: "copying",
+    names: [...sessionRecords, ...selected.map(({ name }) => name)],
+    changed: new Set(),
+    part: undefined,
+    sentAt: at,
+  };
+}
+
+function sendNext(state: MemberState, donation: OutgoingMigration, effects: MongoEffects): void {
+  const { names, changed } = donation;
+  const isCopied = names.length === 0;
+  const next = (isCopied ? [...changed] : names).slice(0, state.setup.config.documentsAtOnce);
+  if (isCopied && next.length === changed.size) {
+    // The recipient must have acknowledged at least one part.
+    const isAgreed = donation.part !== undefined;
+    if (isAgreed && (next.length === 0 || buggy(state, "moves-without-the-last-changes"))) {
+      return requestCommit(state, effects);
+    }
+    donation.phase = "last-changes";
+  }
+  if (isCopied) for (const name of next) changed.delete(name);
+  else donation.names = names.slice(next.length);
+  donation.part = {
+    kind: "move-part",
+    id: donation.move.id,
+    part: (donation.part?.part ?? 0) + 1,
+    changes: next.map((name) => readDocumentContent(state, name)),
+  };
+  donation.sentAt = state.at;
+  send(state, donation, effects);
+}
+
+function readDocumentContent({ documents }: MemberState, key: string): Change {
+  const { at: _, ...content } = getNewestVersion(documents, key)!;
+  return { key, ...content };
+}
+
+/**
+ * Sends the current part to all members of the recipient, because any of them may be its primary.
+ */
+function send(state: MemberState, { part, move }: OutgoingMigration, effects: MongoEffects): void {
+  const { shards } = state.setup.cluster!;
+  const bytes = part!.changes.reduce((sum, each) => sum + each.bytes, 0);
+  for (const member of shards.find(({ name }) => name === move.recipient)!.members) {
+    effects.send(member, part!, bytes);
+  }
+  effects.setTimer("move", resendAfter, resendAfter);
+}
+
+export function onPartResponse(
+  state: MemberState,
+  _from: Address,
+  { kind, id, part }: MovePartResponse,
+  effects: MongoEffects,
+): void {
+  const donation = state.leading?.shard?.donation;
+  if (donation?.move.id !== id || donation.part?.part !== part) return;
+  const { phase } = donation;
+  if (phase === "deciding" || phase === "given-up") return;
+  if (kind === "part-refused") return abortMigration(state, donation, effects);
+  if (phase === "last-changes") return requestCommit(state, effects);
+  sendNext(state, donation, effects);
+}
+
+/** Asks the config servers to commit. Ownership of the range is unknown until they respond. */
+function requestCommit(state: MemberState, effects: MongoEffects): void {
+  const donation = state.leading!.shard!.donation!;
+  donation.phase = "deciding";
+  reportOutcome(state, donation, { until: donation.until }, effects);
+}
+
+function abortMigration(
+  state: MemberState,
+  donation: OutgoingMigration,
+  effects: MongoEffects,
+): void {
+  effects.mark("move-given-up");
+  donation.phase = "given-up";
+  reportOutcome(state, donation, "nothing", effects);
+}
+
+function reportOutcome(
+  { setup, term }: MemberState,
+  { move }: OutgoingMigration,
+  moved: MoveOver["moved"],
+  effects: MongoEffects,
+): void {
+  for (const server of setup.cluster!.configServers) {
+    effects.send(server, { kind: "move-over", id: move.id, term, moved });
+  }
+  effects.setTimer("move", resendAfter, resendAfter);
+}
+
+export function onMoveTimer(state: MemberState, effects: MongoEffects): void {
+  const donation = state.leading?.shard?.donation;
+  if (donation === undefined) return;
+  const { phase, until, sentAt } = donation;
+  if (phase === "deciding") return reportOutcome(state, donation, { until }, effects);
+  if (phase === "given-up") return reportOutcome(state, donation, "nothing", effects);
+  if (state.at - sentAt >= (phase === "copying" ? copyTimeout : criticalSectionTimeout))
+    return abortMigration(state, donation, effects);
+  send(state, donation, effects);
+}

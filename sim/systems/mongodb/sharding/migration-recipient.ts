@@ -1,0 +1,125 @@
+/**
+ * The recipient's side of a range migration. Incoming documents are written like any others but
+ * stay invisible until the map assigns the range to this shard. Orphaned documents, whose range
+ * belongs to another shard, are deleted after a delay.
+ */
+
+import type { Address } from "../../../kernel/role.ts";
+import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import { contains, type KeyRange, wholeRange } from "../../../parts/key-range.ts";
+import { type Change, getNewestVersion } from "../documents.ts";
+import type { MongoEffects } from "../messages.ts";
+import { sendWhenCommitted, writeEntry } from "../oplog-writer.ts";
+import type { MemberState, OrphanedRange } from "../state.ts";
+import { type ClusterMap, listShardRanges } from "./cluster-map.ts";
+import { getLocalMap } from "./local-map.ts";
+import type { MovePart } from "./messages.ts";
+
+/** Handles a migration part. Returns false if the local map does not include the migration yet. */
+export function receiveMovePart(
+  state: MemberState,
+  from: Address,
+  { id, part, changes }: MovePart,
+  effects: MongoEffects,
+): boolean {
+  const { leading } = state;
+  const shard = leading?.shard;
+  if (leading?.isWritable !== true || shard?.isSure !== true) return true;
+  const map = getLocalMap(state)!;
+  if (map.version < id) return false;
+  const move = map.moves.find(
+    (each) => each.id === id && each.recipient === state.setup.cluster!.shard,
+  );
+  const rejectPart = (): void => effects.send(from, { kind: "part-refused", id, part });
+  if (move === undefined) {
+    rejectPart();
+    return true;
+  }
+  if (shard.reception?.move.id !== id) {
+    // Reject if a previous primary received the earlier parts, or if orphans from an earlier
+    // migration remain.
+    if (part !== 1 || listDocumentsInRange(state, move).length > 0) {
+      effects.mark("move-refused");
+      rejectPart();
+      return true;
+    }
+    shard.reception = { move, parts: 0 };
+  }
+  const { reception } = shard;
+  const isNext = part === reception.parts + 1;
+  if (isNext) reception.parts = part;
+  const upTo = writeEntry(state, isNext ? changes : [], true, effects);
+  sendWhenCommitted(state, { upTo, to: from, message: { kind: "part-kept", id, part } });
+  return true;
+}
+
+function listDocumentsInRange({ documents }: MemberState, range: KeyRange): readonly string[] {
+  const found: string[] = [];
+  for (const name of documents.keys()) {
+    const version = getNewestVersion(documents, name)!;
+    if (version.value === undefined || version.isInternal === true) continue;
+    if (contains(range, getCachedKeyHash(version.of?.key ?? name))) found.push(name);
+  }
+  return found;
+}
+
+/**
+ * Called with each new map. Marks for orphan cleanup the ranges that this shard has lost or whose
+ * incoming migration has ended.
+ */
+export function recordOrphanedRanges(
+  state: MemberState,
+  before: ClusterMap | undefined,
+  map: ClusterMap,
+): void {
+  const { leading, setup, at } = state;
+  const shard = leading!.shard!;
+  const name = setup.cluster!.shard!;
+  const { reception } = shard;
+  const incoming = map.moves.find(({ recipient }) => recipient === name);
+  if (reception !== undefined && incoming?.id !== reception.move.id) {
+    shard.reception = undefined;
+    // These documents were never visible here, so they can be deleted immediately.
+    const { from, to } = reception.move;
+    shard.leftovers = [...shard.leftovers, { from, to, since: 0 as typeof at }];
+  }
+  // A new primary does not know how long orphans have been here, so it restarts the delay for the
+  // whole range.
+  const lost: readonly KeyRange[] =
+    before === undefined ? [wholeRange] : listShardRanges(before, name);
+  const currentRanges = JSON.stringify(listShardRanges(map, name));
+  if (before !== undefined && JSON.stringify(lost) === currentRanges) return;
+  shard.leftovers = [...shard.leftovers, ...lost.map((range) => ({ ...range, since: at }))];
+}
+
+/** Maximum number of deletes per oplog entry. */
+const deleteBatchSize = 500;
+
+export function deleteOrphans(state: MemberState, effects: MongoEffects): void {
+  const { leading, setup, at } = state;
+  const shard = leading?.shard;
+  if (leading?.isWritable !== true || shard?.isSure !== true) return;
+  const isDue = ({ since }: OrphanedRange): boolean =>
+    since === 0 || at - since >= setup.config.orphansStay;
+  const due = shard.leftovers.find(isDue);
+  if (due === undefined) return;
+  const map = getLocalMap(state)!;
+  const name = setup.cluster!.shard!;
+  const kept: readonly KeyRange[] = [
+    ...listShardRanges(map, name),
+    ...map.moves.filter(({ recipient }) => recipient === name),
+  ];
+  const names = listDocumentsInRange(state, due).filter((each) => {
+    const hash = getCachedKeyHash(getNewestVersion(state.documents, each)!.of?.key ?? each);
+    return !kept.some((range) => contains(range, hash));
+  });
+  if (names.length <= deleteBatchSize)
+    shard.leftovers = shard.leftovers.filter((each) => each !== due);
+  if (names.length === 0) return;
+  effects.mark("orphans-deleted");
+  const changes = names.slice(0, deleteBatchSize).map((key): Change => {
+    const { of } = getNewestVersion(state.documents, key)!;
+    return { key, value: undefined, bytes: 0, ...(of === undefined ? {} : { of }) };
+  });
+  writeEntry(state, changes, false, effects);
+}

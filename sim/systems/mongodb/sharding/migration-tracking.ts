@@ -1,0 +1,61 @@
+/**
+ * Tracks a range during its outgoing migration: which documents change, and which requests must
+ * wait.
+ */
+
+import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import type { KeyRange } from "../../../parts/key-range.ts";
+import { contains } from "../../../parts/key-range.ts";
+import type { Change, Content } from "../documents.ts";
+import type { MongoRequest } from "../messages.ts";
+import type { MemberState, OutgoingMigration } from "../state.ts";
+import { mapDocumentName } from "./cluster-map.ts";
+
+/**
+ * True if the document migrates with the range. Session records migrate with every range, because a
+ * client may retry at the new shard.
+ */
+export function isInMigratedRange(
+  range: KeyRange,
+  name: string,
+  { of, isInternal }: Content,
+): boolean {
+  if (isInternal === true) return name !== mapDocumentName;
+  return contains(range, getCachedKeyHash(of?.key ?? name));
+}
+
+export const getMigratedRange = ({ move, until }: OutgoingMigration): KeyRange => ({
+  from: move.from,
+  to: until,
+});
+
+export function trackMigrationChanges({ leading }: MemberState, changes: readonly Change[]): void {
+  const donation = leading?.shard?.donation;
+  if (donation === undefined) return;
+  for (const change of changes) {
+    if (isInMigratedRange(getMigratedRange(donation), change.key, change))
+      donation.changed.add(change.key);
+  }
+}
+
+/** True if the request must wait until ownership of the range is decided. */
+export function isBlockedByMigration({ leading }: MemberState, request: MongoRequest): boolean {
+  const donation = leading?.shard?.donation;
+  if (donation === undefined) return false;
+  const { phase } = donation;
+  if (phase === "copying" || phase === "given-up") return false;
+  const isRead = readKinds.has(request.kind);
+  if (isRead && phase === "last-changes") return false;
+  if (request.kind === "scan" || (request.kind === "query" && request.index !== undefined))
+    return true;
+  return listRequestKeys(request).some((key) =>
+    contains(getMigratedRange(donation), getCachedKeyHash(key)),
+  );
+}
+
+const readKinds: ReadonlySet<string> = new Set(["get", "query", "scan", "transact-get"]);
+
+function listRequestKeys(request: MongoRequest): readonly string[] {
+  if (request.kind === "transact-get") return request.items.map(({ key }) => key);
+  return request.kind === "transact-write" ? request.actions.map(({ key }) => key) : [request.key];
+}

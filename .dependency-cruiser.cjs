@@ -135,7 +135,7 @@ module.exports = {
       [
         "^reports/",
         "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text|metrics/quantile)\\.ts$",
-        "^sim/client/(history|operation|outage|waits)\\.ts$",
+        "^sim/client/(history|operation|outage|request-latency)\\.ts$",
         "^sim/kernel/(time|trace/trace)\\.ts$",
         "^sim/parts/condition\\.ts$",
       ],

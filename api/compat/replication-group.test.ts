@@ -3,7 +3,7 @@ import { EffectBuffer } from "../../sim/kernel/effect-buffer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import type { Ballot } from "../../sim/parts/ballot.ts";
-import { createLeaderHarness } from "../../sim/systems/dynamodb/replication-group/leader-harness.ts";
+import { createLeaderHarness } from "../../sim/systems/dynamodb/replication-group/leader-harness.test-helper.ts";
 import { onPrepare, stepDown } from "./replication-group.ts";
 
 test("the replication group handlers keep their released signature of state, time and effects", (t) => {

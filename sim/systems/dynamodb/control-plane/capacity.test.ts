@@ -3,7 +3,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { seconds } from "../../../kernel/time.ts";
 import type { CapacityReport, PartitionUse } from "../admission/messages.ts";
 import { type Config, configure } from "../config.ts";
-import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import type { TableSpec } from "../tables.ts";
 import { controlPlane } from "./control-plane.ts";
 import type { TableChange } from "./table-changes.ts";

@@ -3,7 +3,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import type { SplitRequest } from "../messages/nodes.ts";
-import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import { controlPlane } from "./control-plane.ts";
 
 const wanted = (at: string, leader = "p1@storage-a"): SplitRequest => ({

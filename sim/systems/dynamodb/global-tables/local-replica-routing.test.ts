@@ -5,7 +5,7 @@ import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import { emptyPartitionMap } from "../request-path/partition-map.ts";
 import { requestRouter } from "../request-path/request-router.ts";
-import { createRoleHarness, routeTo } from "../request-path/role-harness.ts";
+import { createRoleHarness, routeTo } from "../request-path/role-harness.test-helper.ts";
 import type { TableSpec } from "../tables.ts";
 import {
   findLocalStrongReadReplica,

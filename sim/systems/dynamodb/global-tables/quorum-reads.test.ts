@@ -4,7 +4,7 @@ import type { Address } from "../../../kernel/role.ts";
 import type { Ballot } from "../../../parts/ballot.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { LogRecord } from "../messages/records.ts";
-import { createLeaderHarness, responses } from "../replication-group/leader-harness.ts";
+import { createLeaderHarness, responses } from "../replication-group/leader-harness.test-helper.ts";
 import { crossRegionTimeouts } from "./strong-tables.ts";
 
 const [self, leader, third] = [

@@ -4,7 +4,7 @@ import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import { configure } from "../config.ts";
-import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";
 import type { StreamRecord } from "../streams/messages.ts";
 

@@ -3,7 +3,7 @@ import type { RequestId } from "../../../client/operation.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { lookUp } from "../../../parts/ordered-map.ts";
 import type { Replicate } from "../messages/internal-requests.ts";
-import { createLeaderHarness } from "../replication-group/leader-harness.ts";
+import { createLeaderHarness } from "../replication-group/leader-harness.test-helper.ts";
 import type { TableSpec } from "../tables.ts";
 
 const life = seconds(10);

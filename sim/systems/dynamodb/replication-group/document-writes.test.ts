@@ -3,7 +3,7 @@ import type { RequestId } from "../../../client/operation.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { DocumentChange } from "../documents/change.ts";
 import type { Document } from "../documents/document.ts";
-import { createLeaderHarness, responses } from "./leader-harness.ts";
+import { createLeaderHarness, responses } from "./leader-harness.test-helper.ts";
 
 const id = { id: { S: "x" } };
 const counted = (count: string): Document => ({ ...id, count: { N: count } });

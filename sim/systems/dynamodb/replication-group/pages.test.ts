@@ -3,7 +3,7 @@ import type { Put, Query, RequestId } from "../../../client/operation.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { PagePart } from "../messages/internal-requests.ts";
 import type { IndexSpec, TableSpec } from "../tables.ts";
-import { createLeaderHarness } from "./leader-harness.ts";
+import { createLeaderHarness } from "./leader-harness.test-helper.ts";
 
 const byTotal: IndexSpec = {
   name: "by-total",

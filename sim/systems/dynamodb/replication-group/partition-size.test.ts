@@ -5,8 +5,8 @@ import { pointAt, wholeRange } from "../../../parts/key-range.ts";
 import { fromEntries } from "../../../parts/ordered-map.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { Item } from "../messages/records.ts";
-import { put } from "../request-path/role-harness.ts";
-import { createLeaderHarness } from "./leader-harness.ts";
+import { put } from "../request-path/role-harness.test-helper.ts";
+import { createLeaderHarness } from "./leader-harness.test-helper.ts";
 import { findMiddleKey, measurePartitionBytes } from "./partition-size.ts";
 
 const holding = (weights: Readonly<Record<string, number>>) =>

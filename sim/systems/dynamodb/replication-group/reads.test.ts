@@ -6,7 +6,7 @@ import { stepDown } from "../../../parts/consensus/step-down.ts";
 import type { PreparedPart, ReadPart, Timestamp, TransactionId } from "../messages/transactions.ts";
 import { createTimestamp } from "../transactions/timestamps.ts";
 import { createGroupContext } from "./group.ts";
-import { createLeaderHarness, responses } from "./leader-harness.ts";
+import { createLeaderHarness, responses } from "./leader-harness.test-helper.ts";
 import { initializeReadTimestampFloor } from "./transactions/read-timestamps.ts";
 
 const item = { table: "orders", key: "k" };

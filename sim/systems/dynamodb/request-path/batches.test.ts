@@ -3,7 +3,7 @@ import type { Batch, Batched, RequestId, Response } from "../../../client/operat
 import type { Address } from "../../../kernel/role.ts";
 import { configure } from "../config.ts";
 import { requestRouter } from "./request-router.ts";
-import { createRoleHarness, get, halves, mapOf, put, sent } from "./role-harness.ts";
+import { createRoleHarness, get, halves, mapOf, put, sent } from "./role-harness.test-helper.ts";
 
 const id = 100 as RequestId;
 

@@ -4,7 +4,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import { loadBalancer } from "./load-balancer.ts";
-import { createRoleHarness, get, marks, put, sent } from "./role-harness.ts";
+import { createRoleHarness, get, marks, put, sent } from "./role-harness.test-helper.ts";
 
 const near = ["router-a-1", "router-a-2"] as Address[];
 const far = ["router-b-1"] as Address[];

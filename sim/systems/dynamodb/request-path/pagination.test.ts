@@ -19,7 +19,7 @@ import {
   routeTo,
   scan,
   sent,
-} from "./role-harness.ts";
+} from "./role-harness.test-helper.ts";
 
 const metadata = ["metadata-a"] as Address[];
 

@@ -13,7 +13,7 @@ import type { DynamoMessage } from "../messages.ts";
 import { loadBalancer } from "./load-balancer.ts";
 import { metadataServer } from "./metadata-service.ts";
 import { requestRouter } from "./request-router.ts";
-import { get, halves, mapOf, routeTo } from "./role-harness.ts";
+import { get, halves, mapOf, routeTo } from "./role-harness.test-helper.ts";
 
 interface NodeSetup {
   /** If true, the node tells every router that its partition has moved to the other node. */

@@ -14,7 +14,7 @@ import {
   put,
   routeTo,
   sent,
-} from "./role-harness.ts";
+} from "./role-harness.test-helper.ts";
 import { createSingleRouteMap } from "./route-cache.ts";
 
 const metadata = ["metadata-a", "metadata-b", "metadata-c"] as Address[];

@@ -10,7 +10,7 @@ import {
   getStoredKey,
   isBoundary,
 } from "./requests.ts";
-import { get, scan } from "./role-harness.ts";
+import { get, scan } from "./role-harness.test-helper.ts";
 
 const keys = fc
   .tuple(fc.string({ unit: "binary" }), fc.option(fc.oneof(fc.string(), fc.integer())))

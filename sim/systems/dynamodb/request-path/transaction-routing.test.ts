@@ -4,7 +4,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import { requestRouter } from "./request-router.ts";
-import { createRoleHarness, halves, mapOf, marks, sent } from "./role-harness.ts";
+import { createRoleHarness, halves, mapOf, marks, sent } from "./role-harness.test-helper.ts";
 
 const near = "coordinator-a-1" as Address;
 const far = "coordinator-b-1" as Address;

@@ -5,7 +5,7 @@ import { configure } from "../config.ts";
 import { encodeKeyAttribute } from "../documents/key-text.ts";
 import type { TableSpec } from "../tables.ts";
 import { requestRouter } from "./request-router.ts";
-import { createRoleHarness, get, halves, mapOf, put, sent } from "./role-harness.ts";
+import { createRoleHarness, get, halves, mapOf, put, sent } from "./role-harness.test-helper.ts";
 import { findValidationFailure } from "./validation.ts";
 
 const at = (time: number) => time as LocalTime;

@@ -5,7 +5,7 @@ import { createBallot } from "../../../parts/ballot.ts";
 import { configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { createRoleHarness, routeTo, sent } from "../request-path/role-harness.ts";
+import { createRoleHarness, routeTo, sent } from "../request-path/role-harness.test-helper.ts";
 import type { NodeSetup } from "./node-setup.ts";
 import { storageNode } from "./storage-node.ts";
 

@@ -9,7 +9,7 @@ import { observe } from "../admission/partition-admission.ts";
 import { type Config, configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { marks, sent } from "../request-path/role-harness.ts";
+import { marks, sent } from "../request-path/role-harness.test-helper.ts";
 import { replicaOn } from "../tables.ts";
 import { createNodeState, type NodeEffects, type NodeState } from "./node-state.ts";
 import { onPartitionSize, onSplitWatch } from "./split-watch.ts";

@@ -13,7 +13,7 @@ import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { TransactionId } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { isRequest, isTransactionPart } from "../request-path/requests.ts";
-import { createRoleHarness, marks, sent } from "../request-path/role-harness.ts";
+import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import { transactionCoordinator } from "./coordinator.ts";
 import { parseLedgerEntry } from "./ledger.ts";
 import { createTimestamp } from "./timestamps.ts";

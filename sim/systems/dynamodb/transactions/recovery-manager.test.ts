@@ -4,7 +4,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import type { Timestamp, TransactionId } from "../messages/transactions.ts";
-import { createRoleHarness, sent } from "../request-path/role-harness.ts";
+import { createRoleHarness, sent } from "../request-path/role-harness.test-helper.ts";
 import { type LedgerEntry, serializeLedgerEntry } from "./ledger.ts";
 import { recoveryManager } from "./recovery-manager.ts";
 

@@ -3,7 +3,7 @@ import type { RequestId } from "../../../../client/operation.ts";
 import { itemKey } from "../../../../parts/primary-key.ts";
 import { recordAt } from "../../../../parts/replicated-log.ts";
 import type { PartAction, SinglePartitionWrite, Timestamp } from "../../messages/transactions.ts";
-import { createLeaderHarness, responses } from "../leader-harness.ts";
+import { createLeaderHarness, responses } from "../leader-harness.test-helper.ts";
 import { listUnfinishedTransactionRecords } from "./single-partition-transaction.ts";
 
 const keys = [1, 2, 3].map((sort) => itemKey("customer", sort));

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { RequestId, Update } from "../../../../client/operation.ts";
 import type { PreparedPart, Timestamp, TransactionId } from "../../messages/transactions.ts";
-import { createLeaderHarness, responses } from "../leader-harness.ts";
+import { createLeaderHarness, responses } from "../leader-harness.test-helper.ts";
 import { rejectBlockedWrites } from "./waiting-writes.ts";
 
 const item = { table: "orders", key: "k" };

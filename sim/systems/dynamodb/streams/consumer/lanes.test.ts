@@ -4,7 +4,7 @@ import type { LocalTime } from "../../../../kernel/time.ts";
 import { itemKey } from "../../../../parts/primary-key.ts";
 import type { Lsn } from "../../../../parts/replicated-log.ts";
 import { configure } from "../../config.ts";
-import { createRoleHarness } from "../../request-path/role-harness.ts";
+import { createRoleHarness } from "../../request-path/role-harness.test-helper.ts";
 import type { StreamRecord } from "../messages.ts";
 import { streamConsumer } from "./consumer.ts";
 import type { ConsumerSpec } from "./spec.ts";

@@ -11,9 +11,9 @@ import type { Ballot } from "../../../parts/ballot.ts";
 import { syncProgress } from "../../../parts/consensus/membership.ts";
 import { stepDown } from "../../../parts/consensus/step-down.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
-import { put, sent } from "../request-path/role-harness.ts";
+import { put, sent } from "../request-path/role-harness.test-helper.ts";
 import { createGroupContext } from "./group.ts";
-import { createLeaderHarness } from "./leader-harness.ts";
+import { createLeaderHarness } from "./leader-harness.test-helper.ts";
 
 type Asked = Parameters<typeof sent>[0];
 

@@ -3392,7 +3392,8 @@ sim/systems/relational/semi-sync:
 sim/systems/relational/server:
   sim/systems/relational/server.ts: server
 sim/systems/relational/sessions:
-  sim/systems/relational/sessions.ts: acknowledgeConfirmedCommits as answerConfirmed, onCancel, onIdleTimer, onStatement, onLockWaitTimer as onWaitsTimer, type StatementRequest as SessionAsked
+  sim/systems/relational/sessions.ts: acknowledgeConfirmedCommits as answerConfirmed, onIdleTimer, onStatement, type StatementRequest as SessionAsked
+  sim/systems/relational/interrupted-waits.ts: onCancel, onLockWaitTimer as onWaitsTimer
 sim/systems/relational/settings:
   sim/systems/relational/settings.ts: type CommitLevel, commitLevels, type Config, configure, settings, type WaitPoint, waitPoints
 sim/systems/relational/state:

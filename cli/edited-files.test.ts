@@ -14,37 +14,37 @@ const scenarios: readonly (readonly [from: string, to: string, sentence: string]
   [
     '"kind":"put","key":"key-0"',
     '"kind":"PutItem","key":"key-0"',
-    'least.json is damaged: "operations[1].call.kind" is "PutItem": expected one of 10 names, such as get',
+    'least.json is invalid: "operations[1].call.kind" is "PutItem": expected one of 10 names, such as get',
   ],
   [
     '"reason": "',
     '"reasons": "',
-    'least.json is damaged: "breaks.reason" should be a text, found nothing',
+    'least.json is invalid: "breaks.reason" should be a string, found nothing',
   ],
   [
     '"key":"key-0"',
     '"key":0',
-    'least.json is damaged: "operations[1].call.key" should be a text, found 0',
+    'least.json is invalid: "operations[1].call.key" should be a string, found 0',
   ],
   [
     '"at":89376,',
     "",
-    'least.json is damaged: "operations[1].at" should be a whole number, found nothing',
+    'least.json is invalid: "operations[1].at" should be an integer of at least 0, found nothing',
   ],
   [
     '"seat":1,"at":89376',
     '"seat":5,"at":89376',
-    'least.json is damaged: "operations[1].seat" is 5, and zone "a" has no such client: expected one of "zones" or "tenants"',
+    'least.json is invalid: "operations[1].seat" is 5, but zone "a" has no such client: expected a client defined in "zones" or "tenants"',
   ],
   [
     '"at":89376',
     '"at":91001',
-    'least.json is damaged: "operations[1].at" is 91001: expected a time before the load ends, at 91000',
+    'least.json is invalid: "operations[1].at" is 91001: expected a time before the workload ends at 91000',
   ],
   [
     '"length": 91000',
     '"length": 31536000000000',
-    'least.json is damaged: "length" should be at most 31 days (2678400000000), found 31536000000000',
+    'least.json is invalid: "length" should be at most 31 days (2678400000000), found 31536000000000',
   ],
   [
     '"ack-before-quorum"',
@@ -54,7 +54,7 @@ const scenarios: readonly (readonly [from: string, to: string, sentence: string]
   [
     '"faults": []',
     '"faults": [{"kind":"crash","machine":"storage-x","from":0,"until":10}]',
-    'Fault 1 (crash): "machine" names "storage-x"; expected a machine that exists: the nearest is "storage-a".',
+    'Fault 1 (crash): "machine" refers to the unknown machine "storage-x"; the nearest is "storage-a".',
   ],
   [
     '"acknowledged-is-durable"',
@@ -89,13 +89,13 @@ const damaged: readonly (readonly [what: string, content: string, sentence: RegE
   [
     "only the beginning of a plan",
     '{"tool":"quorate","is":"sweep"}\n',
-    /^one\.jsonl, line 1, is damaged: "version" should be a text, found nothing$/,
+    /^one\.jsonl, line 1, is invalid: "version" should be a string, found nothing$/,
   ],
-  ["a line cut in two", results.slice(0, -40), /^one\.jsonl, line 3, is damaged: .*JSON/],
+  ["a truncated line", results.slice(0, -40), /^one\.jsonl, line 3, is not valid JSON: .*JSON/],
   [
     "a run without its verdict",
     results.replace('"verdict":"holds"', '"verdict":"hold"'),
-    /^one\.jsonl, line 2, is damaged: "verdict" is "hold": did you mean holds\?$/,
+    /^one\.jsonl, line 2, is invalid: "verdict" is "hold": did you mean holds\?$/,
   ],
 ];
 

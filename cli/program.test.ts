@@ -8,12 +8,15 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ["goes-wron", 'unknown command or scenario "goes-wron": did you mean goes-wrong?'],
   ["--sed 7", 'unknown option "--sed": expected --version or --help'],
   ["help rn", 'unknown command "rn": did you mean run?'],
-  ["list all --claims", '--claims lists all claims: expected no "all" beside it'],
-  ["list --jsn", 'unknown option "--jsn" of list: did you mean --json?'],
-  ["run", "run needs a scenario or --claims: expected `quorate run [options] <scenario>`"],
+  [
+    "list all --claims",
+    'unexpected argument "all": --claims lists all claims and takes no search words',
+  ],
+  ["list --jsn", 'unknown option "--jsn" for list: did you mean --json?'],
+  ["run", "run requires a scenario or --claims: expected `quorate run [options] <scenario>`"],
   [
     "run all-well --claims W2",
-    '--claims chooses the scenarios itself: expected no "all-well" beside it',
+    'unexpected scenario "all-well": --claims selects the scenarios itself',
   ],
   [
     "run --claims W2,f9",
@@ -21,11 +24,11 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ],
   [
     "run --claims quorum",
-    'unknown claim "quorum": expected an id such as W1, a group (W, R, K, H, D, U, F, T, S, O) or all',
+    'unknown claim "quorum": expected an ID such as W1, a group (W, R, K, H, D, U, F, T, S, O) or all',
   ],
   [
     "run --claims W2, --seed 1",
-    'unknown claim "": expected an id such as W1, a group (W, R, K, H, D, U, F, T, S, O) or all',
+    'unknown claim "": expected an ID such as W1, a group (W, R, K, H, D, U, F, T, S, O) or all',
   ],
   [
     "run --claims W2 --workload preset:ycsb-a",
@@ -37,24 +40,27 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ],
   [
     "run --claims W2 --seeds 2..1",
-    '--seeds is "2..1": expected the smaller seed first, as in 1..2',
+    'invalid --seeds "2..1": expected the smaller seed first, as in 1..2',
   ],
   [
     "run all-well crashes",
-    '"crashes" is one word too many: expected `quorate run [options] <scenario>`',
+    'unexpected argument "crashes": expected `quorate run [options] <scenario>`',
   ],
   ["run al-well", 'unknown scenario "al-well": did you mean all-well? `quorate list` shows all 7'],
-  ["run zzz", 'unknown scenario "zzz": expected one of the 7 that `quorate list` shows'],
+  ["run zzz", 'unknown scenario "zzz": expected one of the 7 scenarios that `quorate list` shows'],
   [
     "run ../../scenarios/healthy-day",
-    'the file is "../../scenarios/healthy-day": expected a name that ends in .mjs, .js or .ts',
+    'unsupported scenario file "../../scenarios/healthy-day": expected a name that ends in .mjs, .js or .ts',
   ],
-  ["run all-well --seed", "--seed needs a value: expected --seed <n>"],
+  ["run all-well --seed", "--seed requires a value: expected --seed <n>"],
   [
     "run all-well --seed seven",
-    /^--seed is "seven": expected a whole number from 0 to 9007199254740991, in decimal or as 0x…, or a commit hash/,
+    /^--seed is "seven": expected an integer from 0 to 9007199254740991, in decimal or as 0x…, or a commit hash/,
   ],
-  ["run all-well --seeds 7", '--seeds is "7": expected a first and a last seed such as 1..1000'],
+  [
+    "run all-well --seeds 7",
+    'invalid --seeds "7": expected a first and a last seed, such as 1..1000',
+  ],
   [
     "run all-well --seeds 1..2 --seed 7",
     'option "--seeds <a..b>" cannot be used with option "--seed <n>"',
@@ -75,11 +81,11 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ],
   [
     "run all-well --set leaderLease=3",
-    'setting leaderLease cannot be "3": expected a length of time such as 2s, 150ms or 20us',
+    'invalid value "3" for setting leaderLease: expected a duration such as 2s, 150ms or 20us',
   ],
   [
     "run all-well --set client.timeout=-1s",
-    'setting client.timeout cannot be "-1s": expected a length of time such as 2s, 150ms or 20us',
+    'invalid value "-1s" for setting client.timeout: expected a duration such as 2s, 150ms or 20us',
   ],
   [
     "run all-well --set bug=no-lease-wat",
@@ -87,21 +93,21 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ],
   [
     "run all-well --set leaderLease",
-    '--set is "leaderLease": expected name=value such as client.timeout=2s',
+    'invalid --set "leaderLease": expected name=value, such as client.timeout=2s',
   ],
   [
     "run all-well --set heartbeat=1s --set heartbeat=2s",
-    "--set gives heartbeat twice: expected one value for each setting",
+    "--set specifies heartbeat twice: expected one value for each setting",
   ],
   [
     "run all-well --workload preset:ycsb-a --scale 1000000",
-    '--scale is "1000000": expected at most 1000 for a preset, which has thousands of requests a second',
+    "--scale 1000000 is too large: expected at most 1000 for a preset, which already sends thousands of requests per second",
   ],
-  ["run all-well --max-events 0", '--max-events is "0": expected a whole number from 1'],
-  ["run all-well --scale 2", "--scale stands alone: expected a --workload that it scales"],
+  ["run all-well --max-events 0", 'invalid --max-events "0": expected an integer of at least 1'],
+  ["run all-well --scale 2", "--scale requires --workload"],
   [
     "run all-well --workload preset:ycsb-a --scale 0",
-    '--scale is "0": expected a number above 0 such as 2 or 0.5',
+    'invalid --scale "0": expected a number above 0, such as 2 or 0.5',
   ],
   [
     "run all-well --workload preset:ycsb-z",
@@ -109,27 +115,30 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ],
   [
     "run all-well --workload none.csv",
-    "cannot read the workload none.csv: there is no such file or folder",
+    "cannot read the workload none.csv: no such file or directory",
   ],
-  ["run all-well --workload .", "cannot read the workload .: it is a folder"],
+  ["run all-well --workload .", "cannot read the workload .: it is a directory"],
   [
     "run all-well --out /dev/null/x",
-    "cannot write into /dev/null/x: a part of the path is a file, not a folder",
+    "cannot write to /dev/null/x: a component of the path is not a directory",
   ],
-  ["merge", "merge needs a file: expected `quorate merge [options] <file>...`"],
-  ["replay", "replay needs a file: expected `quorate replay [options] <file>`"],
+  ["merge", "merge requires a file: expected `quorate merge [options] <file>...`"],
+  ["replay", "replay requires a file: expected `quorate replay [options] <file>`"],
   [
     "replay none.json",
-    "cannot read none.json: there is no such file or folder; expected the config.json of a run",
+    "cannot read none.json: no such file or directory; expected the config.json of a run",
   ],
   ["trace all-well --role storge-a", 'unknown role "storge-a": did you mean storage-a?'],
   [
     "trace two-cases --case asis",
     'unknown case "asis": expected dynamodb, as is or dynamodb, slow heartbeat',
   ],
-  ["trace all-well --request first", '--request is "first": expected a request number such as r42'],
-  ["trace all-well --from 3", '--from is "3": expected a time such as 9.9s or 150ms'],
-  ["trace all-well --from 2s --until 1s", "--until 1s is before --from 2s: expected it later"],
+  [
+    "trace all-well --request first",
+    'invalid --request "first": expected a request number such as r42',
+  ],
+  ["trace all-well --from 3", 'invalid --from "3": expected a time such as 9.9s or 150ms'],
+  ["trace all-well --from 2s --until 1s", "--until 1s is before --from 2s: expected a later time"],
 ];
 
 for (const [line, sentence] of usageErrors) {
@@ -156,16 +165,14 @@ test("the error for an invalid seed in the environment names the variable", asyn
     .with({ environment: { QUORATE_SEED: "x" } })
     .type("all-well");
   t.is(code, 254);
-  t.true(err.startsWith('quorate: QUORATE_SEED is "x": expected a whole number'));
+  t.true(err.startsWith('quorate: QUORATE_SEED is "x": expected an integer'));
 });
 
 test("an internal error is reported as a bug, with a command to reproduce it", async (t) => {
   const { code, out, err } = await createTestCli(t).type("run", "crashes", "--seed", "3", "--json");
   t.is(code, 255);
   t.is(out, "");
-  t.true(
-    err.startsWith("quorate: this is a bug of quorate, not of what you typed; please report it"),
-  );
+  t.true(err.startsWith("quorate: internal error; this is a bug in quorate, so please report it"));
   t.true(err.includes("TypeError: a mistake of ours\n"));
   t.true(err.endsWith("replay   npx quorate run crashes --seed 3\n"));
 });

@@ -36,5 +36,8 @@ test("an invalid fault intensity is rejected with a one-sentence error", async (
     t.regex(err, /expected 0.01 to 100, where|unknown option|argument missing/);
   }
   const { err } = await createTestCli(t).type("run", "all-well", "--pct", "0");
-  t.is(err, 'quorate: --pct is "0": expected the number of priority orders per run, at least 1\n');
+  t.is(
+    err,
+    'quorate: invalid --pct "0": expected the number of priority orders per run, at least 1\n',
+  );
 });

@@ -23,7 +23,7 @@ test("a run's config.json is read unchanged and can be rerun", async (t) => {
 test("a shrunk scenario still fails", async (t) => {
   const { code, out, err } = await createTestCli(t).type("replay", path("least.json"), "--quiet");
   t.is(code, 0, err);
-  t.regex(out, /^reproduced — acknowledged-is-durable breaks again/);
+  t.regex(out, /^reproduced — acknowledged-is-durable fails again/);
 });
 
 test("the results of a sweep's shards are merged, and each run is preserved byte for byte", async (t) => {

@@ -4,6 +4,7 @@ import { resolveScenarioAlias } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../scenarios/systems/databases.ts";
+import { counted } from "../../sim/parts/counted.ts";
 import { findNearestName } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
 import { UsageError } from "../usage-error.ts";
@@ -58,7 +59,7 @@ export async function findScenario(
   const near = findNearestName(name, all);
   const hint =
     near === undefined
-      ? `expected one of the ${all.length} scenarios that \`quorate list\` shows`
+      ? `expected one of the ${counted(all.length, "scenario")} that \`quorate list\` shows`
       : `did you mean ${near}? \`quorate list\` shows all ${all.length}`;
   throw new UsageError(`unknown scenario "${name}": ${hint}`);
 }

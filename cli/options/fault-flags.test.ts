@@ -43,17 +43,23 @@ test("a schedule replaces the scenario's faults, and the run replays without the
   t.regex((await made.type("replay", "run")).out, /\nidentical — /);
 });
 
-const refused: readonly (readonly [content: string, sentence: RegExp])[] = [
-  ['{"kind":"crash"}', /^quorate: storm\.json: A schedule is .*; expected a list of faults\.\n$/],
+const invalidSchedules: readonly (readonly [content: string, sentence: RegExp])[] = [
+  [
+    '{"kind":"crash"}',
+    /^quorate: storm\.json: The fault schedule is .*; expected a list of faults\.\n$/,
+  ],
   ['[{"kind":"crush"}]', /storm\.json: Fault 1: there is no kind "crush"; the nearest is "crash"/],
-  [JSON.stringify([{ ...crash, machine: "storage-x" }]), /names "storage-x"; .* "storage-a"/],
+  [
+    JSON.stringify([{ ...crash, machine: "storage-x" }]),
+    /refers to the unknown machine "storage-x"; .* "storage-a"/,
+  ],
   [
     JSON.stringify([crash, { ...crash, from: 9e9, until: 9.1e9 }]),
-    /storm\.json: Fault 2 begins at .*; expected a time before the load ends, at /,
+    /storm\.json: Fault 2 starts at .*; expected a time before the workload ends at /,
   ],
 ];
 
-for (const [content, sentence] of refused) {
+for (const [content, sentence] of invalidSchedules) {
   test(`an invalid schedule is rejected: ${content}`, async (t) => {
     const made = createTestCli(t);
     writeFileSync(join(made.directory, "storm.json"), content);
@@ -67,12 +73,12 @@ test("an invalid intensity and a missing file are rejected", async (t) => {
   const { err } = await createTestCli(t).type(...words, "--faults", "random:much");
   t.is(
     err,
-    'quorate: --faults is "random:much": expected random:0.01 to random:100, where 1 is usual\n',
+    'quorate: invalid --faults "random:much": expected random:0.01 to random:100, where 1 is the normal intensity\n',
   );
   t.regex(
     (await createTestCli(t).type(...words, "--faults", "storm")).err,
     /^quorate: cannot read the /,
   );
   const both = await createTestCli(t).type(...words, "--faults", "random", "--weather", "2");
-  t.regex(both.err, /the same: expected one of them/);
+  t.regex(both.err, /--weather is an alias of --faults random: use only one of them/);
 });

@@ -18,7 +18,7 @@ test("a commit hash is reduced modulo 2^53", (t) => {
 for (const text of ["", "-1", "1.5", "1e3", "seven", "0x", "9007199254740992", "60cbdf2"]) {
   test(`"${text}" is not a valid seed`, (t) => {
     const error = t.throws(() => parseSeed(text, "QUORATE_SEED"), { instanceOf: UsageError });
-    t.regex(error!.message, /^QUORATE_SEED is ".*": expected a whole number from 0 to /);
+    t.regex(error!.message, /^QUORATE_SEED is ".*": expected an integer from 0 to /);
   });
 }
 
@@ -29,17 +29,20 @@ test("a range specifies its first and last seed", (t) => {
 
 test("the error for a reversed range suggests the correct order", (t) => {
   const error = t.throws(() => parseSeedRange("9..3"), { instanceOf: UsageError });
-  t.is(error!.message, '--seeds is "9..3": expected the smaller seed first, as in 3..9');
+  t.is(error!.message, 'invalid --seeds "9..3": expected the smaller seed first, as in 3..9');
 });
 
 for (const text of ["5", "1-5", "1..", "..5", "1..2..3", "1...5"]) {
   test(`"${text}" is not a valid range`, (t) => {
     const error = t.throws(() => parseSeedRange(text), { instanceOf: UsageError });
-    t.is(error!.message, `--seeds is "${text}": expected a first and a last seed such as 1..1000`);
+    t.is(
+      error!.message,
+      `invalid --seeds "${text}": expected a first and a last seed, such as 1..1000`,
+    );
   });
 }
 
 test("the error for an invalid end of a range says which end it is", (t) => {
   const error = t.throws(() => parseSeedRange("1..many"), { instanceOf: UsageError });
-  t.regex(error!.message, /^the last of --seeds is "many": expected a whole number/);
+  t.regex(error!.message, /^the last seed of --seeds is "many": expected an integer/);
 });

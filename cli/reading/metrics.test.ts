@@ -78,7 +78,7 @@ test("a run replays the requests derived from metrics, over the configured keys 
   t.is(first.code, 0, first.err);
   t.regex(
     first.out,
-    /taken for 0 eventual reads and 150 writes of items of 2 KB, spread\s+over\s+the/,
+    /converted\s+to\s+0\s+eventual\s+reads\s+and\s+150\s+writes\s+with\s+an\s+item\s+size\s+of\s+2\s+KB,\s+spread\s+over\s+the/,
   );
   t.regex(first.out, /150 acknowledged writes to 3 keys/);
   t.regex((await type("replay", "here")).out, /\nidentical — /);
@@ -88,6 +88,6 @@ test("a run replays the requests derived from metrics, over the configured keys 
   t.is(other.code, 254);
   t.is(
     other.err,
-    "quorate: --keys goes with CloudWatch metrics, and log.csv has keys and sizes of its own\n",
+    "quorate: --keys can be combined with --workload only for CloudWatch metrics; log.csv has keys and sizes of its own\n",
   );
 });

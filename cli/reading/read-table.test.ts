@@ -97,7 +97,7 @@ test("a template is resolved with its parameter defaults", (t) => {
 
 test("a file with several tables requires a table name", (t) => {
   t.throws(() => read(t, template), {
-    message: "given describes 2 tables: expected one of them, as in --table given#orders-prod",
+    message: "given defines 2 tables: select one, as in --table given#orders-prod",
   });
   t.throws(() => read(t, template, "#User"), {
     message: 'given has no table "User": did you mean Users?',
@@ -108,7 +108,7 @@ test("the error for an unresolved number in a template shows what it depends on"
   const open = template.replace(", Default: 25", "");
   t.throws(() => read(t, open, "#Orders"), {
     message:
-      'given, orders-prod: ReadCapacityUnits is {"Ref":"Units"}: expected a number, or a parameter with a default',
+      'given, orders-prod: invalid ReadCapacityUnits {"Ref":"Units"}: expected a number, or a parameter with a default',
   });
 });
 
@@ -205,13 +205,16 @@ test("the error for a file without a table names the file's type", (t) => {
   for (const [content, message] of [
     [
       'resource "aws_dynamodb_table" "orders" {\n}',
-      /in Terraform's own language: expected its plan/,
+      /Terraform source code \(HCL\): expected its plan/,
     ],
-    ['{"Item":{"pk":{"S":"a"}}}', /an export of a table's items.*expected the output of `aws/],
-    ['{"Datapoints": []}', /is CloudWatch metrics: expected it behind --workload/],
-    ['{"Resources": {"Q": {"Type": "AWS::SQS::Queue"}}}', /template without a DynamoDB table/],
-    ["hello", /describes no table: expected the output of/],
-    ['{"pk": ', /is damaged JSON: expected the output of/],
+    ['{"Item":{"pk":{"S":"a"}}}', /a table export.*expected the output of `aws/],
+    ['{"Datapoints": []}', /is CloudWatch metrics: expected it to be passed with --workload/],
+    [
+      '{"Resources": {"Q": {"Type": "AWS::SQS::Queue"}}}',
+      /template but contains no DynamoDB table/,
+    ],
+    ["hello", /contains no table definition: expected the output of/],
+    ['{"pk": ', /is not valid JSON: expected the output of/],
   ] as const) {
     t.throws(() => read(t, content), { message });
   }
@@ -225,13 +228,13 @@ test("a run stores its table and replays without the table file [long]", async (
   const first = await type("run", "my-table", "--seed", "1", ...words, "--out", "here");
   t.regex(
     first.out,
-    /\ntable +orders-prod: key pk; provisioned, 25 read and 10 write units a second/,
+    /\ntable +orders-prod: key pk; provisioned, 25 read and 10 write units per second/,
   );
   writeFileSync(join(directory, "orders.yaml"), "");
   t.regex((await type("replay", "here")).out, /\nidentical — /);
   const { code, err } = await type("run", "leader-crash", "--table", "orders.yaml#Orders");
   t.is(code, 254);
-  t.regex(err, /orders.yaml describes no table/);
+  t.regex(err, /orders.yaml contains no table definition/);
 });
 
 test("a failure with a user's table shrinks to a file that includes the table [long]", async (t) => {
@@ -253,6 +256,6 @@ test("a failure with a user's table shrinks to a file that includes the table [l
   t.regex(out, /^Shrunk to 1 request .*\n.* put orders-prod\/key-/);
   t.regex(
     (await type("replay", "least.json", "--quiet")).out,
-    /^reproduced — .* by the same events/,
+    /^reproduced — .* with the same events/,
   );
 });

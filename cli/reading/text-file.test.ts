@@ -50,7 +50,7 @@ test("a code page is detected and reported", (t) => {
   const found = read(iconv.encode(russian, "windows-1251"));
   t.is(found.text, russian);
   t.deepEqual(found.remarks, [
-    "it is not in UTF-8 and was read as windows-1251; if names look wrong, save it as UTF-8",
+    "it is not UTF-8 and was read as windows-1251; if names look wrong, save it as UTF-8",
   ]);
 });
 
@@ -80,11 +80,14 @@ test("gzip files with one or several members are decompressed", (t) => {
 
 test("a binary file is rejected with its type", (t) => {
   const refusal = (content: Uint8Array | string) => t.throws(() => read(content)).message;
-  t.is(refusal("PK\u0003\u0004…"), "it is a ZIP archive or a workbook; expected text, such as CSV");
+  t.is(
+    refusal("PK\u0003\u0004…"),
+    "it is a ZIP archive or an Excel workbook; expected text, such as CSV",
+  );
   const packed = gzipSync(text);
-  t.is(refusal(packed.subarray(0, -9)), "it is packed with gzip, and its end is missing");
+  t.is(refusal(packed.subarray(0, -9)), "the gzip file is truncated");
   packed[packed.length - 6]! ^= 1;
-  t.regex(refusal(packed), /^it is packed with gzip and damaged: /);
+  t.regex(refusal(packed), /^the gzip data is corrupt: /);
 });
 
 test("a file is streamed instead of being loaded whole", (t) => {

@@ -8,68 +8,56 @@ const files: readonly (readonly [name: string, text: string, said: RegExp])[] = 
   [
     "insights.json",
     '{"KeyLabels":[],"AggregationStatistic":"Sum","Contributors":[{"Datapoints":[]}]}',
-    /a report of Contributor Insights.*expected the share of the hottest key behind --keys/,
+    /a Contributor Insights report.*expected the hottest key's share of requests, passed with --keys/,
   ],
   [
     "model.json",
     '{"ModelName":"Shop","DataModel":[]}',
-    /a data model of NoSQL Workbench: expected it behind --table/,
+    /a NoSQL Workbench data model: expected it to be passed with --table/,
   ],
   [
     "table.json",
     '{"Table":{"KeySchema":[]}}',
-    /the description of a table: expected it behind --table/,
+    /a table description: expected it to be passed with --table/,
   ],
-  [
-    "batch.json",
-    '{"orders":[{"PutRequest":{"Item":{"pk":{"S":"a"}}}}]}',
-    /the input of batch-write-item/,
-  ],
+  ["batch.json", '{"orders":[{"PutRequest":{"Item":{"pk":{"S":"a"}}}}]}', /batch-write-item input/],
   [
     "template.yaml",
     "Resources:\n  Orders:\n    Type: AWS::DynamoDB::Table\n",
-    /a CloudFormation template: expected it behind --table/,
+    /a CloudFormation template: expected it to be passed with --table/,
   ],
   [
     "plan.json",
     '{"format_version":"1.2","terraform_version":"1.9.0"}',
-    /a plan or state of Terraform: expected it behind --table/,
+    /a Terraform plan or state: expected it to be passed with --table/,
   ],
   [
     "main.tf",
     'resource "aws_dynamodb_table" "orders" {\n  hash_key = "pk"\n}\n',
-    /in Terraform's own language: expected its plan behind --table/,
+    /Terraform source code \(HCL\): expected its plan, .* passed with --table/,
   ],
-  [
-    "export.json",
-    '{"Item":{"pk":{"S":"a"}}}\n{"Item":{"pk":{"S":"b"}}}\n',
-    /an export of a table's items/,
-  ],
-  [
-    "app.log",
-    "2026-01-02 10:00:00,123 INFO [web] Store - PutItem key=a\n",
-    /the log of an application/,
-  ],
+  ["export.json", '{"Item":{"pk":{"S":"a"}}}\n{"Item":{"pk":{"S":"b"}}}\n', /a table export/],
+  ["app.log", "2026-01-02 10:00:00,123 INFO [web] Store - PutItem key=a\n", /an application log/],
   [
     "sdk.log",
     "[AWS dynamodb 200 0.012s 0 retries] putItem({ TableName: 'orders' })\n",
-    /the log of an AWS SDK/,
+    /an AWS SDK log/,
   ],
   [
     "workloada",
     "# benchmark\nrecordcount=1000\nreadproportion=0.5\n",
-    /a workload of YCSB: expected preset:ycsb-a/,
+    /a YCSB workload file: expected one of preset:ycsb-a/,
   ],
-  ["k6.csv", "metric_name,timestamp,metric_value,check\nhttp_reqs,1,1,\n", /the results of k6/],
+  ["k6.csv", "metric_name,timestamp,metric_value,check\nhttp_reqs,1,1,\n", /k6 output/],
   [
     "locust.csv",
     "Timestamp,User Count,Type,Name\n1777888800,10,,Aggregated\n",
-    /the statistics of Locust/,
+    /a Locust statistics file/,
   ],
   [
     "jmeter.jtl",
     "timeStamp,elapsed,label,responseCode\n1777888800000,12,PutItem,200\n",
-    /the results of JMeter/,
+    /JMeter output/,
   ],
 ];
 

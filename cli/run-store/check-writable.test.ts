@@ -11,15 +11,15 @@ import test from "ava";
 import { cliArguments } from "../../scripts/node-arguments.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 
-const notAFolder = "a part of the path is a file, not a folder";
+const notAFolder = "a component of the path is not a directory";
 
 for (const [line, sentence] of [
-  ["run crashes --out file/below", `cannot write into file/below: ${notAFolder}`],
-  ["run --claims T1 --out file", `cannot write into file/crashes: ${notAFolder}`],
-  ["sweep crashes --seeds 1..2 --out file/below", `cannot write into file/below: ${notAFolder}`],
-  ["compare crashes --out file/below", `cannot write into file/below: ${notAFolder}`],
+  ["run crashes --out file/below", `cannot write to file/below: ${notAFolder}`],
+  ["run --claims T1 --out file", `cannot write to file/crashes: ${notAFolder}`],
+  ["sweep crashes --seeds 1..2 --out file/below", `cannot write to file/below: ${notAFolder}`],
+  ["compare crashes --out file/below", `cannot write to file/below: ${notAFolder}`],
   ["shrink crashes --seed 1 --out file/below", `cannot write file/below: ${notAFolder}`],
-  ["shrink crashes --seed 1 --out folder", "cannot write folder: it is a folder"],
+  ["shrink crashes --seed 1 --out folder", "cannot write folder: it is a directory"],
 ] as const) {
   test(`nothing runs if the output path is not writable: ${line}`, async (t) => {
     const { directory, type } = createTestCli(t);
@@ -44,7 +44,7 @@ testOnLinux("nothing runs where there is no room for a file [needs sh]", async (
       resolve({ code: error?.code, out, err }),
     );
   });
-  const why = "the file would be larger than allowed";
-  t.deepEqual(said, { code: 254, out: "", err: `quorate: cannot write into kept: ${why}\n` });
+  const why = "the file is too large";
+  t.deepEqual(said, { code: 254, out: "", err: `quorate: cannot write to kept: ${why}\n` });
   t.deepEqual(readdirSync(directory), []);
 });

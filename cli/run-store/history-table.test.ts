@@ -28,7 +28,7 @@ test("a history is formatted as a readable table", (t) => {
   t.deepEqual(
     [...historyTable("dynamodb", [refused], 1_000_000)],
     [
-      "# dynamodb: time in s, client, what, operation, key, value, request\n",
+      "# dynamodb: time in s, client, type, operation, key, value, request\n",
       '    0.657123  client-b-1  invoke  put     k[31m  "r21"  r21\n',
       '    0.700000  client-b-1  fail    put     k[31m  "r21"  r21  no-leader\n',
     ],

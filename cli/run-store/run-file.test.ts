@@ -36,25 +36,25 @@ test("an edited file is detected, but reordered fields are not an edit", (t) => 
 });
 
 const damaged: readonly (readonly [string, string])[] = [
-  ["{", "config.json is damaged: "],
+  ["{", "config.json is not valid JSON: "],
   ["", "config.json is empty"],
-  ["[]", "config.json is not a run of quorate: expected a JSON object"],
-  ["{}", 'config.json is not a run of quorate: expected "tool" to be "quorate"'],
+  ["[]", "config.json is not a Quorate run file: expected a JSON object"],
+  ["{}", 'config.json is not a Quorate run file: expected "tool" to be "quorate"'],
   [
     formatRunFile(run).replace('"seed": 7', '"seed": "seven"'),
-    'config.json is damaged: "seed" should be a whole number, found "seven"',
+    'config.json is invalid: "seed" should be an integer of at least 0, found "seven"',
   ],
   [
     formatRunFile(run).replace('"scenario"', '"scene"'),
-    'config.json is damaged: "scenario" should be a text, found nothing',
+    'config.json is invalid: "scenario" should be a string, found nothing',
   ],
   [
     formatRunFile(run).replace('"scale": 0.5', '"scale": 0'),
-    'config.json is damaged: "workload.scale" should be a number above 0, found 0',
+    'config.json is invalid: "workload.scale" should be a number above 0, found 0',
   ],
   [
     formatRunFile(run).replace('"events": 12', '"events": -1'),
-    'config.json is damaged: "cases[0].events" should be a whole number, found -1',
+    'config.json is invalid: "cases[0].events" should be an integer of at least 0, found -1',
   ],
 ];
 

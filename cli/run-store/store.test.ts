@@ -83,7 +83,8 @@ test("a file with the same name that no run wrote is never replaced", (t) => {
   writeFileSync(join(io.directory, "config.json"), "{}");
   t.throws(() => chooseFolder(io, "leader-crash", "."), {
     instanceOf: UsageError,
-    message: ". holds a config.json that is no run's: expected an empty or new folder",
+    message:
+      ". contains a config.json that was not written by a run: expected an empty or new folder",
   });
 });
 
@@ -105,7 +106,7 @@ test("a folder that cannot be created is rejected before anything runs", (t) => 
   writeFileSync(join(io.directory, "file"), "");
   t.throws(() => chooseFolder(io, "leader-crash", "file/below"), {
     instanceOf: UsageError,
-    message: `cannot write into ${join("file", "below")}: a part of the path is a file, not a folder`,
+    message: `cannot write to ${join("file", "below")}: a component of the path is not a directory`,
   });
   t.deepEqual(readdirSync(io.directory), ["file"]);
 });
@@ -129,7 +130,7 @@ test("a run written to an existing folder appears completely or not at all", (t)
   const twice = [...run("one"), { name: "report.html", contents: ["again"] }];
   t.throws(() => writeFolder(io, folder, twice), {
     instanceOf: UsageError,
-    message: "cannot write into standing: something of that name exists already",
+    message: "cannot write to standing: the file or directory already exists",
   });
   t.deepEqual(readdirSync(folder), []);
 });

@@ -1,3 +1,4 @@
+import { counted } from "../../sim/parts/counted.ts";
 import { illegal, type Model } from "./model.ts";
 import type { Part } from "./part.ts";
 
@@ -27,7 +28,7 @@ function findMembershipError(
   const times = new Uint8Array(part.calls.length);
   for (const index of order) {
     if (!(index in times))
-      return `the order refers to call ${index}, but there are only ${part.calls.length} calls`;
+      return `the order refers to call ${index}, but the history has only ${counted(part.calls.length, "call")}`;
     if (times[index] === 1) return `the order contains call ${index} twice`;
     times[index] = 1;
   }

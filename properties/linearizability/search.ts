@@ -22,9 +22,7 @@ import { noState, StateTable } from "./state-table.ts";
 import { isReturn, operationAt, Timeline } from "./timeline.ts";
 import { zobrist } from "./zobrist.ts";
 
-/**
- * "exhausted" means that no legal order exists. "missed" means that a partial search found none.
- */
+/** "exhausted": no legal order exists. "missed": a partial search found none. */
 export type Progress = "searching" | "found" | "exhausted" | "missed";
 
 const none = -1;
@@ -51,16 +49,11 @@ export class Search<Call> {
   private readonly isTaken: Uint8Array;
   private readonly finished: BitWindow;
   private hash = 0;
-  /**
-   * For each depth, the unfinished candidates taken that may still matter, in order of invocation.
-   */
+  /** For each depth, the unfinished candidates taken that may still matter, by invocation time. */
   private readonly used: (readonly number[])[] = [];
   private state = 0;
 
-  /**
-   * One stack frame per write tried: the candidate, and the previous `last`, `state` and
-   * `takenCount`.
-   */
+  /** One frame per write tried: the candidate and the previous `last`, `state` and `takenCount`. */
   private readonly frameCandidate: Int32Array;
   private readonly frameLast: Int32Array;
   private readonly frameState: Int32Array;
@@ -223,10 +216,7 @@ export class Search<Call> {
     return this.states.step(this.frameState[frame]!, this.candidates.calls[candidate]!) === next;
   }
 
-  /**
-   * Enters a new configuration: takes all safe calls, and backtracks if it is hopeless or was
-   * already visited.
-   */
+  /** Takes all safe calls, and backtracks if the new configuration is hopeless or already seen. */
   private arrive(): void {
     const { timeline } = this;
     let isHopeless = false;

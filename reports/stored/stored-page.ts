@@ -82,7 +82,7 @@ const renderSection = (heading: string, rows: readonly StoredEntry[]): Markup =>
       { head: "Verdict", cell: ({ verdict }) => verdict && renderVerdictBadge(verdict) },
       { head: "Result", cell: ({ sentence }) => sentence },
       ...(rows.some(({ date }) => date !== undefined)
-        ? [{ head: "Date (UTC)", cell: ({ date }: StoredEntry): MarkupPart => date }]
+        ? [{ head: "Date in UTC", cell: ({ date }: StoredEntry): MarkupPart => date }]
         : []),
     ],
     rows,

@@ -227,9 +227,7 @@ function completeAttempt(
   effects.note(createCompletedFact(state, request, found));
 }
 
-/**
- * Retries after a backoff, or gives up if the attempts, the retry quota or the time have run out.
- */
+/** Retries after a backoff, unless the attempts, the retry quota or the time have run out. */
 function retryOrGiveUp(
   state: ClientState,
   logicalRequest: LogicalRequest,

@@ -20,10 +20,7 @@ export type RequestId = number & { readonly brand: "RequestId" };
  */
 export type Consistency = "strong" | "eventual" | (string & Record<never, never>);
 
-/**
- * The second part of a composite primary key. Numbers sort numerically, and strings sort by their
- * bytes.
- */
+/** The second part of a composite primary key. Numbers sort numerically, strings by bytes. */
 export type SortKey = string | number;
 
 /** Identifies an item. It has the same fields as `ItemKey`. */
@@ -137,10 +134,7 @@ export interface Scan extends BaseRequest, ResultSelection {
   readonly index?: string;
   /** See `Query.fetches`. */
   readonly fetches?: true;
-  /**
-   * The zero-based segment of a parallel scan, and the total number of equal segments. Defaults to
-   * the whole table.
-   */
+  /** The zero-based segment of a parallel scan, and the segment count. Absent for a full scan. */
   readonly segment?: { readonly index: number; readonly of: number };
 }
 
@@ -286,10 +280,7 @@ export interface Done {
   readonly itemBytes?: number;
   /** The part of `units` that a write consumes on LSIs, if any. */
   readonly localIndexUnits?: number;
-  /**
-   * For a global table, the units that a write consumes in the other Regions, including their
-   * indexes.
-   */
+  /** For a global table, the units that a write consumes in other Regions and their indexes. */
   readonly otherRegionUnits?: number;
   /** True for a write transaction that had already run with this token. `units` are then RCU. */
   readonly replayed?: true;
@@ -309,14 +300,9 @@ export interface Rejected {
   readonly kind: "rejected";
   readonly request: RequestId;
   readonly reason: RejectReason;
-  /**
-   * Capacity units consumed despite the failure, for example by a failed condition. Defaults to 0.
-   */
+  /** Capacity units consumed despite the failure, such as by a failed condition. Defaults to 0. */
   readonly units?: number;
-  /**
-   * The existing item, for a `Change` whose condition failed or a write with `returnsOld`. Absent
-   * if there is no item.
-   */
+  /** The existing item, if any, after a failed condition of a `Change` or a `returnsOld` write. */
   readonly found?: Value;
   /** The system's own error message, if any. */
   readonly message?: string;

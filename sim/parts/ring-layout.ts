@@ -3,6 +3,7 @@
  * how key ranges are bounded and where tokens are placed.
  */
 
+import { counted } from "./counted.ts";
 import {
   createHashRing,
   findTokenIndex,
@@ -52,7 +53,7 @@ export function createRingLayout({
   const count = names.length * tokens;
   if (!(count >= 1)) {
     throw new RangeError(
-      `a ring needs at least one owner and one token, got ${names.length} owners with ${tokens} tokens each`,
+      `a ring needs at least one owner and one token, got ${counted(names.length, "owner")} with ${counted(tokens, "token")} each`,
     );
   }
   if (strategy === "equal-shares") {

@@ -59,7 +59,7 @@ test("sweep workers load a scenario file, and a failure is shrunk [long]", async
 
 const wrong: readonly (readonly [string, string, RegExp])[] = [
   [
-    "a slip of the pen",
+    "a syntax error",
     mine.replace("seconds(1),", "seconds(1"),
     /^quorate: mine\.mjs:9: SyntaxError: missing \)/,
   ],
@@ -68,26 +68,30 @@ const wrong: readonly (readonly [string, string, RegExp])[] = [
     mine.replace("seconds(1)", "second(1)"),
     /mine\.mjs:9: ReferenceError: second is/,
   ],
-  [
-    "a module that is not there",
-    `import "nobody-has-this";\n${mine}`,
-    /mine\.mjs:1: cannot find nobody/,
-  ],
+  ["a missing module", `import "nobody-has-this";\n${mine}`, /mine\.mjs:1: cannot find nobody/],
   ["no default export", mine.replace("default", "const x ="), /expected `export default scenario/],
-  ["a part missing", mine.replace("duration", "length"), /is no scenario: expected `duration`/],
-  ["a system in place of a scenario", "export default 7;", /is no scenario: expected `topology`/],
   [
-    "a misspelt fault",
+    "a missing field",
+    mine.replace("duration", "length"),
+    /is not a valid scenario: expected `duration`/,
+  ],
+  [
+    "a system in place of a scenario",
+    "export default 7;",
+    /is not a valid scenario: expected `topology`/,
+  ],
+  [
+    "a misspelled fault",
     mine.replace("faults: []", 'faults: [{ kind: "crush", machine: "a" }]'),
     /mine\.mjs: Fault 1: there is no kind "crush"; the nearest is "crash"/,
   ],
   [
-    "a promise of no kind",
+    "a property of an unknown kind",
     mine.replace("acknowledgedWritesSurvive)]", '{ kind: "histori", name: "p" })]'),
     /The property "p" has the kind "histori"; the nearest is "history"/,
   ],
   [
-    "a judge that fails while it runs",
+    "a checker that throws",
     mine.replace(
       "acknowledgedWritesSurvive)]",
       '{ kind: "history", name: "p",\n judge: () => nobody.knows })]',
@@ -107,11 +111,11 @@ for (const [what, text, sentence] of wrong) {
 
 test("the error for a missing file names the file", async (t) => {
   const { code, err } = await createTestCli(t).type("run", "./mine.mjs");
-  t.deepEqual([code, err], [254, "quorate: cannot read ./mine.mjs: there is no such file\n"]);
+  t.deepEqual([code, err], [254, "quorate: cannot read ./mine.mjs: no such file\n"]);
 });
 
 test("a path with an unsupported extension is rejected", async (t) => {
   const { code, err } = await createTestCli(t).type("run", "./mine.mj");
   const expected = "expected a name that ends in .mjs, .js or .ts";
-  t.deepEqual([code, err], [254, `quorate: the file is "./mine.mj": ${expected}\n`]);
+  t.deepEqual([code, err], [254, `quorate: unsupported scenario file "./mine.mj": ${expected}\n`]);
 });

@@ -38,7 +38,7 @@ test("a new protocol runs, passes the conformance tests, and is never overwritte
   const again = await at.type("new", "protocol", "mine.mjs");
   t.deepEqual(
     [again.code, again.err],
-    [254, "quorate: cannot write mine.mjs: something of that name exists already\n"],
+    [254, "quorate: cannot write mine.mjs: the file or directory already exists\n"],
   );
   t.is(readFileSync(file, "utf8"), "// my work\n");
 });
@@ -55,9 +55,9 @@ test("a protocol that responds too early is reported [long]", async (t) => {
 });
 
 for (const [words, sentence] of [
-  ["new protocl x.mjs", 'new has no "protocl": did you mean protocol?'],
-  ["new protocol x", 'the file is "x": expected a name that ends in .mjs'],
-  ["new protocol none/x.mjs", "cannot write none/x.mjs: there is no such file or folder"],
+  ["new protocl x.mjs", 'unknown template "protocl": did you mean protocol?'],
+  ["new protocol x", 'unsupported file name "x": expected a name that ends in .mjs'],
+  ["new protocol none/x.mjs", "cannot write none/x.mjs: no such file or directory"],
 ] as const) {
   test(`quorate ${words} is rejected with a one-sentence error`, async (t) => {
     const { code, err } = await createTestCli(t).type(...words.split(" "));

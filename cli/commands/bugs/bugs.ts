@@ -4,6 +4,7 @@ import { buildReproduction } from "../../../scenarios/engine/bug-search/injected
 import { toPublicBugReport } from "../../../scenarios/engine/bug-search/released-report.ts";
 import { runReproduction } from "../../../scenarios/engine/bug-search/run-reproduction.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
+import { counted } from "../../../sim/parts/counted.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -113,7 +114,7 @@ const isProtocolBug = ({ bug }: ListedBug): boolean => bug.underRandomFaults !==
 
 const describeEmptySelection = ({ system, bug }: Flags, selected: readonly ListedBug[]): string =>
   bug === undefined
-    ? `--main selects no bug of ${system}: none of its ${selected.length} bugs is a replication protocol bug`
+    ? `--main selects no bug of ${system}: none of its ${counted(selected.length, "bug")} is a replication protocol bug`
     : `--main excludes ${bug.join(" and ")}: expected a replication protocol bug`;
 
 /**

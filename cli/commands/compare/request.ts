@@ -1,6 +1,7 @@
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { Contender } from "../../../scenarios/comparison/compare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { counted } from "../../../sim/parts/counted.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import type { Io } from "../../io.ts";
@@ -57,7 +58,7 @@ export async function readComparison(
       ({ comparable }) => comparable,
     );
     throw new UsageError(
-      `${name} ${reason}; expected one of the ${comparableScenarios.length} scenarios that \`quorate compare\` lists, such as network-partition`,
+      `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as network-partition`,
     );
   }
   const contenders = await (flags.pacelc

@@ -20,17 +20,17 @@ test("a rate can be constant, a ramp, or a series of phases", (t) => {
 test("an invalid value is rejected with an example of a valid one", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   for (const [flag, text, expected] of [
-    ["--rate", "fast", "requests a second such as 5000/s"],
-    ["--rate", "5/s:x", "requests a second such as 5000/s"],
-    ["--writes", "2", "the share of requests that write"],
-    ["--item-bytes", "500KB", "the size of an item"],
-    ["--keys", "zipf:x:10", "how many, such as 100k"],
-    ["--clients", "0", "a whole number from 1"],
-    ["--length", "5", "a virtual length of time"],
+    ["--rate", "fast", "a request rate such as 5000/s"],
+    ["--rate", "5/s:x", "a request rate such as 5000/s"],
+    ["--writes", "2", "the fraction of requests that are writes"],
+    ["--item-bytes", "500KB", "an item size of up to 400KB"],
+    ["--keys", "zipf:x:10", "a key count such as 100k"],
+    ["--clients", "0", "an integer from 1"],
+    ["--length", "5", "a simulated duration"],
   ] as const) {
     const { code, err } = await type("run", "my-table", flag, text);
     t.is(code, 254);
-    t.true(err.startsWith(`quorate: ${flag} is "${text}": expected ${expected}`), err);
+    t.true(err.startsWith(`quorate: invalid ${flag} "${text}": expected ${expected}`), err);
   }
 });
 
@@ -41,7 +41,7 @@ test("a run with workload flags shows them, and its printed command reproduces i
   t.is(first.code, 0);
   const { replay, changes, cases } = JSON.parse(first.out);
   t.is(replay, `npx quorate run my-table --seed 1 ${load.join(" ")}`);
-  t.deepEqual(changes, [{ name: "another load", text: load.join(" ") }]);
+  t.deepEqual(changes, [{ name: "custom workload", text: load.join(" ") }]);
   const { billedWriteUnits, acknowledged } = cases[0].measures;
   t.is(billedWriteUnits.value, 2 * acknowledged.value);
   t.regex((await type("replay", "here")).out, /\nidentical — /);
@@ -53,9 +53,9 @@ test("requests arrive at the configured rate in each phase", async (t) => {
   const written = async (...rate: readonly string[]): Promise<number> =>
     JSON.parse((await type(...words, ...rate)).out).cases[0].measures.acknowledged.value;
   const ramp = await written("--rate", "0..200/s:4s");
-  t.true(ramp > 340 && ramp < 460, `${ramp} of some 400`);
+  t.true(ramp > 340 && ramp < 460, `${ramp} instead of about 400`);
   const burst = await written("--rate", "0/s:10s,200/s:2s");
-  t.true(burst > 340 && burst < 460, `${burst} of some 400`);
+  t.true(burst > 340 && burst < 460, `${burst} instead of about 400`);
 });
 
 test("requests follow the configured mix", (t) => {
@@ -109,17 +109,20 @@ test("clients can run in all Regions, but only for a global table [long]", async
   const { code, out } = await type(...words, ...table, "--json", "--no-report");
   t.is(code, 0);
   const { requests } = JSON.parse(out).cases[0].measures;
-  t.true(requests.value > 80 && requests.value < 160, `${requests.value} of some 120`);
+  t.true(requests.value > 80 && requests.value < 160, `${requests.value} instead of about 120`);
   const alone = await type(...words);
   t.is(alone.code, 254);
-  t.regex(alone.err, /--all-regions is about a global table: expected a --table with Regions/);
+  t.regex(
+    alone.err,
+    /--all-regions requires an eventually consistent global table: use a --table with at least two Regions/,
+  );
 });
 
 test("workload flags are rejected for a scenario without a single workload, with the reason", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const { code, err } = await type("run", "hot-partition", "--rate", "5/s");
   t.is(code, 254);
-  t.regex(err, /tenants with loads of their own.*expected a scenario such as my-table/);
+  t.regex(err, /tenants with their own workloads.*use a scenario such as my-table/);
 });
 
 test("flags configure a table without a file, and its indexes take its capacity mode [long]", async (t) => {
@@ -136,20 +139,23 @@ test("flags configure a table without a file, and its indexes take its capacity 
   const load = ["--rate", "100/s", "--writes", "1", "--length", "2s", "--attributes", "state=1"];
   const words = ["run", "my-table", "--seed", "1", "--table", "table.json", "--wcu", "30", ...load];
   const { changes } = JSON.parse((await type(...words, "--no-report", "--json")).out);
-  t.regex(changes[0].text, /^orders: key pk; provisioned, 30 read and 30 write units a second;/);
+  t.regex(changes[0].text, /^orders: key pk; provisioned, 30 read and 30 write units per second;/);
   const { out } = await type(...words, "--no-report");
-  t.regex(out, /\ntable +orders: key pk; provisioned, 30 read and 30 write units a second\n/);
-  t.regex(out, /index by-state: key state; shows all; provisioned, 30 read and 30 write\s+units/);
-  t.regex(out, /requests served, \d+ refused/);
+  t.regex(out, /\ntable +orders: key pk; provisioned, 30 read and 30 write units per second\n/);
+  t.regex(
+    out,
+    /index by-state: key state; projection all; provisioned, 30 read and 30\s+write\s+units/,
+  );
+  t.regex(out, /requests served, \d+ rejected/);
   const wrong = await type("run", "my-table", "--table", "table.json", "--attributes", "stat=1");
-  t.is(wrong.err, 'quorate: no index is by the attribute "stat": expected one of state\n');
+  t.is(wrong.err, 'quorate: attribute "stat" is not the key of any index: expected one of state\n');
 });
 
 test("an on-demand table throttles above its maximum and serves its warm throughput immediately", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report", "--quiet"];
   const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--length", "5s");
-  t.regex(most.out, /refused \(TableWriteMaxOnDemandThroughputExceeded\)/);
+  t.regex(most.out, /rejected \(TableWriteMaxOnDemandThroughputExceeded\)/);
   const both = await type(...words, "--max-wcu", "20", "--wcu", "20");
   t.is(both.code, 254);
   const bare: Partial<DescribedTable> = {};
@@ -177,7 +183,10 @@ test("--sdk selects the clients' retry policy", async (t) => {
   t.is(cases.length, 1);
   const { code, err } = await type(...words, "--sdk", "jave");
   t.is(code, 254);
-  t.regex(err, /"jave": expected one of javascript, java, botocore-1\.43; the nearest is java\n$/);
+  t.regex(
+    err,
+    /"jave" for setting client\.sdk: expected one of javascript, java, botocore-1\.43; the nearest is java\n$/,
+  );
 });
 
 test("items have the configured size, including keys and attributes [long]", async (t) => {
@@ -204,7 +213,7 @@ test("the rate counts items, even when they are batched", async (t) => {
   const run = await type(...words, "--length", "2s", "--batch", "25", "--json", "--no-report");
   const { batches, requests } = JSON.parse(run.out).cases[0].measures;
   t.is(requests.value, 25 * batches.value);
-  t.true(requests.value > 300 && requests.value < 900, `${requests.value} of some 600`);
+  t.true(requests.value > 300 && requests.value < 900, `${requests.value} instead of about 600`);
 });
 
 test("a filter must name an attribute that the items have", async (t) => {
@@ -234,11 +243,11 @@ test("writes can have conditions on several attributes, and failed conditions st
   const run = await type(...twoSeconds, ...load, "--condition", "state,owner", "--json");
   const { requests, conditionsFailed, billedWriteUnits } = JSON.parse(run.out).cases[0].measures;
   const share = conditionsFailed.value / requests.value;
-  t.true(share > 0.75 && share < 0.92, `${share} of some 5/6`);
+  t.true(share > 0.75 && share < 0.92, `${share} instead of about 5/6`);
   t.is(billedWriteUnits.value, 2 * requests.value);
   const unknown = await type(...twoSeconds, ...load, "--condition", "state,owner,shop");
   t.is(unknown.code, 254);
-  t.regex(unknown.err, /nobody says what values "shop" has: expected it among --attributes/);
+  t.regex(unknown.err, /attribute "shop" has no values: add it to --attributes/);
 });
 
 test("a client that receives the old item does not read it again before retrying", async (t) => {

@@ -96,7 +96,7 @@ export const transactionsAreAtomic: Invariant = {
       checked += 1;
       transactions.delete(stamp);
       if (written.size === expected) return undefined;
-      return `transaction ${id} is marked completed with ${written.size} of its ${counted(actions.length, "item")} written, expected ${expected}`;
+      return `transaction ${id} is marked completed with ${written.size} of ${counted(actions.length, "item")} written, expected ${expected}`;
     };
 
     /** The records of a single-partition transaction must be contiguous in the log. */

@@ -1,3 +1,4 @@
+import { counted } from "../../../sim/parts/counted.ts";
 import { maxQueueValues, type QueueCall, queue } from "../../linearizability/models/queue.ts";
 import { describeStoredCall } from "../call-description.ts";
 import { type Datum, formatEdn, isList } from "../datum.ts";
@@ -19,7 +20,7 @@ export function buildQueueHistory(stored: readonly StoredCall[]): ObjectHistory<
   if (numbers.size > maxQueueValues) {
     throw new FormatError(
       1,
-      `the queue has ${numbers.size} distinct values, which is more than the checker supports`,
+      `the queue has ${counted(numbers.size, "distinct value")}, which is more than the checker supports`,
     );
   }
   return { ...history, contradiction: findContradiction(single) };

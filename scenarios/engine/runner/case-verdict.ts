@@ -22,33 +22,7 @@ import type { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../scenario.ts";
-
-/**
- * An invariant sees the faulty step itself, while the other checks see only its effects. Their times do
- * not say which came first: a lost write is dated by its acknowledgment, not by its loss.
- */
-const distanceFromCause: Readonly<Record<PropertyResult["kind"], number>> = {
-  invariant: 0,
-  history: 1,
-  final: 2,
-  figure: 3,
-  sometimes: 3,
-};
-
-const isUnexpectedFailure = ({ expected, verdict }: PropertyResult): boolean =>
-  expected === "holds" && verdict === "broken";
-
-/** Moves unexpected failures to the front, starting with the one nearest to the cause. */
-function orderByCause(rows: readonly PropertyResult[]): readonly PropertyResult[] {
-  const time = ({ at = Number.MAX_SAFE_INTEGER }: PropertyResult): number => at;
-  const failures = rows
-    .filter(isUnexpectedFailure)
-    .sort(
-      (one, other) =>
-        distanceFromCause[one.kind] - distanceFromCause[other.kind] || time(one) - time(other),
-    );
-  return [...failures, ...rows.filter((row) => !isUnexpectedFailure(row))];
-}
+import { orderByCause } from "./failure-order.ts";
 
 export interface CaseEvidence {
   readonly invariants: readonly { readonly invariant: Invariant; readonly finding: Finding }[];

@@ -44,12 +44,12 @@ const byteUnits: Readonly<Record<string, number>> = {
   kB: 1_000,
   KB: 1_024,
   KiB: 1_024,
-  MB: 1_024 ** 2,
-  MiB: 1_024 ** 2,
-  GB: 1_024 ** 3,
-  GiB: 1_024 ** 3,
-  TB: 1_024 ** 4,
-  TiB: 1_024 ** 4,
+  MB: 1_048_576,
+  MiB: 1_048_576,
+  GB: 1_073_741_824,
+  GiB: 1_073_741_824,
+  TB: 1_099_511_627_776,
+  TiB: 1_099_511_627_776,
 };
 
 /** Parses "900", "2kB", "2KB" or "1.5KiB" into a whole number of bytes. */

@@ -212,7 +212,7 @@ const hotKey = "hot-key";
 
 function readKeys(text: string): KeyChoice | undefined {
   const words = text.split(":");
-  const keys = within(parseCount(words.at(-1)!), 1, 2 ** 30);
+  const keys = within(parseCount(words.at(-1)!), 1, 1 << 30);
   if (keys === undefined) return undefined;
   const [kind = "", parameter = ""] = words;
   if (words.length === 1 || (words.length === 2 && kind === "uniform"))

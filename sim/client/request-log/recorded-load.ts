@@ -7,6 +7,7 @@ import { assertNever } from "../../kernel/assert.ts";
 import type { Scratch } from "../../kernel/scratch.ts";
 import { StoredNumbers } from "../../kernel/stored-numbers.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { counted } from "../../parts/counted.ts";
 import { storedList } from "../../parts/stored-list.ts";
 import type { AnyCall } from "../call.ts";
 import { toItemKey } from "../item-key.ts";
@@ -93,7 +94,7 @@ export function entryToCall(workload: RecordedWorkload, entry: number, u32: () =
   const operation = log.operations[entry];
   if (key === undefined || operation === undefined) {
     throw new RangeError(
-      `log entry ${entry} does not exist: the log has ${log.times.length} entries`,
+      `log entry ${entry} does not exist: the log has ${counted(log.times.length, "entry", "entries")}`,
     );
   }
   const bytes = log.bytes[entry] ?? 0;

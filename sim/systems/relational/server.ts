@@ -23,6 +23,7 @@ import {
   onVotePersisted,
   startServingIfReady,
 } from "./failover.ts";
+import { onCancel, onLockWaitTimer } from "./interrupted-waits.ts";
 import { isJobTimer, onJobResponse, onJobTimer, scheduleJobs } from "./jobs.ts";
 import { getWalEnd } from "./log.ts";
 import type {
@@ -44,13 +45,7 @@ import {
 } from "./replication.ts";
 import { beginScan, onScanTimer } from "./scans.ts";
 import { awaitStandbys, onSemiSyncTimer, updateSemiSync } from "./semi-sync.ts";
-import {
-  acknowledgeConfirmedCommits,
-  onCancel,
-  onIdleTimer,
-  onLockWaitTimer,
-  onStatement,
-} from "./sessions.ts";
+import { acknowledgeConfirmedCommits, onIdleTimer, onStatement } from "./sessions.ts";
 import { isFenced, isServing, type ServerSetup, type ServerState } from "./state.ts";
 import { onVacuumTimer } from "./vacuum.ts";
 

@@ -7,13 +7,7 @@ import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { createCommitResponder, getCommitLevel } from "./commit-responses.ts";
-import {
-  commit,
-  makeCommitVisible,
-  stopWaiting,
-  takeConfirmed,
-  takeNewlyVisible,
-} from "./commits.ts";
+import { commit, makeCommitVisible, takeConfirmed, takeNewlyVisible } from "./commits.ts";
 import {
   isDoomed,
   recordCommitDecision,
@@ -31,15 +25,15 @@ import {
 import { chooseDeadlockVictim, findWaitCycle } from "./deadlocks.ts";
 import type { SqlErrorReason } from "./errors.ts";
 import { applyIsolationBugs, resolveIsolation, standaloneIsolation } from "./isolation.ts";
-import { leaveQueue, unlock } from "./locks.ts";
-import type { Cancel, ServerEffects, SqlRequest } from "./messages.ts";
+import { unlock } from "./locks.ts";
+import type { ServerEffects, SqlRequest } from "./messages.ts";
 import { buggy, type PendingCommit, type ServerState } from "./state.ts";
 import { executeStatement, hasFailed, writeAll } from "./statements.ts";
 
 /** Requests that run in a transaction. Standalone reads do not need one. */
 export type StatementRequest = Exclude<SqlRequest, { readonly kind: "query" | "transact-get" }>;
 
-const createRejection = ({ request }: SqlRequest, reason: SqlErrorReason): Response => ({
+export const createRejection = ({ request }: SqlRequest, reason: SqlErrorReason): Response => ({
   kind: "rejected",
   request,
   reason,
@@ -201,7 +195,7 @@ function completeCommits(
 }
 
 /** Runs the waiting statements again for transactions that have just been granted their locks. */
-function resumeWaiters(
+export function resumeWaiters(
   state: ServerState,
   granted: readonly number[],
   at: LocalTime,
@@ -231,7 +225,7 @@ function abortTransaction(
   resumeWaiters(state, endTransaction(database, transaction), at, effects);
 }
 
-function failTransaction(
+export function failTransaction(
   state: ServerState,
   transaction: Transaction,
   { client, request }: Statement,
@@ -269,7 +263,7 @@ function waitForLock(
 }
 
 /** Sets the single timer for all lock waits to the earliest deadlock check or lock timeout. */
-function scheduleLockWaitCheck(
+export function scheduleLockWaitCheck(
   state: ServerState,
   waiting: LockWait,
   at: LocalTime,
@@ -283,78 +277,6 @@ function scheduleLockWaitCheck(
   state.waitsDue = due;
   const wait = Math.max(1, due - at) as Duration;
   effects.setTimer("waits", wait, wait);
-}
-
-export function onLockWaitTimer(state: ServerState, at: LocalTime, effects: ServerEffects): void {
-  const { database, setup } = state;
-  const { engine, deadlockTimeout, lockTimeout, deadlockDetection } = setup.config;
-  state.waitsDue = undefined;
-  for (const transaction of [...database.transactions.values()]) {
-    const { waiting } = transaction;
-    if (waiting === undefined || !database.transactions.has(transaction.id)) continue;
-    const waited = at - waiting.since;
-    if (waited >= lockTimeout) {
-      effects.mark("lock-time-out");
-      abandonStatement(state, transaction, waiting.statement, "lock-timeout", at, effects);
-    } else if (engine === "postgresql" && deadlockDetection && waited >= deadlockTimeout) {
-      if (waiting.isChecked) continue;
-      waiting.isChecked = true;
-      // The transaction that detects the cycle is the victim.
-      if (findWaitCycle(database, transaction.id) !== undefined) {
-        failTransaction(state, transaction, waiting.statement, "deadlock", at, effects);
-      }
-    }
-  }
-  for (const { waiting } of database.transactions.values()) {
-    if (waiting !== undefined) scheduleLockWaitCheck(state, waiting, at, effects);
-  }
-}
-
-/** The client has canceled its request. */
-export function onCancel(
-  state: ServerState,
-  { request }: Cancel,
-  at: LocalTime,
-  effects: ServerEffects,
-): void {
-  const { database, leading, setup } = state;
-  const committing = leading?.committing.find(({ response }) => response.request === request);
-  if (committing !== undefined) {
-    if (setup.config.engine !== "postgresql") return;
-    effects.mark("commit-wait-canceled");
-    stopWaiting(state, committing);
-    return acknowledgeConfirmedCommits(state, at, effects);
-  }
-  for (const transaction of database.transactions.values()) {
-    const statement = transaction.waiting?.statement;
-    if (statement?.request.request !== request) continue;
-    return abandonStatement(state, transaction, statement, "query-canceled", at, effects);
-  }
-}
-
-/**
- * Fails a statement that is waiting for a lock. InnoDB rolls back only the statement, so the
- * transaction's earlier writes can still commit.
- */
-function abandonStatement(
-  state: ServerState,
-  transaction: Transaction,
-  statement: Statement,
-  reason: "lock-timeout" | "query-canceled",
-  at: LocalTime,
-  effects: ServerEffects,
-): void {
-  const { engine, rollbackOnTimeout } = state.setup.config;
-  const isStandalone = transaction.id === statement.request.request;
-  const rollsBackAll = reason === "lock-timeout" && rollbackOnTimeout;
-  if (engine === "postgresql" || rollsBackAll || isStandalone) {
-    return failTransaction(state, transaction, statement, reason, at, effects);
-  }
-  const { key } = transaction.waiting!;
-  transaction.waiting = undefined;
-  transaction.heardAt = at;
-  effects.send(statement.client, createRejection(statement.request, reason));
-  resumeWaiters(state, leaveQueue(state.database.locks, transaction.id, key), at, effects);
 }
 
 function scheduleIdleCheck(state: ServerState, effects: ServerEffects): void {

@@ -23,10 +23,7 @@ import { formatRowName, getRowAt, type Row, type RowKey, toRowKey } from "./rows
 /** The result of executing a statement. */
 export type StatementResult =
   | { readonly kind: "done"; readonly value: Value | undefined; readonly position: number }
-  /**
-   * `left` is the remaining work for when the statement resumes. If absent, the whole statement
-   * runs again.
-   */
+  /** `left` is the work that remains after the wait. If absent, the whole statement reruns. */
   | { readonly kind: "waits"; readonly key: string; readonly left?: ChangeWhere }
   | { readonly kind: "condition-failed" | "unsupported" }
   | TransactionFailure;
@@ -96,9 +93,7 @@ export interface AllRows {
   readonly items: readonly PageItem[];
 }
 
-/**
- * Returns the row version visible to this transaction. The caller has taken any lock that it needs.
- */
+/** Returns the row version visible to this transaction. The caller holds any required lock. */
 export function getVisibleRow(
   database: Database,
   transaction: Transaction,

@@ -5,11 +5,9 @@
  * (Cassandra's `StorageProxy.cas` and `Paxos`).
  */
 
-import type { Delete, Get, Put } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/quorum.ts";
-import type { SerialLevel, WriteLevel } from "../levels.ts";
 import type { Accept, CassandraEffects, PrepareResponse, ReadResponse } from "../messages.ts";
 import { computeRowBytes, emptyRow, mergeRows, type Row, withTimestamp } from "../rows.ts";
 import { hasCassandraBug, type NodeState, type PaxosCall } from "../state.ts";
@@ -25,6 +23,7 @@ import {
   respondWithoutWrite,
   watchPaxos,
 } from "./outcomes.ts";
+import { createPaxosCall, type PaxosParameters } from "./paxos-call.ts";
 import type { Proposal } from "./proposal.ts";
 import {
   beginStage,
@@ -38,14 +37,6 @@ import {
   recordPaxosResponse,
 } from "./rounds.ts";
 
-interface PaxosParameters {
-  readonly client: Address;
-  readonly request: Get | Put | Delete;
-  readonly key: string;
-  readonly serial: SerialLevel;
-  readonly level: WriteLevel;
-}
-
 /** Returns false, without contacting any replica, if too few are alive. */
 export function coordinatePaxos(
   state: NodeState,
@@ -53,25 +44,7 @@ export function coordinatePaxos(
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
-  const paxos: PaxosCall = {
-    ...asked,
-    since: at,
-    call: 0,
-    ballot: noBallot,
-    stage: "prepare",
-    voters: [],
-    needed: 0,
-    asked: [],
-    heard: [],
-    promises: [],
-    accepts: 0,
-    proposal: undefined,
-    isOthers: false,
-    row: undefined,
-    highest: noBallot,
-    triesAt: at,
-  };
-  return beginRound(state, paxos, at, effects);
+  return beginRound(state, createPaxosCall(asked, at), at, effects);
 }
 
 /**

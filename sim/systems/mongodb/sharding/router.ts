@@ -4,7 +4,6 @@
  * slowest.
  */
 
-import type { Page, PageRequest, Response } from "../../../client/operation.ts";
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { getCachedKeyHash } from "../../../parts/key-hash.ts";
@@ -19,7 +18,6 @@ import type {
   SessionResponse,
   StaleConfig,
 } from "../messages.ts";
-import { buildPage, type DocumentMatch } from "../queries.ts";
 import { getReadConcern } from "../reads.ts";
 import {
   checkAndRecordDuplicate,
@@ -49,6 +47,12 @@ import {
   getShardVersion,
   listShardsWithChunks,
 } from "./cluster-map.ts";
+import {
+  computePageBytes,
+  mergePages,
+  type ScatterGather,
+  withoutPositions,
+} from "./shard-responses.ts";
 
 interface RouterSetup {
   readonly shards: readonly ShardSpec[];
@@ -60,15 +64,6 @@ interface Shard extends TopologyView {
   /** Sequence number of messages to this shard. */
   turn: number;
   readonly returned: ReplayWindow;
-}
-
-/** A scatter-gather request to several shards. */
-interface ScatterGather {
-  readonly asked: QueuedRequest;
-  /** The shards that have not responded, each with the sequence number of its request. */
-  readonly missing: Map<string, number>;
-  readonly found: DocumentMatch[];
-  hasMore: boolean;
 }
 
 interface RouterState extends RequestQueueState {
@@ -309,43 +304,6 @@ function onShardResponse(
   state.gatherings.delete(request);
   const merged = { kind: "done", request, value: undefined, page: mergePages(gathering) } as const;
   effects.send(client, merged, computePageBytes(merged));
-}
-
-/**
- * Merges the shards' pages. Each shard returned its first documents, so the overall first documents
- * are among them.
- */
-function mergePages({ found, hasMore, asked }: ScatterGather): Page {
-  const page = buildPage(found, asked.request as PageRequest);
-  if (!hasMore || page.last !== undefined) return page;
-  const { request } = asked;
-  const isBackwards = request.kind === "query" && request.backwards;
-  const last = found.reduce<string | undefined>(
-    (end, { place }) => (end === undefined || place > end !== isBackwards ? place : end),
-    undefined,
-  );
-  return { ...page, last };
-}
-
-const computePageBytes = (response: Response): number =>
-  response.kind === "done"
-    ? (response.page?.items ?? []).reduce((sum, { bytes }) => sum + bytes, 0)
-    : 0;
-
-/**
- * Removes versions. Each shard numbers its own writes, so a version is meaningless after a document
- * migrates.
- */
-function withoutPositions(response: Response): Response {
-  if (response.kind !== "done") return response;
-  const { version: _, page, parts, ...rest } = response;
-  return {
-    ...rest,
-    ...(parts === undefined ? {} : { parts: parts.map(({ value }) => ({ value })) }),
-    ...(page === undefined
-      ? {}
-      : { page: { ...page, items: page.items.map(({ version: _none, ...item }) => item) } }),
-  };
 }
 
 /** Scatter-gather requests are dropped after this time, long after their clients have given up. */

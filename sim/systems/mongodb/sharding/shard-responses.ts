@@ -1,0 +1,51 @@
+/** Converts the responses of shards into the response that a router sends to its client. */
+
+import type { Page, PageRequest, Response } from "../../../client/operation.ts";
+import { buildPage, type DocumentMatch } from "../queries.ts";
+import type { QueuedRequest } from "../request-queue.ts";
+
+/** A scatter-gather request to several shards. */
+export interface ScatterGather {
+  readonly asked: QueuedRequest;
+  /** The shards that have not responded, each with the sequence number of its request. */
+  readonly missing: Map<string, number>;
+  readonly found: DocumentMatch[];
+  hasMore: boolean;
+}
+
+/**
+ * Merges the shards' pages. Each shard returned its first documents, so the overall first documents
+ * are among them.
+ */
+export function mergePages({ found, hasMore, asked }: ScatterGather): Page {
+  const page = buildPage(found, asked.request as PageRequest);
+  if (!hasMore || page.last !== undefined) return page;
+  const { request } = asked;
+  const isBackwards = request.kind === "query" && request.backwards;
+  const last = found.reduce<string | undefined>(
+    (end, { place }) => (end === undefined || place > end !== isBackwards ? place : end),
+    undefined,
+  );
+  return { ...page, last };
+}
+
+export const computePageBytes = (response: Response): number =>
+  response.kind === "done"
+    ? (response.page?.items ?? []).reduce((sum, { bytes }) => sum + bytes, 0)
+    : 0;
+
+/**
+ * Removes versions. Each shard numbers its own writes, so a version is meaningless after a document
+ * migrates.
+ */
+export function withoutPositions(response: Response): Response {
+  if (response.kind !== "done") return response;
+  const { version: _, page, parts, ...rest } = response;
+  return {
+    ...rest,
+    ...(parts === undefined ? {} : { parts: parts.map(({ value }) => ({ value })) }),
+    ...(page === undefined
+      ? {}
+      : { page: { ...page, items: page.items.map(({ version: _none, ...item }) => item) } }),
+  };
+}

@@ -29,7 +29,7 @@ test("a query shows its range and the number of items returned", (t) => {
   } as const;
   const page = { items: [{ key: "k1", sort: 9, value: 1, bytes: 9 }], last: "9" };
   const query = { ...only({ kind: "query" }), range, page };
-  t.is(formatRequest(query), "query k1, at least 7, backwards, at most 10 → 1 item, more behind");
+  t.is(formatRequest(query), "query k1, at least 7, backwards, limit 10 → 1 item, more available");
   const scan = { ...range, wanted: undefined, backwards: false, limit: undefined };
   t.is(formatRequest({ ...only({ kind: "scan" }), key: "t/", range: scan }), "scan t/");
 });
@@ -57,7 +57,7 @@ test("a request includes its condition", (t) => {
 
 test("unknown, unanswered and failed outcomes are formatted differently", (t) => {
   t.is(formatOutcome(only({ outcome: "info", error: "time-out" })), "unknown: time-out");
-  t.is(formatOutcome(only({ outcome: "info", completed: undefined })), "never answered");
+  t.is(formatOutcome(only({ outcome: "info", completed: undefined })), "no response");
   t.is(formatOutcome(only({ outcome: "fail", error: "no-leader" })), "failed: no-leader");
 });
 
@@ -71,6 +71,6 @@ test("a tooltip shows the whole operation on one line", (t) => {
   });
   t.is(
     formatOperation(read).replace(/\u00a0/g, " "),
-    "op 0, client-b-0, try 2: strong get k1 → v1; asked at 2.000 s; ok after 1 ms",
+    "op 0, client-b-0, attempt 2: strong get k1 → v1; sent at 2.000 s; ok after 1 ms",
   );
 });

@@ -26,7 +26,7 @@ function pageWithLongWords(): string {
 }
 
 const pages: readonly (readonly [what: string, page: () => string])[] = [
-  ["a fail-over", () => pageOf(leaderCrash)],
+  ["a failover", () => pageOf(leaderCrash)],
   ["two cases", () => pageOf(minorityCut)],
   ["long words", pageWithLongWords],
   ["a violation", () => pageOf(minorityCut, { bug: "ack-before-quorum" })],
@@ -61,7 +61,7 @@ test.serial(
     const close = await spans();
     t.true(whole.length > 1 && close.every((span, index) => span !== whole[index]), close.join());
     t.is(new Set(close).size, 1, "all charts of the whole run show the same interval");
-    await page.getByRole("button", { name: "Show all of it" }).click();
+    await page.getByRole("button", { name: "Reset zoom" }).click();
     t.deepEqual(await spans(), whole);
 
     const find = page.getByLabel("Find operations");

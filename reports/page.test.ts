@@ -132,7 +132,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
   const broken = renderReport(sampleDrift("holds"));
   t.regex(broken, /✖<\/span>Broken/);
   t.regex(broken, /href="#case=2&amp;t=12.430">Jump to the first violation/);
-  t.notRegex(broken, /meant to break/);
+  t.notRegex(broken, /expected to fail/);
   t.regex(
     broken,
     /<code>npx quorate shrink [^<]+<\/code>[\s\S]+quorate trace [^<]+ --request r\d+</,
@@ -144,7 +144,7 @@ test("a run in which nothing happened is unknown, and the page explains why", (t
   const page = renderReport(sampleNothing());
   t.regex(page, /\?<\/span>Unknown/);
   t.regex(page, /the history is empty/);
-  t.regex(page, /No client asked anything/);
+  t.regex(page, /No requests were sent in this run/);
 });
 
 test("IDs are unique, and every link within the page has a target", (t) => {
@@ -172,8 +172,8 @@ test("every chart has a title, a description and a data table", (t) => {
 });
 
 test("the page reports how many elements were omitted", (t) => {
-  t.regex(outage, /Of [\d,]+ ok answers [\d,]+ are drawn/);
-  t.regex(outage, /\d+ of [\d,]+ operations are drawn, those of \d of 20 clients/);
+  t.regex(outage, /Of [\d,]+ successful requests, [\d,]+ are drawn/);
+  t.regex(outage, /\d+ of [\d,]+ operations are drawn, from \d of 20 clients/);
   t.regex(outage, /118 more were sent, but not recorded/);
 });
 

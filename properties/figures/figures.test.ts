@@ -15,7 +15,7 @@ test("a metric at its bound holds, and one beyond it is broken with both numbers
   t.is(figure.judge(ms(4), nobody).verdict, "holds");
   const { verdict, reason } = figure.judge(ms(4.2), nobody);
   t.is(verdict, "broken");
-  t.is(reason, "found 4.2 ms, expected at most 4");
+  t.is(reason, "measured 4.2 ms, expected at most 4");
 });
 
 test("a bound in a check's name is rounded to a readable number of digits", (t) => {
@@ -42,7 +42,10 @@ test("a ratio is computed against the named case", (t) => {
   t.is(figure.judge(ms(5), others).verdict, "holds");
   const { verdict, reason } = figure.judge(ms(6.2), others);
   t.is(verdict, "broken");
-  t.is(reason, "found 6.2 ms, there 2 ms: 3.1 times, expected from 2 to 3");
+  t.is(
+    reason,
+    "measured 6.2 ms versus 2 ms in the other case, a ratio of 3.1, expected from 2 to 3",
+  );
 });
 
 test("cases are alike if the ratio of the largest to the smallest is within the bound, in any order", (t) => {

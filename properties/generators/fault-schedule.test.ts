@@ -167,7 +167,7 @@ test("doubling the intensity roughly doubles the number of faults", (t) => {
 test("an intensity of zero is rejected", (t) => {
   t.throws(() => drawn(1, { intensity: 0 }), {
     instanceOf: RangeError,
-    message: "The intensity of a schedule is 0; expected 0.01 to 100.",
+    message: "The fault intensity is 0; expected 0.01 to 100.",
   });
   t.true(drawn(1, { intensity: 0.01 }).length > 0);
 });

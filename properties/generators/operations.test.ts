@@ -41,12 +41,12 @@ test("a failure shrinks to the first item", (t) => {
 
 test("rejects an empty class list, an unknown class and zero keys", (t) => {
   t.throws(() => operations({ classes: ["drop" as "put"] }), {
-    message: 'expected a class of operations such as "put", got "drop"',
+    message: 'expected an operation class such as "put", got "drop"',
   });
   t.throws(() => operations({ classes: [] }), {
-    message: "expected at least one class of operations, got 0",
+    message: "expected at least one operation class, got 0",
   });
   t.throws(() => operations({ keys: 0.5 }), {
-    message: "expected a whole number of keys from 1, got 0.5",
+    message: "expected the number of keys to be a positive integer, got 0.5",
   });
 });

@@ -34,12 +34,12 @@ test("each setting is sometimes left unchanged, and overrides shrink to none", (
 
 test("rejects unknown settings and settings chosen from a list of words", (t) => {
   t.throws(() => settingChanges(dynamodb(), { names: ["leaderLeese"] }), {
-    message: 'expected a setting of dynamodb, got "leaderLeese"',
+    message: 'unknown setting "leaderLeese": expected a setting of dynamodb',
   });
   t.throws(() => settingChanges(dynamodb(), { names: ["routeRefresh"] }), {
-    message: /routeRefresh is a choice/,
+    message: /cannot vary routeRefresh, which is a choice/,
   });
   t.throws(() => settingChanges(dynamodb(), { names, least: 2, most: 1 }), {
-    message: /the least first, got 2 and 1$/,
+    message: /with least <= most, got 2 and 1$/,
   });
 });

@@ -29,7 +29,7 @@ test("a write acknowledged after every possible source of the final value is los
   t.is(finding.verdict, "broken");
   t.is(finding.at, 9_000 as typeof finding.at);
   t.deepEqual(finding.operations, [2, 3]);
-  t.regex(finding.reason, /^2 of 3 acknowledged writes lost, first r2 to k/);
+  t.regex(finding.reason, /^lost 2 of 3 acknowledged writes; the first was r2 to k/);
 });
 
 test("either of two concurrent writes may be the final value", (t) => {

@@ -29,7 +29,7 @@ test("a request rejected because there is no leader is not served", (t) => {
   t.is(finding.verdict, "broken");
   t.is(finding.at, at(ms(7)));
   t.deepEqual(finding.operations, [2]);
-  t.is(finding.reason, "client-2 asked r2 (put k) at 0.006 s and got no-leader");
+  t.is(finding.reason, "client-2 sent r2 (put k) at 0.006 s and got no-leader");
 });
 
 test("a request without a response is not served", (t) => {

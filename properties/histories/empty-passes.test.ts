@@ -50,6 +50,6 @@ test("an account that vanishes changes the total", (t) => {
   );
   t.like(sumsAreConstant.judge(vanished), {
     verdict: "broken",
-    reason: "the sum of 1 account is 100 at 0.093 s, and 200 was paid in",
+    reason: "the total of 1 account was 100 at 0.093 s, but 200 was deposited",
   });
 });

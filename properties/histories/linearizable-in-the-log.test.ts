@@ -33,38 +33,38 @@ const bad = {
 client-1 put k=1 0..1 ok at 1
 client-1 put k=2 2..3 ok at 2
 client-2 get k -> 1 4..5 ok at 1`,
-    /read r3 .* stands in the log before what had ended when it began: put r2/,
+    /read r3 .* is earlier in the log than an operation that completed before it began: put r2/,
   ],
   "two writes have one position": [
     `
 client-1 put k=1 0..1 ok at 1
 client-2 put k=2 2..3 ok at 1`,
-    /put r2 .* cannot have been answered so where the log has it/,
+    /put r2 .* has a result that is impossible at its log position/,
   ],
   "a read shows what no client wrote": [
     `
 client-1 put k=1 0..1 ok at 1
 client-2 get k -> 1 2..3 ok at 7`,
-    /read r2 .* saw a position at which no client wrote/,
+    /read r2 .* refers to a log position that no client wrote/,
   ],
   "a read shows another value than was written at its position": [
     `
 client-1 put k=1 0..1 ok at 1
 client-2 get k -> 2 2..3 ok at 1`,
-    /read r2 .* saw another value than was written there: put r1/,
+    /read r2 .* does not match the write at that log position: put r1/,
   ],
   "a refusal has no instant at which its condition was false": [
     `
 client-1 put k=1 0..1 ok at 1
 client-2 put k=2 if exists 2..3 fail`,
-    /put r2 .* is true nowhere between its call and its answer/,
+    /put r2 .* has a result that was not valid at any time between its request and its response/,
   ],
   "two refusals saw the item come and go in the wrong order": [
     `
 client-1 put k=1 0..20 ok at 1
 client-2 put k=2 if absent 1..2 fail
 client-2 put k=3 if exists 3..4 fail`,
-    /put r3 .* is true nowhere/,
+    /put r3 .* has a result that was not valid at any time/,
   ],
 } as const;
 
@@ -118,5 +118,5 @@ test("an item that a transaction wrote at an unknown position is skipped and rep
   const { finding, isComplete } = checkLogOrder(withTransaction({}));
   t.false(isComplete);
   t.is(finding.checked, 1);
-  t.regex(finding.reason, /1 more were written at positions that no answer gives/);
+  t.regex(finding.reason, /keys skipped because a write's log position is unknown: 1$/);
 });

@@ -26,7 +26,7 @@ test("two puts of the same number lose one increment", (t) => {
   ];
   const finding = judge(...lines);
   t.is(finding.verdict, "broken");
-  t.is(finding.reason, "1 of 3 acknowledged increments lost, in 1 counter");
+  t.is(finding.reason, "lost 1 of 3 acknowledged increments across 1 counter");
   t.is(countLostIncrements(historyOf(...lines)), 1);
 });
 
@@ -36,7 +36,10 @@ test("an increment with an unknown outcome may or may not count", (t) => {
   t.is(judge(...lines, "audit get counter-0 -> 2 90..91 ok").verdict, "holds");
   const more = judge(...lines, "audit get counter-0 -> 3 90..91 ok");
   t.is(more.verdict, "broken");
-  t.is(more.reason, "counter-0 holds 3, more than the 1 acknowledged and 1 with unknown outcome");
+  t.is(
+    more.reason,
+    "counter-0 is 3, which exceeds its increments (1 acknowledged and 1 with unknown outcome)",
+  );
 });
 
 test("unknown outcomes on one counter do not offset a loss on another", (t) => {

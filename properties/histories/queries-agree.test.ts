@@ -135,7 +135,7 @@ for (const [shows, history] of Object.entries(good)) {
 }
 
 const bad: Record<string, readonly [says: RegExp, history: readonly Operation[]]> = {
-  "an acknowledged item is missing": [/lacks 2/, [...written(), query("1=10 3=30", [9, 10])]],
+  "an acknowledged item is missing": [/omitted 2/, [...written(), query("1=10 3=30", [9, 10])]],
   "out of order": [/out of order: 2 after 3/, [...written(), query("1=10 3=30 2=20", [9, 10])]],
   "twice on the page": [
     /out of order: 2 after 2/,
@@ -146,26 +146,35 @@ const bad: Record<string, readonly [says: RegExp, history: readonly Operation[]]
     [...written(), query("1=10 2=20 3=30", [9, 10], { backwards: true })],
   ],
   "an item not asked for": [
-    /has 3, which it did not ask for/,
+    /returned item 3, which does not match its key condition/,
     [...written(), query("2=20 3=30", [9, 10], { wanted: { kind: "equals", value: 2 } })],
   ],
   "more than the limit": [
-    /has 3 items, expected at most 2/,
+    /returned 3 items, expected at most 2/,
     [...written(), query("1=10 2=20 3=30", [9, 10], { limit: 2 })],
   ],
   "a stale value": [
-    /has 1 with 10, which it cannot have been/,
+    /returned item 1 with value 10, which it could not have had at that time/,
     [put(1, 10, 0, 5), put(1, 11, 6, 7), query("1=10", [9, 10])],
   ],
-  "a value nobody wrote": [/has 1 with 12/, [put(1, 10, 0, 5), query("1=12", [9, 10])]],
-  "an item nobody wrote": [/has 7 with 70/, [...written(), query("1=10 2=20 3=30 7=70", [9, 10])]],
-  "an item from the future": [/has 1 with 10/, [query("1=10", [0, 5]), put(1, 10, 9, 10)]],
+  "a value nobody wrote": [
+    /returned item 1 with value 12/,
+    [put(1, 10, 0, 5), query("1=12", [9, 10])],
+  ],
+  "an item nobody wrote": [
+    /returned item 7 with value 70/,
+    [...written(), query("1=10 2=20 3=30 7=70", [9, 10])],
+  ],
+  "an item from the future": [
+    /returned item 1 with value 10/,
+    [query("1=10", [0, 5]), put(1, 10, 9, 10)],
+  ],
   "an item deleted before": [
-    /has 1 with 10/,
+    /returned item 1 with value 10/,
     [put(1, 10, 0, 5), remove(1, 6, 7), query("1=10", [9, 10])],
   ],
   "skipped between two pages": [
-    /lacks 2/,
+    /omitted 2/,
     [
       ...written(),
       query("1=10 | 1", [9, 10], { limit: 1 }),
@@ -180,7 +189,7 @@ const bad: Record<string, readonly [says: RegExp, history: readonly Operation[]]
       query("1=10 2=20 3=30", [11, 12], { startAfter: "1" }),
     ],
   ],
-  "an end too early": [/lacks 3/, [...written(), query("1=10 2=20", [9, 10])]],
+  "an end too early": [/omitted 3/, [...written(), query("1=10 2=20", [9, 10])]],
 };
 
 for (const [shows, [says, history]] of Object.entries(bad)) {

@@ -57,13 +57,13 @@ test("a scan that returns every item passes, in one page or several", (t) => {
   const second = page("c", 7, { pageOf: first.request, startAfter: "b" });
   const found = judge(...here, first, second);
   t.is(found.verdict, "holds");
-  t.is(found.reason, "1 scan of 2 pages, no item missing");
+  t.is(found.reason, "checked 1 scan with 2 pages; no item is missing");
 });
 
 test("an item that existed throughout the scan must be returned", (t) => {
   const found = judge(...here, page("ac", 5));
   t.is(found.verdict, "broken");
-  t.regex(found.reason, /lacks t\/b, which was there all the while/);
+  t.regex(found.reason, /omitted t\/b, which existed throughout the scan/);
 });
 
 test("an item created or deleted during the scan may be omitted", (t) => {
@@ -78,7 +78,7 @@ test("an item created or deleted during the scan may be omitted", (t) => {
 test("no item is returned twice, and no page exceeds its limit", (t) => {
   const first = page("ab |b", 5);
   const second = page("bc", 7, { pageOf: first.request, startAfter: "b" });
-  t.regex(judge(...here, first, second).reason, /shows t\/b twice/);
+  t.regex(judge(...here, first, second).reason, /returned t\/b twice/);
   t.regex(judge(...here, page("abc", 5, { limit: 2 })).reason, /a page of 3 items/);
 });
 

@@ -22,14 +22,14 @@ test("two checkers that agree give two rows with the same verdict", (t) => {
 test("a violation that clients cannot detect is reported as such", (t) => {
   const opinion = opinionOn("client-1 put k=1 0..1 ok at 1\nclient-2 get k -> 1 2..3 ok at 9");
   t.is(opinion?.finding.verdict, "broken");
-  t.regex(opinion?.finding.reason ?? "", /no client can tell/);
+  t.regex(opinion?.finding.reason ?? "", /clients cannot detect this/);
 });
 
 test("a failed search despite a valid log order is reported as a checker bug", (t) => {
   const opinion = opinionOn(fine, claimsBroken);
   t.is(opinion?.property.name, "judges-agree");
   t.is(opinion?.finding.verdict, "broken");
-  t.regex(opinion?.finding.reason ?? "", /mistake of Quorate's own/);
+  t.regex(opinion?.finding.reason ?? "", /a bug in Quorate's checkers or recorder/);
 });
 
 test("nothing is reported if the log check is inconclusive", (t) => {

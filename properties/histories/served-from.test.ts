@@ -15,7 +15,7 @@ test("exactly the required share passes, and earlier attempts are ignored", (t) 
   const { verdict, checked, reason } = servedFrom({ from: ms(10), share: 0.75 }).judge(history);
   t.is(verdict, "holds");
   t.is(checked, 4);
-  t.is(reason, "75 % of 4 attempts answered");
+  t.is(reason, "served 75 % of 4 attempts");
 });
 
 test("a smaller share fails, at the first attempt that was not served", (t) => {

@@ -146,7 +146,7 @@ test("a client that reads a write depends on everything its writer had seen", (t
   ];
   const { verdict, reason } = causalReads("eventual").judge({ operations: story(11) });
   t.is(verdict, "broken");
-  t.regex(reason, /1 of 1 read .* version 4 after 5 \(causal\)/);
+  t.regex(reason, /1 of 1 read .* version 4 after version 5 violates causal/);
   t.is(neverBackInTime("eventual").judge({ operations: story(11) }).verdict, "holds");
   // The second write began before the first was acknowledged, so neither caused the other.
   t.is(causalReads("eventual").judge({ operations: story(9) }).verdict, "holds");

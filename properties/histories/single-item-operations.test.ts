@@ -124,7 +124,7 @@ test("without positions, serializability is decided from values or reported as u
   const again = operation(3, { parts: [unplaced(put("x", 1)), unplaced(put("y", 1))] });
   const { verdict, reason } = judged(both, again, reader(1));
   t.is(verdict, "unknown");
-  t.regex(reason, /neither do their values/);
+  t.regex(reason, /neither the responses nor the values determine the order/);
 });
 
 test("a rejected retry leaves the outcome of an unanswered attempt open", (t) => {

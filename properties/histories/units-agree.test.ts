@@ -76,7 +76,7 @@ test("a size that depends on a write with an unknown outcome counts as uncertain
     const finding = unitsAgree.judge(doubtful(units));
     t.is(finding.verdict, "holds");
     t.is(finding.checked, 1);
-    t.regex(finding.reason, /for 1 the size is not certain/);
+    t.regex(finding.reason, /responses with an uncertain item size: 1$/);
   }
   t.is(unitsAgree.judge(doubtful(4)).verdict, "broken");
   t.is(measureConsumption(doubtful(1)).predictedUnits?.value, 10);

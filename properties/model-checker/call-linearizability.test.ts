@@ -14,7 +14,7 @@ test("a read that misses an earlier acknowledged write is not linearizable", (t)
   const calls = [call("put", 0, 1, 0), call("get", 1, 2)];
   t.is(
     findLinearizabilityViolation(calls),
-    "the clients' answers fit no order: put r0 of 0 was done, and after that get r1 returned nothing",
+    "the clients' history is not linearizable: put r0 of 0 succeeded, and then get r1 returned nothing",
   );
 });
 
@@ -36,7 +36,7 @@ test("a later read may not miss a value that an earlier read returned", (t) => {
   const calls = [call("put", 0, 0), call("get", 0, 1, 0), call("put", 0, 0), call("get", 1, 2)];
   t.regex(
     findLinearizabilityViolation(calls) ?? "",
-    /get r1 returned 0.*after that get r3 returned nothing/,
+    /get r1 returned 0.*and then get r3 returned nothing/,
   );
 });
 

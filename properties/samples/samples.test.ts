@@ -26,7 +26,10 @@ for (const [file, { shows, history, wrongKey }] of bad) {
     const named = history.operations.filter(({ request }) => finding.operations?.includes(request));
     t.true(named.length > 0);
     t.deepEqual([...new Set(named.map(({ key }) => key))], [wrongKey]);
-    t.true(finding.reason.startsWith(`${wrongKey} `), finding.reason);
+    t.true(
+      finding.reason.startsWith(`the history of ${wrongKey} is not linearizable: `),
+      finding.reason,
+    );
   });
 
   test(`bad/${file}: the reported operations are not linearizable on their own`, (t) => {

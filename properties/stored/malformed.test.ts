@@ -31,12 +31,12 @@ const cases: readonly (readonly [
     /^1: found "Call me Ishmael\.", expected a history/,
   ],
   ["our own without a case", ownWithoutCase, /^1: an event has no "case"/],
-  ["an open list", `[${invoke}\n`, /^2: the file ends before a "\]"/],
+  ["an open list", `[${invoke}\n`, /^2: unexpected end of file: expected "\]"/],
   ["an open map", `${invoke}\n{:type :ok, :f`, /^2: the file ends/],
   ["a wrong bracket", `[${invoke})`, /^1: found "\)"/],
-  ["a name without a value", "{:type :invoke, :f}", /^1: a map has a name without a value/],
-  ["an open text", '{:type :ok, :f "read', /^1: the file ends in the middle of a text/],
-  ["an unknown escape", '{:type :ok, :f "a\\q"}', /^1: a text has the unknown escape "\\q"/],
+  ["a key without a value", "{:type :invoke, :f}", /^1: a map has a key without a value/],
+  ["an unterminated string", '{:type :ok, :f "read', /^1: the file ends in the middle of a string/],
+  ["an unknown escape", '{:type :ok, :f "a\\q"}', /^1: a string contains the unknown escape "\\q"/],
   ["a bad number", "{:type :ok, :f :read, :value 12x}", /^1: found "12x", expected a number/],
   ["something after the list", `[${invoke}]\n5`, /^2: found "5" after the end of the list/],
   ["no events", "{:type :invoke, :f :read}\n[1 2]", /^2: found "\[1 2\]", expected a map/],
@@ -45,29 +45,34 @@ const cases: readonly (readonly [
   [
     "an answer to nobody",
     `${invoke}\n{:process 3, :type :ok, :f :read}`,
-    /^2: process 3 has an answer to "read"/,
+    /^2: process 3 has a response to "read"/,
   ],
   [
     "answers alone, and no transactions",
     "{:type :ok, :f :read, :value 1}",
-    /^1: nothing in the file has the :type invoke: a register can be judged only if/,
+    /^1: the file has no events with :type :invoke, and the register model needs the start time/,
   ],
   [
     "two at once",
     `${invoke}\n${invoke}`,
-    /^2: process 0 asks for "write" with its "write" of line 1/,
+    /^2: process 0 invokes "write" while its "write" from line 1/,
   ],
   [
     "another answer",
     `${invoke}\n{:process 0, :type :ok, :f :read}`,
-    /^2: .*expected one to "write"/,
+    /^2: .*expected a response to "write"/,
   ],
-  ["deep nesting", `{:type ${"[".repeat(300)}`, /^1: values are nested more than 200 deep/],
-  ["another object's operation", invoke, /^1: a mutex does not know "write"/, { model: "mutex" }],
+  ["deep nesting", `{:type ${"[".repeat(300)}`, /^1: values are nested more than 200 levels deep/],
+  [
+    "another object's operation",
+    invoke,
+    /^1: the mutex model does not support the operation "write"/,
+    { model: "mutex" },
+  ],
   [
     "a comparison of a register",
     "{:type :invoke, :f :cas, :value [1 2]}",
-    /^1: a register does not know "cas"/,
+    /^1: the register model does not support the operation "cas"/,
     { model: "register" },
   ],
   [
@@ -107,7 +112,7 @@ const cases: readonly (readonly [
   [
     "plume as a mutex",
     "w(1,2,3,4)",
-    /^1: a file of the format plume cannot be a mutex/,
+    /^1: the plume format does not support the model mutex/,
     { model: "mutex" },
   ],
   [
@@ -124,7 +129,7 @@ const cases: readonly (readonly [
   [
     "our own with an answer to nothing",
     '{"case":"a","type":"ok","f":"get","key":"k","value":1,"time":1,"request":1,"client":"c"}',
-    /^1: request 1 is answered and was not invoked/,
+    /^1: request 1 has a response but no invocation/,
   ],
 ];
 

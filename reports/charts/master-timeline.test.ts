@@ -43,7 +43,7 @@ test("each stream consumer has a lane, and all lanes share one scale", (t) => {
   const { served: _, statuses: __, ...timeline } = timelineOf(outage, "whole");
   const consumers = [consumer("totals", 20), consumer("<copies>", 4)];
   const chart = drawMasterTimeline({ ...timeline, served: [], statuses: [], consumers });
-  t.true(chart.markup.includes("900 records read; the oldest unread one waited 20\u00a0s at most"));
+  t.true(chart.markup.includes("900 records read; max age of oldest unread record: 20\u00a0s"));
   t.true(chart.markup.includes("&lt;copies&gt;"));
   matchesGolden(t, "timeline-consumers", chart);
 });

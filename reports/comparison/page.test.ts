@@ -46,8 +46,8 @@ const comparison: Comparison = {
 
 test("the page starts with the findings, and databases that behaved the same share a sentence", (t) => {
   t.deepEqual(summarizeComparison(comparison), [
-    "one and three refused writes on the minority side of the cut; all clients saw one store.",
-    "two took writes on both sides of the cut; 3 keys diverged.",
+    "one and three rejected writes on the minority side of the network partition; the history was linearizable.",
+    "two accepted writes on both sides of the network partition; 3 keys diverged.",
   ]);
   const page = renderComparison(comparison, "npx quorate compare s --seed 7");
   for (const finding of summarizeComparison(comparison)) t.true(page.includes(finding));
@@ -63,8 +63,8 @@ test("the scenario's checks come first and name the databases that violate them"
       ...comparison,
       systems: [{ ...refusing, ...moves("holds") }, { ...taking, ...moves(verdict) }, refusing],
     })[0];
-  t.is(said("broken"), "Money moves once: broken on two.");
-  t.is(said("holds"), "Money moves once: on every database that answered.");
+  t.is(said("broken"), "Money moves once: violated on two.");
+  t.is(said("holds"), "Money moves once: holds on every database that responded.");
 });
 
 test("write availability is reported for both sides of a network partition", (t) => {
@@ -77,10 +77,10 @@ test("write availability is reported for both sides of a network partition", (t)
       ";",
     )[0];
   };
-  t.is(said(0, 1), "one refused writes on the minority side of the cut");
-  t.is(said(1, 0), "one took writes on the minority side of the cut alone");
-  t.is(said(0, 0), "one took no writes on either side of the cut");
-  t.is(said(1, 1), "one took writes on both sides of the cut");
+  t.is(said(0, 1), "one rejected writes on the minority side of the network partition");
+  t.is(said(1, 0), "one accepted writes only on the minority side of the network partition");
+  t.is(said(0, 0), "one accepted no writes on either side of the network partition");
+  t.is(said(1, 1), "one accepted writes on both sides of the network partition");
 });
 
 test("a missing metric is shown as a dash, and client values are escaped", (t) => {
@@ -89,7 +89,7 @@ test("a missing metric is shown as a dash, and client values are escaped", (t) =
     { ...comparison, systems: [{ ...refusing, figures }, taking] },
     "x",
   );
-  const row = /keys that diverged in the cut[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
+  const row = /keys that diverged in partition[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
   t.regex(row, /<b>–<\/b>.*<b>3<\/b>/);
   const shown = page.replace(/<script[\s\S]*?<\/script>/g, "");
   t.true(shown.includes("&lt;b&gt;k&lt;/b&gt;"));

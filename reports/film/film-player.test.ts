@@ -11,9 +11,9 @@ test("an animation plays, pauses, steps by keys and buttons, and stores its step
   const { page, errors, requests } = await openPage(t, browser, text, { hash: "#film=3" });
   const caption = async () => (await page.locator(".film-caption").textContent()) ?? "";
   const hash = () => new URL(page.url()).hash;
-  t.regex(await caption(), /^storage-c no longer hears the leader/);
+  t.regex(await caption(), /^storage-c has lost contact with the leader/);
   await page.locator(".film-stage").press("ArrowRight");
-  t.regex(await caption(), /^storage-c wants to lead/);
+  t.regex(await caption(), /^storage-c runs for leader/);
   t.is(hash(), "#film=4");
   await page.locator(".film-back").click();
   t.is(hash(), "#film=3");

@@ -23,14 +23,14 @@ const sectionOf = (film: Film): string => renderAnimationSection({ film, operati
 
 test("a failover animation runs from the last write before it to the first write after it", (t) => {
   const names = crash.steps.map(({ name }) => name);
-  t.deepEqual(names, ["a write", "crash", "asking", "candidate", "waiting", "a write again"]);
+  t.deepEqual(names, ["a write", "crash", "asking", "candidate", "waiting", "writes resume"]);
   t.is(crash.title, "How storage-c took over from storage-a");
   const [before, lost, , , waiting, again] = crash.steps;
   t.true(lost!.messages.some(({ fate, to }) => fate === "dropped" && to === "storage-a"));
   t.true(before!.until < lost!.from && waiting!.until < again!.from);
   const took = (again!.messages.at(-1)!.arrivedAt - lost!.from) / 1e6;
   t.true(
-    again!.text.includes(`That is ${took.toFixed(2)}\u00a0s after the fault began.`),
+    again!.text.includes(`This is ${took.toFixed(2)}\u00a0s after the fault began.`),
     again!.text,
   );
 });
@@ -61,7 +61,7 @@ test("the copies of the item match the writes that are shown", (t) => {
 
 test("a zone outage produces a deterministic animation [long]", (t) => {
   const film = filmOf(leaderZoneOutage);
-  t.regex(film.steps[1]!.text, /^Zone a goes dark/);
+  t.regex(film.steps[1]!.text, /^Zone a has an outage/);
   t.deepEqual(filmOf(leaderZoneOutage), film);
   t.is(sectionOf(film), sectionOf(film));
 });

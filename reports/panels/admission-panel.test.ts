@@ -42,7 +42,7 @@ test("a run with tenants has the panel, a link to it, and columns for each tenan
   const page = renderReport(withTenants);
   t.true(page.includes('href="#case-1-admission"'));
   t.true(page.includes('<section id="case-1-admission">'));
-  for (const head of ["shop admitted", "shop refused", "bank admitted", "bank refused"]) {
+  for (const head of ["shop admitted", "shop throttled", "bank admitted", "bank throttled"]) {
     t.true(page.includes(head), head);
   }
 });

@@ -18,7 +18,7 @@ test("every check has a row with its name and how often it was evaluated", (t) =
   t.is(rows.length, 1);
   t.regex(
     rows[0]!,
-    /✔ holds Logs agree\. logs-agree · always, after every event holds ✔ holds 61.208 never/,
+    /✔ holds Logs agree\. logs-agree · checked after every event holds ✔ holds 61.208 never/,
   );
 });
 
@@ -43,14 +43,14 @@ test("a check that fails as expected is labeled as expected", (t) => {
       because: "the lease is off",
     }),
   ]);
-  t.regex(row!, /✔ broke, as expected/);
-  t.regex(row!, /expected to break ✖ broken/);
+  t.regex(row!, /✔ failed, as expected/);
+  t.regex(row!, /expected to fail ✖ broken/);
   t.regex(row!, /expected because the lease is off/);
 });
 
 test("a check that was expected to fail but passed is not shown as a success", (t) => {
   const [row] = rowsOf([createSampleCheck("stale", "history", "", { expected: "broken" })]);
-  t.regex(row!, /\? did not break/);
+  t.regex(row!, /\? did not fail/);
 });
 
 test("the time of the first violation and the drawn operations are links", (t) => {
@@ -64,5 +64,5 @@ test("the time of the first violation and the drawn operations are links", (t) =
 
 test("a check of the whole run has no violation time", (t) => {
   const [row] = rowsOf([createSampleCheck("p", "final", "", { verdict: "broken" })]);
-  t.regex(row!, /over the run/);
+  t.regex(row!, /whole run/);
 });

@@ -9,10 +9,10 @@ const names = (figures: readonly string[] = []) =>
   selectHeadlineMetrics(createCaseView(recording, 1, figures)).map(({ name }) => name);
 
 test("the scenario's metrics come first, without duplicates, up to a total of six", (t) => {
-  t.is(names()[0], "longest outage for writes");
+  t.is(names()[0], "longest write outage");
   t.deepEqual(names(["elections", "longestOutage"]).slice(0, 3), [
     "elections",
-    "longest outage for writes",
+    "longest write outage",
     "writes acknowledged",
   ]);
   t.true(names(["elections", "longestOutage"]).length <= 6);

@@ -12,7 +12,7 @@ test("each request type shows its outcomes, its availability with an interval, a
   );
   const found = text(renderNumbers(summary, {}).markup);
   t.regex(found, /writes 3 2 0 1 66\.7 % 20\.8 % to 93\.8 % 1 ms/);
-  t.regex(found, /throttled failed: certainly without effect 1/);
+  t.regex(found, /throttled failed: had no effect 1/);
 });
 
 test("metrics are listed with their units", (t) => {
@@ -24,5 +24,8 @@ test("metrics are listed with their units", (t) => {
 });
 
 test("a run without requests says so", (t) => {
-  t.regex(text(renderNumbers(summarizeOperations([], 1), {}).markup), /No client asked anything/);
+  t.regex(
+    text(renderNumbers(summarizeOperations([], 1), {}).markup),
+    /No requests were sent in this run/,
+  );
 });

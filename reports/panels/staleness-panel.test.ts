@@ -28,7 +28,7 @@ test("the panel starts with the time after which 99% of reads return a write", (
   );
   t.true(page.includes('href="#case-1-staleness"'));
   const section = page.slice(page.indexOf('<section id="case-1-staleness">'));
-  for (const answer of ["at once", "after 10\u00a0ms", "not in this run"]) {
+  for (const answer of ["immediately", "after 10\u00a0ms", "not reached"]) {
     t.true(section.includes(`<td class="number">${answer}</td>`), answer);
   }
 });

@@ -13,5 +13,5 @@ test("names are escaped, and a very long list reports how many runs it omits", (
   const page = renderStoredPage({ name: "store", entries });
   t.true(page.length < 2_000_000, `${page.length}`);
   t.false(page.includes("<i>"));
-  t.regex(page, /1\d,\d{3} older ones not listed/);
+  t.regex(page, /1\d,\d{3} older results not listed/);
 });

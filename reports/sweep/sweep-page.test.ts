@@ -45,16 +45,16 @@ function sweepOf(...scenarios: readonly string[]): SweepView {
 }
 
 for (const [letters, answer] of [
-  [["hhhh"], "Every check held on all 4 seeds."],
-  [["hhbhb"], "linearizable broke on 2 of 5 seeds; every other check held."],
-  [["bbb"], "linearizable broke on each of 3 seeds; every other check held."],
-  [["hhuh"], "Nothing broke, but a check could not be judged in 1 of 4 runs."],
-  [["hch"], "In 1 run quorate itself crashed."],
-  [["---"], "No seed was judged."],
-  [["hhh", "hhh"], "Every check held in all 6 runs of 2 scenarios."],
+  [["hhhh"], "All checks passed on all 4 seeds."],
+  [["hhbhb"], "linearizable failed on 2 of 5 seeds; all other checks passed."],
+  [["bbb"], "linearizable failed on each of 3 seeds; all other checks passed."],
+  [["hhuh"], "No check failed, but a check was inconclusive in 1 of 4 runs."],
+  [["hch"], "Quorate itself crashed in 1 run."],
+  [["---"], "No seeds were run."],
+  [["hhh", "hhh"], "All checks passed in all 6 runs of 2 scenarios."],
   [
     ["hbb", "hhb"],
-    "A check broke in 2 of 2 scenarios: <i>one</i> on 2 of 3 seeds and number-2 on 1 of 3 seeds.",
+    "A check failed in 2 of 2 scenarios: <i>one</i> on 2 of 3 seeds and number-2 on 1 of 3 seeds.",
   ],
 ] as const) {
   test(`${letters.join(" and ")}: ${answer}`, (t) => {
@@ -74,13 +74,13 @@ test("selecting a seed in the grid or by number shows its command [needs chromiu
   const browser = await openBrowser(t);
   const text = renderSweepPage(sweepOf(`${"h".repeat(60)}b${"h".repeat(9)}-`, "h".repeat(71)));
   const mixed = await openPage(t, browser, renderSweepPage(sweepOf("hub")));
-  t.regex((await mixed.page.locator("#said").textContent()) ?? "", /seed 3 broke/);
+  t.regex((await mixed.page.locator("#said").textContent()) ?? "", /seed 3 failed/);
   const { page, errors, requests } = await openPage(t, browser, text);
   const command = () => page.locator("#replay").textContent();
   t.is(await command(), "npx quorate run 1 --seed 61 --for 1s", "the first failure, at first");
   t.regex(
     (await page.locator("#said").textContent()) ?? "",
-    /seed 61 broke: linearizable \(main\)$/,
+    /seed 61 failed: linearizable \(main\)$/,
   );
   await page.getByLabel("Seed", { exact: true }).fill("7");
   t.is(await command(), "npx quorate run 1 --seed 7 --for 1s");

@@ -44,14 +44,14 @@ test("without a fix, the race violates every check of the record, with the time 
   t.is(resolves.at! / 1_000_000, 56.02);
   t.regex(
     resolves.reason,
-    /^43\.714 s enactor-a checks that plan 218 is the newest; 54\.\d+ s it puts plan 218 over plan 249; 56\.020 s clean-up deletes plan 218: the record is empty; \d+ later changes fail; 117\.\d+ s restored by hand$/,
+    /^43\.714 s enactor-a checks that plan 218 is the newest; 54\.\d+ s it replaces plan 249 with plan 218; 56\.020 s cleanup deletes plan 218, which empties the DNS record; \d+ later updates fail; 117\.\d+ s record restored manually$/,
   );
   const back = judged(dnsRecordsNeverGoBack, { faults: held });
   t.is(back.verdict, "broken");
-  t.regex(back.reason, /enactor-a put plan 218 over plan 233 at endpoint 3/);
+  t.regex(back.reason, /enactor-a replaced plan 233 with the older plan 218 at endpoint 3/);
   const exists = watched({ faults: held });
   t.is(exists.verdict, "broken");
-  t.regex(exists.reason, /refers to plan 218, expected one of the \d+ plans in store/);
+  t.regex(exists.reason, /refers to plan 218, which is not among the \d+ stored plans/);
 });
 
 test("either fix preserves the plan, but only compare-and-set prevents a rollback to an older plan", (t) => {
@@ -63,8 +63,8 @@ test("either fix preserves the plan, but only compare-and-set prevents a rollbac
   }
   t.is(judged(dnsRecordsNeverGoBack, compares).verdict, "holds");
   t.is(judged(dnsRecordsNeverGoBack, keeps).verdict, "broken");
-  t.regex(judged(dnsRegionalEndpointResolves, compares).reason, /and was refused$/);
-  t.regex(judged(dnsRegionalEndpointResolves, keeps).reason, /endpoint 10 .* and was put there$/);
+  t.regex(judged(dnsRegionalEndpointResolves, compares).reason, /and was rejected$/);
+  t.regex(judged(dnsRegionalEndpointResolves, keeps).reason, /endpoint 10 .* and was applied$/);
 });
 
 test("if no enactor is late, verdicts are unknown and there are no metrics", (t) => {
@@ -79,7 +79,7 @@ test("all verdicts are unknown if the DNS service has lost its log", (t) => {
   for (const property of finals) {
     const { verdict, reason } = judged(property, { faults });
     t.is(verdict, "unknown");
-    t.is(reason, "dns has been restarted");
+    t.is(reason, "dns restarted and lost its log");
   }
 });
 

@@ -48,7 +48,10 @@ test("an overloaded table stays within its capacity, even when the admission ser
 const tokenBugs = ["spent-tokens-given-back", "gac-ignores-other-routers"] as const;
 for (const bug of tokenBugs) {
   test(`${bug} is caught by tokens-within-capacity`, (t) => {
-    t.regex(overloaded([bug]).wrong ?? "", /^writes of t are \d+ units over 100 a second/);
+    t.regex(
+      overloaded([bug]).wrong ?? "",
+      /^writes of t exceeded the limit of 100 units per second plus burst by \d+ units/,
+    );
   });
 }
 
@@ -58,7 +61,7 @@ test("bucket-full-after-restart is caught by tokens-within-capacity", (t) => {
   load(stage, 100, [0, 20]);
   restartServer(stage, 20 * second);
   load(stage, 100, [20, 60]);
-  t.regex(stage.wrong ?? "", /units over 100 a second/);
+  t.regex(stage.wrong ?? "", /exceeded the limit of 100 units per second/);
 });
 
 /** Sends strongly consistent reads that cost `units` each, at `perSecond`, for 3 s. */
@@ -81,7 +84,7 @@ test("debt-forgotten is caught by partitions-within-limits", (t) => {
   const bugs = ["debt-forgotten"] as const;
   const stage = stageOf(partitionsWithinLimits, table(9_000, 3_000), { bugs });
   reads(stage, 500, 25);
-  t.regex(stage.wrong ?? "", /^node admitted a strong-read of 1 to p, which had -/);
+  t.regex(stage.wrong ?? "", /^node admitted a 1-unit strong-read to p, which had only -/);
 });
 
 test("eventually consistent reads have their own limit per replica", (t) => {
@@ -107,7 +110,7 @@ test("reads-charged-to-writes is caught by throttled-only-at-the-limit", (t) => 
   const bugs = ["reads-charged-to-writes"] as const;
   const stage = stageOf(throttledOnlyAtTheLimit, table(9_000, 3_000), { bugs });
   reads(stage, 1_500, 1);
-  t.regex(stage.wrong ?? "", /^node refused a strong-read of 1 to p, which had [1-9]/);
+  t.regex(stage.wrong ?? "", /^node throttled a 1-unit strong-read to p, which still had [1-9]/);
 });
 
 /**
@@ -131,5 +134,8 @@ test("partitions burst only while their node has spare capacity", (t) => {
 });
 
 test("burst-without-node-check is caught by bursts-have-room", (t) => {
-  t.regex(bursts(["burst-without-node-check"]).wrong ?? "", /^node let [pq] go beyond its writes/);
+  t.regex(
+    bursts(["burst-without-node-check"]).wrong ?? "",
+    /^node let [pq] exceed its write allocation/,
+  );
 });

@@ -42,7 +42,7 @@ test("is broken by a write that is throttled with a read reason", (t) => {
     createThrottledHistory([read, read]),
   );
   t.is(finding.verdict, "broken");
-  t.regex(finding.reason, /TableReadKeyRange.*expected .* TableWriteKeyRange/);
+  t.regex(finding.reason, /TableReadKeyRange.*expected .* \(TableWriteKeyRange/);
 });
 
 test("is broken by a different exception", (t) => {

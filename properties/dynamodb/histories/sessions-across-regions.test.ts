@@ -53,7 +53,10 @@ test("a customer who wrote in one Region must read that write in another", (t) =
     reads.judge({ operations: [old, wrote, createOperation("eu", "get", value, 40)] });
   t.is(found(2).verdict, "holds");
   t.like(found(1), { verdict: "broken", checked: 1 });
-  t.regex(found(1).reason, /^1 of 1 read with less .* 1 of them less than they had written/);
+  t.regex(
+    found(1).reason,
+    /^1 of 1 read returned an older value .* 1 of them missed the customer's own write/,
+  );
   t.is(found(undefined).verdict, "broken");
 });
 

@@ -40,5 +40,8 @@ test("a repeated prepare of an overwritten item does not break atomicity", (t) =
 });
 
 test("a repeated prepare of one item does not hide that another was never written", (t) => {
-  t.regex(checkCompletion([...commitItem("a"), ...repeatPrepare("a")]) ?? "", /not 2/);
+  t.regex(
+    checkCompletion([...commitItem("a"), ...repeatPrepare("a")]) ?? "",
+    /1 of 2 items written, expected 2/,
+  );
 });

@@ -40,7 +40,7 @@ test("an endless retry storm fails both recovery checks, which report the number
   t.is(fleet.at, (disruption.until + timeline.within) as typeof fleet.at);
   t.regex(
     fleet.reason,
-    /^52 s: 30 of 30 servers away; out of service at most 100 %, at the end 100 %/,
+    /^at 52 s, 30 of 30 servers were out of service; servers out of service: 100 % at the peak, 100 % at the end/,
   );
   const load = runChecks(overloadEnds, {});
   t.is(load.verdict, "broken");
@@ -51,20 +51,20 @@ test("an endless retry storm fails both recovery checks, which report the number
 test("the phases of a storm are reported with their times, as is the absence of a storm", (t) => {
   t.regex(
     runChecks(recovers, {}).reason,
-    /; 20 s no network until 22 s; 20 s most questions in a second, 30; from \d+ s on no answer in time; [\d.]+ s first server out of service; [\d.]+ s most of them, 30 of 30; 90 s still 30$/,
+    /; 20 s network outage until 22 s; 20 s membership requests peak at 30 per second; from \d+ s on, every membership request times out; [\d.]+ s first server out of service; [\d.]+ s peak of 30 of 30 servers out of service; 90 s still 30 out of service$/,
   );
   t.regex(
     runChecks(recovers, { backOff: true }).reason,
-    /, 30 of 30; [\d.]+ s the last one is back$/,
+    /peak of 30 of 30 servers out of service; [\d.]+ s last server back in service$/,
   );
-  t.regex(runChecks(recovers, { constantWork: true }).reason, /; nobody leaves service$/);
+  t.regex(runChecks(recovers, { constantWork: true }).reason, /; no server leaves service$/);
 });
 
 test("without a storm both checks hold, and the load matches the expected sum", (t) => {
   t.is(runChecks(recovers, {}, []).verdict, "holds");
   const load = runChecks(overloadEnds, {}, []);
   t.is(load.verdict, "holds");
-  t.regex(load.reason, /^the load is (5\d|6\d) % of capacity before/);
+  t.regex(load.reason, /^the load was (5\d|6\d) % of capacity before/);
 });
 
 test("requests spike in a storm, so the work is constant only if membership is pushed", (t) => {
@@ -72,7 +72,7 @@ test("requests spike in a storm, so the work is constant only if membership is p
   const pushed = runChecks(constant, { constantWork: true });
   t.is(pushed.verdict, "holds");
   // 30 or 31 pushes in 4 s take 600 to 620 ms of CPU time.
-  t.is(pushed.reason, "between 15 % and 16 % of capacity in 23 intervals");
+  t.is(pushed.reason, "the load was between 15 % and 16 % of capacity in 23 intervals");
 });
 
 test("all verdicts are unknown if the run ends too early or lost its logs", (t) => {
@@ -85,7 +85,7 @@ test("all verdicts are unknown if the run ends too early or lost its logs", (t) 
   for (const property of [...all, metadataLeasesWithinGrants, metadataNobodyServesWithoutALease]) {
     const { verdict, reason } = runChecks(property, {}, crashed);
     t.is(verdict, "unknown");
-    t.is(reason, "storage-a-01 has been restarted");
+    t.is(reason, "storage-a-01 restarted and lost its log");
   }
 });
 

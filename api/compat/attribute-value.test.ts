@@ -73,10 +73,10 @@ const refusedNumbers: readonly (readonly [text: string, why: RegExp])[] = [
   ["1e", /is not a number/],
   ["NaN", /is not a number/],
   ["0x10", /is not a number/],
-  [`1${"0".repeat(37)}1`, /at most 38 significant digits, not 39/],
-  ["1E126", /beyond 9.99E\+125/],
-  ["-1E126", /beyond 9.99E\+125/],
-  ["1E-131", /below 1E-130/],
+  [`1${"0".repeat(37)}1`, /at most 38 significant digits, got 39/],
+  ["1E126", /exceeds the maximum magnitude of 9.99E\+125/],
+  ["-1E126", /exceeds the maximum magnitude of 9.99E\+125/],
+  ["1E-131", /below the minimum magnitude of 1E-130/],
 ];
 
 for (const [text, why] of refusedNumbers) {
@@ -87,7 +87,7 @@ for (const [text, why] of refusedNumbers) {
 
 const values: readonly (readonly [what: string, value: AttributeValue, bytes: number])[] = [
   ["an empty string", s(""), 0],
-  ["a string of signs of one to four bytes", s("a\u00e9\u20ac\u{1f308}"), 10],
+  ["a string with characters of one to four bytes", s("a\u00e9\u20ac\u{1f308}"), 10],
   ["two bytes", b("AAE="), 2],
   ["no bytes", b(""), 0],
   ["true", { kind: "BOOL", value: true }, 1],
@@ -126,14 +126,14 @@ test("an item of exactly 400 KB is accepted, and one more byte is rejected", (t)
   t.is(findItemError({ pk: s("k"), data: s("x".repeat(room)) }), undefined);
   t.is(
     findItemError({ pk: s("k"), data: s("x".repeat(room + 1)) }),
-    "an item has at most 409600 bytes, names and values, not 409601",
+    "an item can be at most 409600 bytes, including attribute names, got 409601",
   );
 });
 
 const refused: readonly (readonly [value: AttributeValue, why: RegExp])[] = [
   [{ kind: "SS", values: [] }, /never empty/],
-  [{ kind: "SS", values: ["a", "a"] }, /each element once/],
-  [{ kind: "NS", values: ["1", "1.0"] }, /each element once/],
+  [{ kind: "SS", values: ["a", "a"] }, /cannot contain duplicates/],
+  [{ kind: "NS", values: ["1", "1.0"] }, /cannot contain duplicates/],
   [{ kind: "NS", values: ["one"] }, /"one" is not a number/],
   [{ kind: "BS", values: ["A"] }, /is not base64/],
   [b("AA"), /is not base64/],
@@ -150,15 +150,18 @@ test("keys must be non-empty scalars of limited length", (t) => {
   t.is(findKeyError(s("x".repeat(2_048)), "partition"), undefined);
   t.is(
     findKeyError(s("x".repeat(2_049)), "partition"),
-    "a partition key has 1 to 2048 bytes, not 2049",
+    "a partition key must be 1 to 2048 bytes, got 2049",
   );
-  t.is(findKeyError(s("\u20ac".repeat(342)), "sort"), "a sort key has 1 to 1024 bytes, not 1026");
-  t.is(findKeyError(s(""), "sort"), "a sort key has 1 to 1024 bytes, not 0");
+  t.is(
+    findKeyError(s("\u20ac".repeat(342)), "sort"),
+    "a sort key must be 1 to 1024 bytes, got 1026",
+  );
+  t.is(findKeyError(s(""), "sort"), "a sort key must be 1 to 1024 bytes, got 0");
   t.is(findKeyError(n("0"), "sort"), undefined);
   t.regex(findKeyError(n("zero"), "sort") ?? "a key", /is not a number/);
   t.is(
     findKeyError({ kind: "BOOL", value: true }, "partition"),
-    "a partition key is S, N or B, not BOOL",
+    "a partition key must be of type S, N or B, got BOOL",
   );
 });
 

@@ -146,7 +146,7 @@ test("a scenario that uses one database's table features cannot be compared", (t
   const load = leaderCrash.workload!;
   t.regex(
     explainNotComparable({ ...leaderCrash, workload: { ...load, table: "orders" } }) ?? "",
-    /^is about tables of dynamodb alone/,
+    /^uses table features specific to dynamodb/,
   );
 });
 

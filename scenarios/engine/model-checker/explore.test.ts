@@ -60,7 +60,7 @@ test("a leader that counts its own write too early is found in four steps", (t) 
     broken?.steps.map(([head]) => head?.replace(/ +/g, " ").trim()),
     [
       "0.000 storage-a put r0 x=0 from writer",
-      "0.000 storage-b append record 2 r0 x=0 of 1.a behind 1, committed 1 from storage-a",
+      "0.000 storage-b append record 2 r0 x=0 of 1.a after 1, committed 1 from storage-a",
       "0.000 storage-b persisted record 2 r0 x=0, committed 0",
       "0.000 storage-a append-ack 2 of 1.a from storage-b",
     ],
@@ -88,7 +88,7 @@ for (const [bug, property, steps, bounds] of shortest) {
 test("a scenario with several replication groups cannot be explored", (t) => {
   t.throws(() => buildSmallGroup(healthyFleet, 3, {}), {
     instanceOf: RangeError,
-    message: /not of a single replication group/,
+    message: /cannot be explored: expected a scenario with a single replication group/,
   });
 });
 

@@ -101,12 +101,13 @@ test("check mode processes the same events", (t) => {
 test("an unsupported transaction type or isolation level is rejected before the run", (t) => {
   t.throws(() => run(undefined, singleCopy()), {
     instanceOf: RangeError,
-    message: "single-copy has no transactions of several requests: leave them out",
+    message: "single-copy does not support interactive transactions: remove them from the workload",
   });
   t.throws(() => run("snapshot"), {
-    message: /locking-store has no isolation "snapshot": expected one of serializable, read-unc/,
+    message:
+      /locking-store does not support the isolation level "snapshot": expected one of serializable, read-unc/,
   });
   t.throws(() => run("serializable", lockingStore(), "fast", { locks: true }), {
-    message: "locking-store has no reads that lock for a write: leave `locks` out",
+    message: "locking-store does not support locking reads: remove `locks` from the workload",
   });
 });

@@ -20,7 +20,7 @@ test("both linearizability checkers examine every operation and agree", (t) => {
   );
   t.true(
     doubts.some(({ position }) => position !== undefined),
-    "one happened after all",
+    "a write with an unknown outcome took effect",
   );
 });
 

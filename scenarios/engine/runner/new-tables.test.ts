@@ -61,7 +61,7 @@ test("a table that DynamoDB would reject still runs, with a warning in the resul
     { indexes: [{ name: "i", key: "k", capacity: own }] },
     20,
   );
-  t.regex(warnings?.join() ?? "", /^DynamoDB would refuse to create index i of orders: /);
+  t.regex(warnings?.join() ?? "", /^DynamoDB would reject index i of table orders: /);
   t.is(measures.requestsServed?.value, 1);
   t.is(resultOf({}, 20).warnings, undefined);
 });

@@ -100,7 +100,7 @@ test("a run that injects no random fault is unknown", (t) => {
     swarm: { intensity: 1, kinds: ["cut"] },
   });
   t.is(verdict, "unknown");
-  t.regex(sentence, /^faults-injected is unknown/);
+  t.regex(sentence, /^The result of faults-injected is unknown/);
 });
 
 test("a run is unknown if no check examines anything", (t) => {
@@ -114,7 +114,10 @@ test("a check that stops early is unknown, also under random faults", (t) => {
       invariant({ after: () => undefined, checked, stoppedBecause: "a disk was wiped" }),
     ];
     const result = run(underRandomFaults(scenarioWith({ invariants }, holds(passes)), 1));
-    t.like(result, { verdict: "unknown", sentence: "watched is unknown: a disk was wiped." });
+    t.like(result, {
+      verdict: "unknown",
+      sentence: "The result of watched is unknown: a disk was wiped.",
+    });
   }
 });
 

@@ -133,7 +133,7 @@ test("the newest orders, and the orders of the last second, each take one short 
   t.true(lasting.length > 30);
   t.true(
     lasting.every(({ page }) => page!.items.length < 25),
-    "of more than a hundred",
+    "a page has fewer than 25 of more than 100 items",
   );
 });
 
@@ -210,9 +210,9 @@ test("throttled responses name the exceeded limit and are counted by reason and 
 test("an invalid tenant is rejected with an error that names it", (t) => {
   const refused = (tenants: readonly Tenant[], message: RegExp) =>
     t.throws(() => run(tenants), { instanceOf: RangeError, message });
-  refused([tenant("x", {}), tenant("x", {})], /x twice/);
+  refused([tenant("x", {}), tenant("x", {})], /duplicate tenant name x:/);
   refused([tenant("x", {}, { zones: { nowhere: 1 } })], /x has clients in zone nowhere/);
-  refused([tenant("x", {}, { from: seconds(3), until: seconds(2) })], /before it begins/);
+  refused([tenant("x", {}, { from: seconds(3), until: seconds(2) })], /not after its start time/);
 });
 
 test("clients without a workload are rejected, as is replacing several workloads with one", (t) => {
@@ -220,11 +220,11 @@ test("clients without a workload are rejected, as is replacing several workloads
   const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
   t.throws(() => runScenario({ ...base, topology }, options), {
     instanceOf: RangeError,
-    message: "expected a workload for the 2 clients of the zones, got none",
+    message: "the topology has 2 clients, but the scenario has no workload",
   });
   const tenants = [tenant("x", {})];
   t.throws(() => runScenario({ ...base, tenants }, { ...options, workload: load({}) }), {
     instanceOf: RangeError,
-    message: /^tenants has tenants with loads of their own/,
+    message: /^tenants has tenants with their own workloads/,
   });
 });

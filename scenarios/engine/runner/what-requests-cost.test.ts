@@ -154,25 +154,25 @@ const absent = { condition: { kind: "absent" } } as const;
 
 const published: readonly (readonly [request: string, dollars: number, asked: PricedRequest])[] = [
   ["a put of 400 bytes", 0.625, { call: put(400) }],
-  ["a put that a global index shows", 1.25, { table: { indexes: indexes(1) }, call: visible(400) }],
-  ["a put that five show", 3.75, { table: { indexes: indexes(5) }, call: visible(400) }],
+  ["a put projected into a GSI", 1.25, { table: { indexes: indexes(1) }, call: visible(400) }],
+  ["a put projected into five GSIs", 3.75, { table: { indexes: indexes(5) }, call: visible(400) }],
   [
-    "a put that moves its entry in five",
+    "a put that changes its key in five GSIs",
     6.875,
     { table: { indexes: indexes(5) }, before: [visible(400)], call: visible(400, "w") },
   ],
   [
-    "a put that changes nothing that five show",
+    "a put that changes no attribute projected into five GSIs",
     0.625,
     { table: { indexes: keysAlone }, before: [visible(400)], call: visible(300) },
   ],
   [
-    "a put that a local index shows",
+    "a put projected into an LSI",
     1.25,
     { table: { sorted: true, indexes: [local] }, call: { ...visible(400), sort: "s" } },
   ],
   [
-    "a delete of 2.5 KB that a global index shows",
+    "a delete of 2.5 KB projected into a GSI",
     3.75,
     { table: { indexes: indexes(1) }, before: [visible(2.5 * kb)], call: remove },
   ],
@@ -184,7 +184,7 @@ const published: readonly (readonly [request: string, dollars: number, asked: Pr
     { before: [transactPut([500, 500, 500])], call: transactPut([500, 500, 500], absent) },
   ],
   [
-    "a transaction that puts an item that an index shows",
+    "a transaction that puts an item projected into a GSI",
     1.875,
     { table: { indexes: indexes(1) }, call: transactPut([500], { attributes: indexKeys("v") }) },
   ],
@@ -194,17 +194,17 @@ const published: readonly (readonly [request: string, dollars: number, asked: Pr
     { before: [transactPut([500, 500, 500])], call: transactGet },
   ],
   [
-    "a put of 310 KB that its condition refuses, on 300 KB",
+    "a put of 310 KB whose condition fails on an item of 300 KB",
     193.75,
     { before: [put(300 * kb)], call: put(310 * kb, absent) },
   ],
   [
-    "a refused update of 2 KB",
+    "an update of 2 KB whose condition fails",
     1.25,
     { before: [put(2 * kb)], call: { ...update, condition: { kind: "absent" } } },
   ],
   [
-    "a refused put of 2 KB on no item",
+    "a put of 2 KB whose condition fails on a missing item",
     1.25,
     { call: put(2 * kb, { condition: { kind: "exists" } }) },
   ],
@@ -220,7 +220,7 @@ const published: readonly (readonly [request: string, dollars: number, asked: Pr
     { table: twoRegions, call: transactPut([500], { table: "us:orders" }) },
   ],
   [
-    "a put into two Regions, in each of which an index shows it",
+    "a put into two Regions, projected into a GSI in each",
     2.5,
     { table: { ...twoRegions, indexes: indexes(1) }, call: visible(kb) },
   ],

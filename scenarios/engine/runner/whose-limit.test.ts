@@ -73,42 +73,42 @@ const onDemand: Capacity = { mode: "on-demand" };
 
 for (const [what, asks, capacity, index, reason] of [
   [
-    "bought for an index's writes",
+    "a GSI's provisioned WCU",
     "put",
     provisioned(1_000, 1_000),
     provisioned(100, 100),
     "IndexWriteProvisionedThroughputExceeded",
   ],
   [
-    "allowed an index's writes",
+    "a GSI's on-demand write maximum",
     "put",
     onDemand,
     { ...onDemand, maxWrite: 100 },
     "IndexWriteMaxOnDemandThroughputExceeded",
   ],
   [
-    "bought for an index's reads",
+    "a GSI's provisioned RCU",
     "query",
     provisioned(1_000, 1_000),
     provisioned(50, 1_000),
     "IndexReadProvisionedThroughputExceeded",
   ],
   [
-    "allowed an index's reads",
+    "a GSI's on-demand read maximum",
     "query",
     onDemand,
     { ...onDemand, maxRead: 50 },
     "IndexReadMaxOnDemandThroughputExceeded",
   ],
   [
-    "allowed the table's writes",
+    "the table's on-demand write maximum",
     "put",
     { ...onDemand, maxWrite: 100 },
     onDemand,
     "TableWriteMaxOnDemandThroughputExceeded",
   ],
 ] as const) {
-  test(`traffic above what was ${what} is throttled with ${reason}`, (t) => {
+  test(`traffic above ${what} is throttled with ${reason}`, (t) => {
     t.deepEqual(reasons(asks, capacity, index), [`throttled${reason}`]);
   });
 }

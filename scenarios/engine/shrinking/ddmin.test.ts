@@ -19,11 +19,11 @@ test("two distant elements are found among a thousand in a few hundred trials", 
     return left.includes(17) && left.includes(804);
   });
   t.deepEqual(found, [17, 804]);
-  t.true(questions < 300, `${questions} questions`);
+  t.true(questions < 300, `${questions} predicate calls`);
 });
 
 testProp(
-  "of what is left every thing is needed, and the order is kept",
+  "only the needed elements remain, in their original order",
   [fc.uniqueArray(fc.nat(39), { minLength: 1, maxLength: 8 })],
   (t, needed) => {
     const isGood = (left: readonly number[]) => needed.every((one) => left.includes(one));
@@ -35,7 +35,7 @@ testProp(
 );
 
 testProp(
-  "a goodness that depends on how many there are ends with a list that is good",
+  "a predicate on the length gives the shortest list that satisfies it",
   [fc.integer({ min: 1, max: 30 })],
   (t, least) => {
     t.is(ddmin(numbers(30), ({ length }) => length >= least).length, least);

@@ -26,7 +26,7 @@ test("a bug is found, shrunk to one write, and reproduced by seed and path", (t)
       instanceOf: BrokenPromise,
     });
   const error = find({ seed: 2 });
-  t.regex(error.message, /^acknowledged-is-durable breaks on seed \d+ of generated: /);
+  t.regex(error.message, /^acknowledged-is-durable fails on seed \d+ of generated: /);
   t.regex(error.message, /\nShrunk to 1 request and 0 faults in .*:\n {2}[\d.]+ ms client/);
   const [, path] = /\{ seed: 2, path: "([\d:]+)" \}\)$/.exec(error.message) ?? [];
   t.is(find({ seed: 2, path: path! }).message, error.message);
@@ -49,6 +49,6 @@ test("runs in which nothing happens do not pass", (t) => {
     faults: "none",
   });
   t.throws(() => everyScenarioHolds(idle, { runs: 2 }), {
-    message: /^none of 2 scenarios could be judged/,
+    message: /^all 2 generated scenarios were inconclusive/,
   });
 });

@@ -34,7 +34,7 @@ test("a failed check is reported with its minimal run and replay instructions", 
     instanceOf: BrokenPromise,
   });
   const [first, size, ...more] = error.message.split("\n");
-  t.regex(first!, /^acknowledged-is-durable breaks on seed 3 of leader-crash: storage-\w ack/);
+  t.regex(first!, /^acknowledged-is-durable fails on seed 3 of leader-crash: storage-\w ack/);
   t.regex(
     size!,
     /^Shrunk to \d requests? and 0 faults in \d+\sms \(from \d+ requests? and 0 faults in 1\ss\):/,
@@ -42,7 +42,7 @@ test("a failed check is reported with its minimal run and replay instructions", 
   t.regex(more[0]!, /^ {2}[\d.]+ ms client-\w-\d \w+ key-\d+/);
   t.deepEqual(more.slice(-2), [
     'replay: everySeedHolds(scenario, { seeds: [3], changes: {"bug":"ack-before-quorum"} })',
-    "replay: npx quorate run leader-crash --seed 3 --set bug=ack-before-quorum (a scenario of quorate's own)",
+    "replay: npx quorate run leader-crash --seed 3 --set bug=ack-before-quorum (built-in scenarios only)",
   ]);
   const again = simulate(error.least, { seed: error.seed, changes: error.changes });
   t.is(again.verdict, "broken");
@@ -56,7 +56,8 @@ test("a check of something that never happened does not pass", (t) => {
     cases: [{ system: dynamodb(), expect: [reached("nothing-of-the-kind")] }],
   };
   t.throws(() => everySeedHolds(idle, { seeds: 1 }), {
-    message: /^reached nothing-of-the-kind is unknown on seed 1 of leader-crash \(dynamodb\): /,
+    message:
+      /^The result of reached nothing-of-the-kind is unknown on seed 1 of leader-crash \(dynamodb\): /,
   });
 });
 

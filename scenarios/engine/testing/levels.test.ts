@@ -88,14 +88,16 @@ test("an unsupported consistency level is rejected before the run, with a list o
   t.throws(() => run("QUORUN"), {
     instanceOf: RangeError,
     message:
-      'levels-store has no read consistency "QUORUN": expected one of strong, eventual, ONE, QUORUM; the nearest is QUORUM',
+      'levels-store does not support the read consistency level "QUORUN": expected one of strong, eventual, ONE, QUORUM; the nearest is QUORUM',
   });
   t.throws(() => run("ONE", "majority"), {
-    message: /levels-store has no write consistency "majority": expected one of ONE, QUORUM$/,
+    message:
+      /levels-store does not support the write consistency level "majority": expected one of ONE, QUORUM$/,
   });
   const { writes: _none, ...readsOnly } = levelsDriver;
   t.throws(() => run("ONE", "ONE", readsOnly), {
-    message: 'levels-store has no write consistency "ONE": expected none',
+    message:
+      'levels-store does not support the write consistency level "ONE": it has no levels to choose from',
   });
 });
 

@@ -95,10 +95,10 @@ test("each malformed line is reported with its number, text and reason", (t) => 
     '6: expected a key size in whole bytes, got "one"',
     '7: expected a value size in whole bytes, got "-2"',
     '8: unknown operation "frob"',
-    '9: expected a time to live in whole seconds, got "soon"',
+    '9: expected a TTL in whole seconds, got "soon"',
     "10: the time is missing",
     "11: the operation is missing",
-    "12: a quote is not closed where its field ends",
+    "12: a quoted field is not closed",
   ]);
   t.is(log.rejected[1]?.text, "1x0,k,1,2,0,get,0");
   t.deepEqual(entries(log), ["0 get k 3 0", "10000 get k 3 0", "12000 get k 3 0"]);
@@ -134,7 +134,7 @@ test("the format is detected even if the first line is malformed", (t) => {
 test("a header without a required column is rejected", (t) => {
   t.throws(() => readRequestLog(["time,key,bytes", "1,k,2"]), {
     instanceOf: RangeError,
-    message: 'expected a header that names time, operation, key, got "time,key,bytes"',
+    message: 'expected a header with the columns time, operation, key, got "time,key,bytes"',
   });
 });
 
@@ -185,7 +185,7 @@ test("a request without a size uses the item's size from elsewhere in the log", 
   ];
   const log = readRequestLog(lines);
   t.deepEqual([...log.bytes], [900, 900, 1_200, 900, 1, 40]);
-  t.regex(log.remarks?.join() ?? "", /^3 of its requests have no size/);
+  t.regex(log.remarks?.join() ?? "", /^3 of the requests have no size/);
   const scratch = scratchInMemory(2);
   const long = readRequestLog(lines, { scratch });
   t.deepEqual([...long.bytes], [...log.bytes]);

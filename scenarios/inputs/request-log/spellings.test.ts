@@ -39,16 +39,16 @@ test("title lines and empty rows are skipped, and skipped titles are reported", 
   const log = read("Requests of 17 December 2026", "", ...table(","), ",,,,");
   t.deepEqual(entries(log), requests);
   t.is(log.rejectedCount, 0);
-  t.deepEqual(log.remarks, ["the line above the header was left out"]);
+  t.deepEqual(log.remarks, ["the line above the header was skipped"]);
 });
 
 test("a table without a header uses the default columns and reports that", (t) => {
   const log = read(...table(",").slice(1));
   t.deepEqual(entries(log), requests);
   t.deepEqual(log.remarks, [
-    "it has no header: its columns were taken for time, operation, key, bytes, client",
+    "the log has no header, so its columns are assumed to be time, operation, key, bytes, client",
   ]);
-  t.throws(() => read("a,b,c", "1,2,3"), { message: /expected a header that names time/ });
+  t.throws(() => read("a,b,c", "1,2,3"), { message: /expected a header with the columns time/ });
 });
 
 test("a canonical column name takes precedence over an alias, and the choice is reported", (t) => {
@@ -72,7 +72,7 @@ test("thousands separators are accepted, and ambiguous numbers are rejected", (t
   );
   t.deepEqual(sizes(";", "1.300", "420,0").bytes, [1_300, 420]);
   t.deepEqual(whys(sizes(",", "1.300", "1.3")), [
-    '2: "1.300" may be 1300 or a fraction: expected it without "."',
+    '2: ambiguous number "1.300": it could be 1300 or a decimal fraction; write it without "."',
     '3: expected a size in whole bytes, got "1.3"',
   ]);
 });
@@ -93,7 +93,7 @@ test("reversed and concatenated logs keep all requests, sorted by time", (t) => 
 test("a last line whose timestamp is a year later is rejected", (t) => {
   const log = read(...table(","), "2027-12-17T09:00:01.500Z,GetItem,user-4,1300,web-2");
   t.deepEqual(entries(log), requests);
-  t.deepEqual(whys(log), ["4: the time is 365 days after the other lines"]);
+  t.deepEqual(whys(log), ["4: the timestamp is 365 days after the rest of the log"]);
 });
 
 test("JSON is accepted as lines, as an array, across several lines, and in CloudTrail format", (t) => {
@@ -133,9 +133,9 @@ test("a malformed JSON document keeps the entries before the error and reports i
   const good = '{"time":1,"op":"get","key":"k"}';
   const log = read("[", `${good},`, `${good},`, "}", good, "]");
   t.is(log.times.length, 2);
-  t.deepEqual(whys(log), ["4: the JSON is damaged here, and nothing after it can be read"]);
+  t.deepEqual(whys(log), ["4: the JSON is malformed here, so the rest of the file cannot be read"]);
   t.deepEqual(whys(read("[", `${good},`, '{"time":1,')), [
-    "3: the JSON ends before this object does",
+    "3: the file ends before this JSON object is closed",
   ]);
 });
 

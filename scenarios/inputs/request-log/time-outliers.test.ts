@@ -11,10 +11,10 @@ test("timestamps within a day of each other are not outliers", (t) => {
 
 test("a single timestamp days from all others is an outlier, at either end", (t) => {
   t.deepEqual(findTimeOutliers([0, 1, 2, 365 * day]), [
-    { from: 3, below: 4, why: "the time is 365 days after the other lines" },
+    { from: 3, below: 4, why: "the timestamp is 365 days after the rest of the log" },
   ]);
   t.deepEqual(findTimeOutliers([0, 18_000 * day, 18_000 * day + 1]), [
-    { from: 0, below: 1, why: "the time is 18000 days before the other lines" },
+    { from: 0, below: 1, why: "the timestamp is 18000 days before the rest of the log" },
   ]);
 });
 

@@ -32,18 +32,15 @@ test("day and month order is inferred from other lines and never guessed", (t) =
   const text = "01/02/2024 09:00:00";
   t.is(
     createTimeReader(false)(text, undefined),
-    '"01/02/2024 09:00:00" may be the 1st of month 2 or the 2nd of month 1: expected dates such as 2024-02-01',
+    'ambiguous date "01/02/2024 09:00:00": it could be the 1st of month 2 or the 2nd of month 1; use a format such as 2024-02-01',
   );
   t.is(createTimeReader(false, ["", "31/01/2024 09:00"])(text, undefined), february);
   t.is(createTimeReader(false, ["01/31/2024 09:00"])("02/01/2024 09:00:00", undefined), february);
 });
 
 test("timestamps that a spreadsheet has truncated are rejected", (t) => {
-  t.regex(
-    String(createTimeReader(false)("1.7975E+12", undefined)),
-    /^"1.7975E\+12" has lost its last/,
-  );
-  t.regex(String(createTimeReader(true)("1,7975E+12", undefined)), /has lost its last digits/);
+  t.regex(String(createTimeReader(false)("1.7975E+12", undefined)), /^"1.7975E\+12" lost its last/);
+  t.regex(String(createTimeReader(true)("1,7975E+12", undefined)), /lost its last digits/);
   t.is(createTimeReader(false)("1.5e-3", "s"), 1_500);
 });
 
@@ -52,7 +49,7 @@ test("a comma is read as a decimal mark if it is unambiguous", (t) => {
   t.is(createTimeReader(false)("0,300", "s"), 300_000);
   t.is(
     createTimeReader(false)("1,300", "s"),
-    '"1,300" may be 1300 or 1.300: expected it without ","',
+    'ambiguous time "1,300": it could be 1300 or 1.300; write it without ","',
   );
 });
 

@@ -14,21 +14,30 @@ test("a block without output prints ok", (t) => {
 
 test("an error in a script is reported with its line and what was expected", (t) => {
   t.throws(() => run("dleiver a"), refuses(/^line 3, "dleiver a": unknown command "dleiver"/));
-  t.throws(() => run("disk x"), refuses(/no replica "x": expected one of a, b, c$/));
-  t.throws(() => run("deliver a b c"), refuses(/expected "to" or "from to", got "a b c"$/));
-  t.throws(() => run("tick soon"), refuses(/"soon" is no length of time/));
+  t.throws(() => run("disk x"), refuses(/unknown replica "x": expected one of a, b, c$/));
+  t.throws(
+    () => run("deliver a b c"),
+    refuses(/expected one replica name \(receiver\) or two \(sender and receiver\), got "a b c"$/),
+  );
+  t.throws(() => run("tick soon"), refuses(/invalid duration "soon"/));
   t.throws(() => run("put a r1 k"), refuses(/"k": expected an item such as k=v1$/));
   t.throws(() => run("put a r1 k=v maybe"), refuses(/expected a condition such as if absent$/));
-  t.throws(() => run("get a 1 k strong"), refuses(/"1": expected a request such as r1$/));
+  t.throws(() => run("get a 1 k strong"), refuses(/"1": expected an ID such as r1$/));
   t.throws(() => run("get a r1 k now"), refuses(/"now": expected strong or eventual$/));
-  t.throws(() => run("again r1"), refuses(/r1 has not been sent/));
+  t.throws(() => run("again r1"), refuses(/cannot resend r1: it has not been sent/));
   t.throws(
     () => run("restart a b"),
-    refuses(/too many words: expected a line such as "restart a"$/),
+    refuses(/too many arguments: expected a line such as "restart a"$/),
   );
-  t.throws(() => run("timer b detect 2s"), refuses(/"2s": expected at 1200ms$/));
-  t.throws(() => run("crash a torn"), refuses(/nothing is being written: nothing to tear$/));
-  t.throws(() => run("group a b"), refuses(/expected one group in a script, not two$/));
+  t.throws(
+    () => run("timer b detect 2s"),
+    refuses(/"2s": expected "at" and a time, such as "at 1200ms"$/),
+  );
+  t.throws(
+    () => run("crash a torn"),
+    refuses(/cannot tear a write: no disk write is in progress$/),
+  );
+  t.throws(() => run("group a b"), refuses(/a script can set up only one group$/));
 });
 
 test("a timer cannot fire early or in the past", (t) => {

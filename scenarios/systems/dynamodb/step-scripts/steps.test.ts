@@ -54,8 +54,8 @@ test("a bug's script has the same steps as a correct script but a different outc
   for (const path of wrong) {
     const bug = bugOf(path);
     const text = textOf(path);
-    const model = /^# The steps of (\S+\.txt), with a mistake switched on\.$/m.exec(text)?.[1];
-    t.true(sound.includes(`./${model}`), `${path} names no sound script`);
+    const model = /^# The steps of (\S+\.txt), with a bug injected\.$/m.exec(text)?.[1];
+    t.true(sound.includes(`./${model}`), `${path} does not name a correct script`);
     const without = text.replace(` bug=${bug}`, "");
     t.not(without, text, `${path} does not switch ${bug} on`);
     const steps = parseScript(without);

@@ -13,7 +13,7 @@ test("each fix is tried on the same workload, and its command reproduces the tri
   t.is(code, 0);
   const { asItIs, cures } = JSON.parse(out) as Advice;
   t.true(asItIs.served < asItIs.requests);
-  const onDemand = cures.find(({ what }) => what === "on demand")!;
+  const onDemand = cures.find(({ what }) => what === "on-demand mode")!;
   t.is(onDemand.served, onDemand.requests);
   t.is(onDemand.requests, asItIs.requests);
   t.true(onDemand.month! > asItIs.month!);
@@ -26,7 +26,7 @@ test("each fix is tried on the same workload, and its command reproduces the tri
 test("advice is available at the end of a run and for a stored run [long]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const during = await type("run", "my-table", ...load, "--out", "here", "--advise");
-  t.regex(during.out, /\nwhat would help\n[\s\S]+--on-demand[\s\S]+\nverdict: holds — /);
+  t.regex(during.out, /\npossible fixes\n[\s\S]+--on-demand[\s\S]+\nverdict: holds — /);
   const afterwards = await type("advise", "here");
   t.is(afterwards.code, 0);
   t.true(during.out.includes(afterwards.out));
@@ -37,11 +37,11 @@ test("a run that advise does not support is rejected with the reason", async (t)
   const other = await type("run", "leader-crash", "--seed", "1", "--advise");
   t.deepEqual(
     [other.code, other.err],
-    [254, "quorate: leader-crash has tables of its own: expected my-table with --advise\n"],
+    [254, "quorate: --advise works only with my-table: leader-crash defines its own tables\n"],
   );
   const none = await type("advise", "nowhere.csv");
   t.is(none.code, 254);
-  t.regex(none.err, /nowhere\.csv: there is no such file/);
+  t.regex(none.err, /nowhere\.csv: no such file or directory/);
 });
 
 const told = (about: Partial<FixContext["table"]>, flags: FixContext["load"] = {}): FixContext => ({

@@ -30,7 +30,7 @@ test("a check that fails without a bug makes the verdict broken", (t) => {
   t.is(computeBugsVerdict(detected, [caught, alarming]), "broken");
   t.is(
     describeBugsVerdict(detected, [caught, alarming]),
-    "logs-agree breaks in the reproduction scenario of one-too-few without the bug; 2 of 2 bugs were caught.",
+    "logs-agree fails in the reproduction scenario of one-too-few even without the bug; 2 of 2 bugs were caught.",
   );
 });
 
@@ -38,7 +38,7 @@ test("a bug that is not found within the limit makes the verdict unknown", (t) =
   t.is(computeBugsVerdict(detected, [caught, missed]), "unknown");
   t.is(
     describeBugsVerdict(detected, [caught, missed]),
-    "1 of 2 bugs were caught, and no check broke without a bug.",
+    "1 of 2 bugs were caught, and no check failed without a bug.",
   );
   t.is(computeBugsVerdict(detected, [caught]), "holds");
 });

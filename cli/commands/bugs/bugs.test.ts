@@ -24,7 +24,7 @@ test("a bug that is not found within the seed limit is reported as unknown", asy
   );
   t.is(code, exitCode.unknown);
   t.regex(out, /^ballot-forgotten-in-a-crash {2}> 1 .* promises-are-kept$/m);
-  t.regex(out, /verdict: unknown — 0 of 1 bug was caught, and no check broke without a bug\.$/m);
+  t.regex(out, /verdict: unknown — 0 of 1 bug was caught, and no check failed without a bug\.$/m);
 });
 
 test("an unknown bug is rejected with the nearest name", async (t) => {

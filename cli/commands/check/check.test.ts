@@ -24,8 +24,8 @@ test("a valid history prints one line and exits with code 0", async (t) => {
     code: 0,
     err: "",
     out:
-      "✔ holds  holds-queue.edn  queue: linearizable: a legal order of 5 operations was found\n" +
-      "verdict: holds — 1 history, and nothing is wrong with it.\n",
+      "✔ holds  holds-queue.edn  queue: linearizable: found a valid order of 5 operations\n" +
+      "verdict: holds — 1 history checked, and it has no violations.\n",
   });
 });
 
@@ -34,7 +34,7 @@ test("an invalid history names the operation that cannot be linearized and what 
   const { code, out } = await type("check", "broken-cas-register.log");
   t.is(code, 1);
   t.regex(out, /^✖ broken {2}broken-cas-register\.log {2}cas-register: not linearizable/);
-  t.regex(out, /cannot go next +process 1 cas \[3 4\], refused \(lines 3 to 4\)\n/);
+  t.regex(out, /cannot linearize +process 1 cas \[3 4\], failed \(lines 3 to 4\)\n/);
   t.regex(out, /contradiction +process 2 write 3 \(lines 1 to 2\)\n/);
 });
 
@@ -58,7 +58,7 @@ test("several files are checked in one command, and the worst verdict wins", asy
   const files = ["holds-mutex.edn", "empty.edn", "broken-bank-sum.edn"];
   const { code, out } = await type("check", ...files);
   t.is(code, 1);
-  t.regex(out, /verdict: broken — of 3 histories 1 is broken, 1 is undecided\.\n$/);
+  t.regex(out, /verdict: broken — of 3 histories, 1 is broken, 1 is undecided\.\n$/);
   t.is((await type("check", "holds-mutex.edn", "empty.edn")).code, 2);
 });
 
@@ -102,7 +102,7 @@ test("a run's folder is checked through its history, case by case", async (t) =>
   await type("run", "all-well", "--seed", "3", "--out", "kept", "--quiet");
   const { code, out } = await type("check", "kept");
   t.is(code, 0);
-  t.regex(out, /^✔ holds {2}kept\/history\.jsonl, .* {2}kv: linearizable: a legal order/);
+  t.regex(out, /^✔ holds {2}kept\/history\.jsonl, .* {2}kv: linearizable: found a valid order/);
 });
 
 test("a Quorate history gives the same result after being saved in another form", async (t) => {
@@ -135,7 +135,7 @@ test("a Quorate history gives the same result after being saved in another form"
     const { code, out, err } = await type("check", "history.jsonl");
     t.is(err, "", saved);
     t.is(code, 0, `${saved}: ${out}`);
-    t.regex(out, /^✔ holds .* kv: linearizable: a legal order of 2 operations was found/, saved);
+    t.regex(out, /^✔ holds .* kv: linearizable: found a valid order of 2 operations/, saved);
   }
 });
 
@@ -148,13 +148,13 @@ test("an unreadable file is reported with its name and line, and exit code 254",
       ["bad.edn"],
       'bad.edn, line 2: an event has the :type "maybe": expected invoke, ok, fail or info',
     ],
-    [["gone.edn"], "cannot read gone.edn: there is no such file or folder"],
-    [["folder"], "cannot read folder/history.jsonl: there is no such file or folder"],
-    [["bad.edn", "--model", "mutexx"], '--model is "mutexx": did you mean mutex?'],
-    [["bad.edn", "--format", "ednn"], '--format is "ednn": did you mean edn?'],
+    [["gone.edn"], "cannot read gone.edn: no such file or directory"],
+    [["folder"], "cannot read folder/history.jsonl: no such file or directory"],
+    [["bad.edn", "--model", "mutexx"], 'invalid --model "mutexx": did you mean mutex?'],
+    [["bad.edn", "--format", "ednn"], 'invalid --format "ednn": did you mean edn?'],
     [
       ["bad.edn", "--level", "serialisable"],
-      '--level is "serialisable": did you mean serializable?',
+      'invalid --level "serialisable": did you mean serializable?',
     ],
   ] as const;
   for (const [words, sentence] of said) {
@@ -171,7 +171,7 @@ test("an unreadable file does not prevent the other files from being checked", a
   const one = await type("check", "holds-mutex.edn", "bad.edn");
   t.is(one.code, 2);
   t.regex(one.err, /^quorate: bad\.edn, line 1: an event has the :type "maybe"/);
-  t.regex(one.out, /^✔ holds .*\nverdict: unknown — of 2 histories 1 could not be read\.\n$/);
+  t.regex(one.out, /^✔ holds .*\nverdict: unknown — of 2 histories, 1 could not be read\.\n$/);
   const two = await type("check", "gone.edn", "broken-bank-sum.edn", "--json");
   t.is(two.code, 1);
   const { verdict, files, refused } = JSON.parse(two.out);
@@ -227,5 +227,8 @@ test("--level is rejected for a register history", async (t) => {
   const { type } = createCliWithSamples(t, "holds/cas-register.edn");
   const { code, err } = await type("check", "holds-cas-register.edn", "--level", "causal");
   t.is(code, 254);
-  t.regex(err, /--level causal says nothing of holds-cas-register\.edn, a cas-register/);
+  t.regex(
+    err,
+    /--level causal does not apply to holds-cas-register\.edn, which is a cas-register history/,
+  );
 });

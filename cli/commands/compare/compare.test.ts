@@ -54,8 +54,8 @@ test("an unknown system or level is rejected with the nearest name", async (t) =
       "dynamodb:evntual",
       /^quorate: dynamodb has no consistency level "evntual": did you mean eventual\?\n$/,
     ],
-    ["dynamo,dynamo", "quorate: --systems names dynamo twice: expected each once\n"],
-    ["dynamo,", /expected names with commas between them/],
+    ["dynamo,dynamo", "quorate: --systems lists dynamo twice: expected each system only once\n"],
+    ["dynamo,", /expected comma-separated names/],
   ] as const;
   for (const [systems, sentence] of cases) {
     const { code, err } = await typed(systems);
@@ -71,7 +71,7 @@ test("a scenario specific to one database is rejected, and comparable scenarios 
   t.is(code, 254);
   t.regex(
     err,
-    /^quorate: hot-partition is about tables of dynamodb alone: .* `quorate compare` shows/,
+    /^quorate: hot-partition uses table features specific to dynamodb \(.* `quorate compare` lists/,
   );
   const { out } = await here.type("compare");
   t.regex(out, /^network-partition /m);
@@ -110,7 +110,7 @@ test("the output folder contains a report, the same metrics as JSON, and the rep
   t.is(code, 254);
   t.regex(
     err,
-    /is a comparison: expected `npx quorate compare leader-crash --systems dynamo --seed 7`/,
+    /describes a comparison, not a run: repeat it with `npx quorate compare leader-crash --systems dynamo --seed 7`/,
   );
 });
 

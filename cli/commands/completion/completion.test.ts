@@ -30,5 +30,5 @@ test("zsh and fish complete the same words, and other shells are rejected", asyn
   t.regex(fish, /^complete .*_from validate" -l tables -x -a "pbs .*ring"$/m);
   const { code, err } = await type("completion", "bsh");
   t.is(code, 254);
-  t.is(err, 'quorate: no completion for "bsh": did you mean bash?\n');
+  t.is(err, 'quorate: unsupported shell "bsh": did you mean bash?\n');
 });

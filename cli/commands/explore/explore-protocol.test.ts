@@ -32,7 +32,7 @@ test("the default bounds find a missing write-back, and one delay does not", asy
   const { explore } = createProject(t);
   const { code, out } = await explore("--no-color");
   t.is(code, 1);
-  t.regex(out, /get r1 returned 0, and after that get r3 returned nothing/);
+  t.regex(out, /get r1 returned 0, and then get r3 returned nothing/);
   t.regex(out, /replay: .* --operations 3 --writes 1 --delays 2 --firings 1\n/);
   t.is((await explore("--delays 1")).code, 0);
 });
@@ -68,7 +68,7 @@ for (const [title, before, after, flags, code, message] of [
     '{ kind: call.kind === "put" ? "rejected" : "done", request: id,',
     "",
     1,
-    /linearizable breaks/,
+    /linearizable is violated/,
   ],
   [
     "a write lost in a crash is found",
@@ -108,7 +108,7 @@ for (const [title, before, after, flags, code, message] of [
     `${customChecks.replace("> 1", "> 0")}${declaration} checks,`,
     "",
     1,
-    /one-version-per-write breaks/,
+    /one-version-per-write is violated/,
   ],
   [
     "crashes of roles that share a machine are rejected",

@@ -23,7 +23,7 @@ test("a failed check is shown step by step, with the command that reproduces it"
   t.is(code, 1);
   t.regex(out, / 1 +0\.000 +storage-a +put r0 x=0 from writer\n/);
   t.regex(out, / 4 +0\.000 +storage-a +append-ack 2 of 1\.a from storage-b\n/);
-  t.regex(out, /verdict: broken — acknowledged-is-durable breaks after 4 steps/);
+  t.regex(out, /verdict: broken — acknowledged-is-durable is violated after 4 steps/);
   const [, replay = ""] = /replay: npx quorate (.*)\n/.exec(out) ?? [];
   t.is((await type(...replay.split(" "))).out, out);
 });
@@ -36,7 +36,10 @@ test("a search that stops at a limit has the verdict unknown", async (t) => {
   ] as const) {
     const { code, out } = await type(...words, flag, most, "--quiet");
     t.is(code, 2);
-    t.regex(out, new RegExp(`verdict: unknown — .*the search stopped by ${flag}`));
+    t.regex(
+      out,
+      new RegExp(`verdict: unknown — .*the search is incomplete: it reached the ${flag} limit`),
+    );
   }
 });
 
@@ -52,9 +55,12 @@ test("--json reports the same result as one document", async (t) => {
 test("a request that cannot be explored is a usage error", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const wrong = [
-    [["explore", "leader-crash", "--machines", "1"], /--machines is "1": expected a whole number/],
+    [["explore", "leader-crash", "--machines", "1"], /invalid --machines "1": expected an integer/],
     [["explore", "leader-crash", "--order", "none"], /--order/],
-    [["explore", "updating-a-fleet"], /not of a single replication group/],
+    [
+      ["explore", "updating-a-fleet"],
+      /cannot be explored: expected a scenario with a single replication group/,
+    ],
     [["explore", "leader-crash", "--bug", "no-such"], /no-such/],
   ] as const;
   for (const [typed, sentence] of wrong) {
@@ -71,6 +77,7 @@ test("a system with a fixed number of machines rejects a different --machines", 
   t.is(group.players.length, 1);
   t.is(replay, "npx quorate explore leader-crash --operations 2 --firings 1");
   t.throws(() => readExploration(alone, { ...flags, machines: "5" }), {
-    message: /^--machines is "5": the system of leader-crash always has 1 machine; leave --mach/,
+    message:
+      /^invalid --machines "5": the system in leader-crash always has 1 machine; omit --mach/,
   });
 });

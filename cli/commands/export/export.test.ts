@@ -81,12 +81,12 @@ test("an impossible export prints one sentence and exits with code 254", async (
   await type("export", "kept", "--to", "porcupine", "--out", "told");
   rmSync(join(directory, "kept", "trace.bin"));
   for (const [words, sentence] of [
-    [["kept", "--to", "jepsen-ednn"], `--to is "jepsen-ednn": did you mean jepsen-edn?`],
-    [["kept"], "export needs --to <format>: expected jepsen-edn"],
-    [["told", "--to", "elle"], "told is no history of quorate: expected the folder of a run"],
+    [["kept", "--to", "jepsen-ednn"], `invalid --to "jepsen-ednn": did you mean jepsen-edn?`],
+    [["kept"], "export requires --to <format>: expected jepsen-edn"],
+    [["told", "--to", "elle"], "told is not a Quorate history: expected the folder of a run"],
     [["kept", "--to", "elle", "--case", "nobody"], 'unknown case "nobody"'],
-    [["kept", "--to", "shiviz"], "kept/trace.bin is not there"],
-    [["kept", "--to", "elle", "--out", "kept"], "cannot write kept: it is a folder"],
+    [["kept", "--to", "shiviz"], "kept/trace.bin does not exist"],
+    [["kept", "--to", "elle", "--out", "kept"], "cannot write kept: it is a directory"],
   ] as const) {
     const { code, err } = await type("export", ...words);
     t.is(code, 254, words.join(" "));

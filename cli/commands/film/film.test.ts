@@ -9,7 +9,7 @@ test("an animation is written as a standalone page, and its steps are printed", 
   t.is(code, 0);
   t.regex(
     out,
-    /^The way of .*\n1 {2}a write: client-.* writes .*\n(.*\n)*film: all-well-film\.html\n$/,
+    /^The path of .*\n1 {2}a write: client-.* writes .*\n(.*\n)*film: all-well-film\.html\n$/,
   );
   const page = readFileSync(join(directory, "all-well-film.html"), "utf8");
   t.regex(page, /<li id="film=1">/);
@@ -22,6 +22,6 @@ test("an unknown case is rejected, and no file is written", async (t) => {
   const { type, directory } = createTestCli(t);
   const { code, err } = await type("film", "all-well", "--seed", "7", "--case", "dynamo");
   t.is(code, 254);
-  t.is(err, 'quorate: no case "dynamo" in all-well: did you mean dynamodb?\n');
+  t.is(err, 'quorate: unknown case "dynamo" in all-well: did you mean dynamodb?\n');
   t.deepEqual(readdirSync(directory), []);
 });

@@ -65,7 +65,7 @@ test("an exception in the protocol is reported as the user's error, with its lin
   );
   const { code, out } = await type(...fuzzStore, "--seeds", "1..2", "--quiet");
   t.is(code, 254);
-  t.regex(out, /threw an exception, first store\.mjs:\d+: ReferenceError/);
+  t.regex(out, /threw an exception; the first was store\.mjs:\d+: ReferenceError/);
 });
 
 test("a file may export just the protocol", async (t) => {
@@ -78,13 +78,13 @@ test("a file may export just the protocol", async (t) => {
 test("bad input is rejected with its cause", async (t) => {
   const cases: readonly (readonly [string, RegExp])[] = [
     ["fuzz casandra", /did you mean cassandra\?/],
-    ["fuzz dynamo --time soon", /--time is "soon"/],
+    ["fuzz dynamo --time soon", /invalid --time "soon"/],
     ["fuzz dynamo --shard 1/2", /expected --seeds/],
     ["fuzz dynamo --bug nothing", /nothing/],
     ["fuzz dynamo --set nothing=1", /unknown setting "nothing"/],
     ["sweep cassandra", /quorate fuzz cassandra/],
-    ["sweep fuzz:dynamo --guided", /draws a new one for each seed/],
-    ["run fuzz:dynamo --for 1s", /draws its own machines/],
+    ["sweep fuzz:dynamo --guided", /generates a new deployment for each seed/],
+    ["run fuzz:dynamo --for 1s", /generates its own machines/],
   ];
   for (const [line, message] of cases) {
     const { code, err } = await createTestCli(t).type(...line.split(" "));

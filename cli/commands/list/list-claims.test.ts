@@ -11,9 +11,9 @@ test("claims are listed by group, with the scenarios that demonstrate them", asy
   t.is(err, "");
   t.true(out.startsWith("W   write path\nW1  "));
   t.regex(out, /\nF3 {2}.+ {2}all-well\n {4}.* +two-cases\n/);
-  t.regex(out, /\nW1 .+ {2}not shown\n/);
+  t.regex(out, /\nW1 .+ {2}no scenario\n/);
   t.true(
-    out.endsWith("\nshown: 5 of 50 claims; `quorate run --claims ID` judges one\n"),
+    out.endsWith("\ndemonstrated: 5 of 50 claims; `quorate run --claims ID` checks one\n"),
     out.slice(-80),
   );
   for (const line of out.split("\n")) t.true(line.length <= 100, line);

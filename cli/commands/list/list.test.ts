@@ -18,12 +18,12 @@ test("a search shows the matching scenarios with their cases and expected failur
     out,
     [
       "two-cases",
-      "  question    What does quorate do when a run is like two-cases?",
-      "  cases       dynamodb, as is",
-      "              dynamodb, slow heartbeat",
-      "  claims      F3",
-      "  must break  dynamodb, slow heartbeat: odd-seed",
-      "  source      made up for tests",
+      "  question          What does quorate do when a run is like two-cases?",
+      "  cases             dynamodb, as is",
+      "                    dynamodb, slow heartbeat",
+      "  claims            F3",
+      "  expected to fail  dynamodb, slow heartbeat: odd-seed",
+      "  source            made up for tests",
       "",
       "`quorate run two-cases` runs it",
       "",
@@ -35,7 +35,7 @@ test("a search with no matches is rejected", async (t) => {
   const { code, out, err } = await createTestCli(t).type("list", "two-cases", "cassandra");
   t.is(code, 254);
   t.is(out, "");
-  t.regex(err, /^quorate: no scenario has "two-cases cassandra": expected words such as .*\n$/);
+  t.regex(err, /^quorate: no scenario matches "two-cases cassandra": try a word such as .*\n$/);
 });
 
 test("--json lists the same scenarios", async (t) => {

@@ -98,7 +98,7 @@ test("an edited setting is reported as a change of the configuration hash", asyn
   const { out } = await made.type("replay", "run");
   t.regex(
     out,
-    /note +the scenario has changed, or a setting was changed or added: their hash was\s+[0-9a-f]{16},\s+now\s+[0-9a-f]{16}\n/,
+    /note +the scenario or its settings have changed: the configuration hash was\s+[0-9a-f]{16}\s+and\s+is\s+now\s+[0-9a-f]{16}\n/,
   );
 });
 
@@ -138,7 +138,7 @@ test("without the recorded trace, a difference is detected but not located", asy
   t.is(damaged.code, 1);
   t.regex(
     damaged.out,
-    /^different — The run had .+; the first difference cannot be located because trace\.bin is damaged \(/,
+    /^different — The run had .+; the first difference cannot be located because trace\.bin is corrupt \(/,
   );
   rmSync(trace);
   const missing = await made.type("replay", "run", "--quiet");
@@ -151,12 +151,16 @@ const refused: readonly (readonly [
   change: (text: string) => string,
   sentence: RegExp,
 ])[] = [
-  ["half a file", (text) => text.slice(0, 100), /^quorate: run\/config\.json is damaged: .+\n$/],
-  ["no JSON", () => "seed 7", /^quorate: run\/config\.json is damaged: .+\n$/],
+  [
+    "half a file",
+    (text) => text.slice(0, 100),
+    /^quorate: run\/config\.json is not valid JSON: .+\n$/,
+  ],
+  ["no JSON", () => "seed 7", /^quorate: run\/config\.json is not valid JSON: .+\n$/],
   [
     "another tool's file",
     () => '{"name":"x"}',
-    /^quorate: run\/config\.json is not a run of quorate: expected "tool" to be "quorate"\n$/,
+    /^quorate: run\/config\.json is not a Quorate run file: expected "tool" to be "quorate"\n$/,
   ],
   [
     "a scenario that is gone",
@@ -169,9 +173,9 @@ const refused: readonly (readonly [
     /^quorate: unknown setting "hartbeat": did you mean heartbeat\?\n$/,
   ],
   [
-    "a seed that is none",
+    "a seed that is not an integer",
     (text) => text.replace('"seed": 7', '"seed": 7.5'),
-    /^quorate: run\/config\.json is damaged: "seed" should be a whole number, found 7\.5\n$/,
+    /^quorate: run\/config\.json is invalid: "seed" should be an integer of at least 0, found 7\.5\n$/,
   ],
 ];
 
@@ -203,10 +207,7 @@ test("a replay finds the request log in the working directory or next to the run
   );
   const lost = await made.type("replay", "elsewhere");
   t.is(lost.code, 254);
-  t.is(
-    lost.err,
-    "quorate: cannot read the workload requests.csv: there is no such file or folder\n",
-  );
+  t.is(lost.err, "quorate: cannot read the workload requests.csv: no such file or directory\n");
 });
 
 test("a request log that has changed is reported even if the trace is identical", async (t) => {
@@ -218,5 +219,8 @@ test("a request log that has changed is reported even if the trace is identical"
   const { code, out } = await made.type("replay", "run");
   t.is(code, 1);
   t.regex(out, /history first differs at .+ key "k1"; now .+ key "k2"\.\n$/);
-  t.regex(out, /note +the workload requests\.csv has changed since: its SHA-256 is\s+[0-9a-f]{64}/);
+  t.regex(
+    out,
+    /note +the workload requests\.csv has changed since the run was recorded: its SHA-256 is\s+now\s+[0-9a-f]{64}/,
+  );
 });

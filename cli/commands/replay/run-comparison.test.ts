@@ -113,7 +113,7 @@ test("a corrupt history is reported and does not count as compared", async (t) =
   editFile(made, "history.jsonl", (text) => text.slice(0, 20));
   const { compared, remarks } = await replay(made);
   t.deepEqual(compared, ["event-counts", "trace"]);
-  t.true(remarks.includes("history.jsonl is damaged (line 1 is not a history entry)"));
+  t.true(remarks.includes("history.jsonl is corrupt (line 1 is not a history entry)"));
   editFile(made, "history.jsonl", () => "");
   const truncated = await replay(made);
   t.deepEqual([truncated.code, truncated.compared], [0, compared]);

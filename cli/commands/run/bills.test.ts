@@ -14,12 +14,12 @@ test("the bill is printed between the metrics and the verdict, and also with --q
   t.is(code, 0);
   t.regex(
     out,
-    /\n\nthe bill\n[\s\S]+\n {2}writes +\d+ write units .+ \$[\d.]+ +\$[\d.]+\n[\s\S]+\nverdict: holds — /,
+    /\n\nbill\n[\s\S]+\n {2}writes +\d+ write units .+ \$[\d.]+ +\$[\d.]+\n[\s\S]+\nverdict: holds — /,
   );
-  t.regex(out, /Provisioned is cheaper as long as more than 28\.9 % of it is used/);
+  t.regex(out, /Provisioned mode is cheaper above 28\.9 % utilization/);
   t.regex(
     (await type(...words, "--bill", "--quiet")).out,
-    /^\nthe bill\n[\s\S]+\nverdict: holds — .+\n$/,
+    /^\nbill\n[\s\S]+\nverdict: holds — .+\n$/,
   );
 });
 
@@ -80,5 +80,5 @@ test("the bill for a table with an index and a stream matches the run's metrics 
   // The table has 5 GB above the free tier, plus the few items that the workload writes.
   t.true(line("storage").run > 30 && line("storage").run < 30.1);
   t.true(line("storage").onDemand >= 1.25 && line("storage").onDemand < 1.28);
-  t.deepEqual(untold, ["what indexes held before the run"]);
+  t.deepEqual(untold, ["the index storage that existed before the run"]);
 });

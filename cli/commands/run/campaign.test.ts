@@ -8,7 +8,7 @@ test("if all seeds pass, the output gives an upper bound on the failure rate", a
   t.is(code, 0);
   t.true(out.includes("\nseeds     1 to 6\n"));
   t.regex(out, /\ndynamodb +reached write-acknowledged +holds +6 +0 +0 +✔ holds\n/);
-  t.true(out.includes("\nwith 95 % confidence fewer than 50 % of all seeds fail a check\n"));
+  t.true(out.includes("\nwith 95 % confidence, fewer than 50 % of all seeds fail a check\n"));
   t.true(out.endsWith("verdict: holds — no check failed on any of 6 seeds.\n"));
   t.deepEqual(readdirSync(directory), []);
 });
@@ -32,7 +32,7 @@ test("an undecided check gives the verdict unknown", async (t) => {
   t.is(
     out,
     "replay   npx quorate run cannot-tell --seed 1\n" +
-      "verdict: unknown — a check could not be judged on 2 of 2 seeds.\n",
+      "verdict: unknown — a check was undecided on 2 of 2 seeds.\n",
   );
 });
 
@@ -87,7 +87,7 @@ test("a control run that never fails gives the verdict unknown", async (t) => {
     const one = await json(type, "two-cases", "--seeds", `${seed}..${seed}`);
     if (one.verdict === "holds") continue;
     t.is(one.verdict, "unknown");
-    t.is(one.sentence, "odd-seed was expected to fail, and failed on none of 1 seed.");
+    t.is(one.sentence, "odd-seed was expected to fail, but did not fail on any of 1 seed.");
     return;
   }
   t.fail("on each of 20 seeds the first request was made at an even µs");

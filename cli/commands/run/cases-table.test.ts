@@ -30,7 +30,7 @@ test("each case has a row with the scenario's key metrics", (t) => {
   );
   t.is(
     text,
-    "\nthe cases side by side\n            refusals\n            each\n  ✔ hot     3\n  ✔ colder  6\n",
+    "\ncomparison of cases\n            refusals\n            each\n  ✔ hot     3\n  ✔ colder  6\n",
   );
 });
 

@@ -20,7 +20,7 @@ test("a requested metric is shown for every case that has it", (t) => {
     ["lag", "2\u00a0ms"],
   ]);
   t.deepEqual(formatRequestedMetrics({ cases }, ["wai"]), [
-    ["wai", "not in this run; did you mean wait?"],
+    ["wai", "not measured in this run; did you mean wait?"],
   ]);
   t.deepEqual(formatRequestedMetrics({ cases }), []);
 });

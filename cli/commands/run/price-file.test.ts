@@ -37,44 +37,52 @@ const { region: _, ...nowhere } = frankfurt;
 const { "streams-read": _reads, "storage-gigabyte-month": _storage, ...lacking } = frankfurt;
 
 for (const [what, content, sentence] of [
-  ["no Region", nowhere, 'has no "region": expected whose prices they are, such as eu-west-1'],
+  [
+    "no Region",
+    nowhere,
+    'prices.json has no "region": expected the Region that the prices apply to, such as eu-west-1',
+  ],
   [
     "no date",
     { ...frankfurt, date: "lately" },
-    'has no "date": expected when they held, such as 2026-12-01',
+    'prices.json has no valid "date": expected the date of the prices, such as 2026-12-01',
   ],
   [
     "a name that does not exist",
     { ...frankfurt, "on-demand-write-units": 1 },
-    'has an unknown price "on-demand-write-units": did you mean on-demand-write-unit?',
+    'prices.json has an unknown price "on-demand-write-units": did you mean on-demand-write-unit?',
   ],
   [
     "prices that are missing",
     lacking,
-    "lacks a price: expected storage-gigabyte-month and streams-read too",
+    "prices.json is missing required prices: storage-gigabyte-month and streams-read",
   ],
   [
     "the price of a million",
     { ...frankfurt, "on-demand-write-unit": 0.7625 },
-    "has 0.7625 $ for on-demand-write-unit: expected the price of one, some 0.000000625 $ in us-east-1",
+    "implausible price 0.7625 $ for on-demand-write-unit in prices.json: expected the price of a single unit, which is about 0.000000625 $ in us-east-1",
   ],
   [
     "no number",
     { ...frankfurt, "on-demand-read-unit": "cheap" },
-    'has "cheap" for on-demand-read-unit: expected $ for one, some 0.000000125 $ in us-east-1',
+    'invalid price "cheap" for on-demand-read-unit in prices.json: expected dollars per unit, which is about 0.000000125 $ in us-east-1',
   ],
-  ["a list", [1, 2], "has no prices: expected a JSON object with on-demand-write-unit and others"],
+  [
+    "a list",
+    [1, 2],
+    "prices.json is not a price file: expected a JSON object with keys such as on-demand-write-unit",
+  ],
 ] as const) {
   test(`a price file with ${what} is rejected before anything runs`, async (t) => {
     const { directory, type } = createTestCli(t);
     writeFileSync(join(directory, "prices.json"), JSON.stringify(content));
     const { code, out, err } = await type(...words, "--prices", "prices.json");
-    t.deepEqual([code, out, err], [254, "", `quorate: prices.json ${sentence}\n`]);
+    t.deepEqual([code, out, err], [254, "", `quorate: ${sentence}\n`]);
   });
 }
 
 test("the error for a missing price file names the file", async (t) => {
   const { code, err } = await createTestCli(t).type(...words, "--prices", "none.json");
   t.is(code, 254);
-  t.is(err, "quorate: cannot read the prices none.json: there is no such file or folder\n");
+  t.is(err, "quorate: cannot read the price file none.json: no such file or directory\n");
 });

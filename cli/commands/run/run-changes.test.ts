@@ -12,7 +12,7 @@ test("exactly the changes that flags make to a scenario are described", (t) => {
   });
   t.deepEqual(
     changes.map(({ name }) => name),
-    ["random faults", "random order", "another load", "cut short", "left out"],
+    ["random faults", "random scheduling", "custom workload", "shortened", "skipped"],
   );
   t.is(changes[2]!.text, "day.csv, 10 times as fast");
 });

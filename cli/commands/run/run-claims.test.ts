@@ -28,9 +28,12 @@ test("a claim is shown with its statement, metrics, verdict and control run", as
   t.regex(out, /^quorate .+\nclaims {2}W2, F3\nseed {4}1\n/);
   t.regex(out, /\nW2 {2}With a replica in each of three zones,/);
   t.regex(out, /\n {4}all-well +✔ holds +acknowledged \d+ +no control run\n {26}lost 0\n/);
-  t.regex(out, /\nF3 {2}A follower that asks .+\n {4}all-well +✔ holds +\d+ writes acknow/);
+  t.regex(
+    out,
+    /\nF3 {2}A pre-vote, in which a follower polls .+\n {4}elections\.\n {4}all-well +✔ holds +\d+ writes acknow/,
+  );
   t.regex(out, /\n {4}two-cases +✔ holds +acknowledged \d+ +dynamodb, slow heartbeat:/);
-  t.true(out.endsWith("\nverdict: holds — 2 of 2 claims shown; without a control run: W2.\n"));
+  t.true(out.endsWith("\nverdict: holds — 2 of 2 claims demonstrated; no control run: W2.\n"));
   for (const line of out.split("\n")) t.true(line.length <= 100, line);
 });
 
@@ -42,8 +45,8 @@ test("a claim is not demonstrated if its control run does not fail", async (t) =
   t.true(
     out.endsWith(
       "\nreplay   npx quorate run two-cases --seed 2\n" +
-        "verdict: unknown — 0 of 1 claim shown; " +
-        "without the break that a control run must have: F3.\n",
+        "verdict: unknown — 0 of 1 claim demonstrated; " +
+        "control run did not fail as expected: F3.\n",
     ),
   );
 });
@@ -115,15 +118,13 @@ test("a claim without a scenario is unknown if selected by ID, and skipped if se
   t.regex(byId.out, /\nW1 {2}.+\n( {4}.+\n)*? {4} +not shown\n/);
   t.true(
     byId.out.endsWith(
-      "verdict: unknown — 1 of 2 claims shown; not shown: W1; without a control run: W2.\n",
+      "verdict: unknown — 1 of 2 claims demonstrated; no scenario: W1; no control run: W2.\n",
     ),
   );
   const byLetter = await type("run", "--claims", "F", "--seed", failingSeed);
   t.is(byLetter.code, 0);
   t.true(
-    byLetter.out.includes(
-      "\n5 claims are left out, for no scenario shows them: F1, F2, F4, F5, F6\n",
-    ),
+    byLetter.out.includes("\n5 claims are skipped for lack of a scenario: F1, F2, F4, F5, F6\n"),
   );
   t.false(byLetter.out.includes("\nF1  "));
   const none = await type("run", "--claims", "S", "--json");

@@ -245,7 +245,7 @@ test("a request log is replayed, and its invalid lines are counted and identifie
   const text = (await type(...words, "--no-report")).out;
   t.true(text.includes("\nworkload  requests.csv: 2 requests, 2 lines rejected\n"));
   t.true(text.includes("\n          line 3: expected 4 columns"));
-  t.regex(text, /\nleft out +2 of 4 lines; line 3: expected 4 columns/);
+  t.regex(text, /\nskipped +2 of 4 lines; line 3: expected 4 columns/);
 
   const quiet = (await type(...words, "--no-report", "--quiet")).out;
   t.regex(quiet, /^workload {2}requests.csv: 2 requests, 2 lines rejected\n +line 3: /);
@@ -273,7 +273,7 @@ test("a log may be compressed or in another encoding, but a log that spans month
   t.is(code, 254);
   t.is(
     err,
-    "quorate: long.csv goes on for 40 days: expected at most 31; --scale makes it shorter\n",
+    "quorate: long.csv spans 40 days: expected at most 31; use --scale to replay it faster\n",
   );
 });
 
@@ -283,17 +283,17 @@ test("a log with no requests is rejected", async (t) => {
   writeFileSync(join(directory, "noise.csv"), "x\ny\n");
   const empty = await type("run", "all-well", "--workload", "empty.csv");
   t.is(empty.code, 254);
-  t.is(empty.err, "quorate: no line of empty.csv is a request: the file is empty\n");
+  t.is(empty.err, "quorate: empty.csv contains no valid requests: the file is empty\n");
   writeFileSync(join(directory, "header.csv"), "time,operation,key\n");
   const header = await type("run", "all-well", "--workload", "header.csv");
   t.is(
     header.err,
-    "quorate: no line of header.csv is a request: there is nothing below the header\n",
+    "quorate: header.csv contains no valid requests: the file contains only a header\n",
   );
   const noise = await type("run", "all-well", "--workload", "noise.csv");
   t.is(
     noise.err,
-    'quorate: cannot read the workload noise.csv: expected a header that names time, operation, key, got "x"\n',
+    'quorate: cannot read the workload noise.csv: expected a header with the columns time, operation, key, got "x"\n',
   );
 });
 
@@ -306,7 +306,7 @@ test("a workload cannot replace the workloads of several tenants, and nothing ru
   t.is(out, "");
   t.regex(
     err,
-    /^quorate: hot-partition has tenants .*: expected a scenario such as request-log-replay\n$/,
+    /^quorate: hot-partition has tenants .*: use a scenario such as request-log-replay\n$/,
   );
 });
 
@@ -315,10 +315,10 @@ test("an unenforced limit is reported as off and has no effect", async (t) => {
   const load = ["--workload", "preset:ycsb-a", "--scale", "0.2"];
   const words = ["run", "all-well", "--seed", "7", "--no-report", ...load];
   const plain = await type(...words, "--verbose");
-  t.regex(plain.out, /\noff +\d+ settings: .* no\s+limits such as\s+partitionWriteLimit/);
+  t.regex(plain.out, /\noff +\d+ settings: .* no\s+limits such\s+as\s+partitionWriteLimit/);
   t.notRegex(plain.out, /partitionWriteLimit=/);
   const limited = await type(...words, "--set", "partitionWriteLimit=1");
-  t.regex(limited.out, /partitionWriteLimit=1 \(not in force: /);
+  t.regex(limited.out, /partitionWriteLimit=1 \(has no effect: /);
   const fingerprint = (out: string) => /\nfingerprint +(\w+)/.exec(out)![1];
   t.is(fingerprint(limited.out), fingerprint(plain.out));
 });
@@ -351,7 +351,9 @@ test("a deterministic run passes the determinism check", async (t) => {
     "--no-report",
   );
   t.is(code, 0);
-  t.true(out.includes("\ndeterminism  the same events twice, and in check mode\n"));
+  t.true(
+    out.includes("\ndeterminism  the events were identical in a second run and in check mode\n"),
+  );
 });
 
 test("a nondeterministic run fails at the first event that differs", async (t) => {
@@ -364,7 +366,7 @@ test("a nondeterministic run fails at the first event that differs", async (t) =
   t.is(code, 1);
   t.regex(
     out,
-    /\nverdict: broken — Not deterministic: two runs of one seed differ at event \d+ of dynamodb \(\d+\.\d{3} ms\): first ".+", then ".+"\.\n/,
+    /\nverdict: broken — Not deterministic: two runs with the same seed differ at event \d+ of dynamodb \(\d+\.\d{3} ms\): first ".+", then ".+"\.\n/,
   );
 });
 
@@ -391,7 +393,10 @@ test("an existing folder is left unchanged if the run cannot start", async (t) =
   writeFileSync(join(directory, "results.json"), "mine");
   const { code, err } = await type("run", "all-well", "--out", ".");
   t.is(code, 254);
-  t.is(err, "quorate: . holds a results.json that is no run's: expected an empty or new folder\n");
+  t.is(
+    err,
+    "quorate: . contains a results.json that was not written by a run: expected an empty or new folder\n",
+  );
   t.is(readFileSync(join(directory, "results.json"), "utf8"), "mine");
   t.false(existsSync(join(directory, "config.json")));
 });
@@ -400,7 +405,7 @@ test("the report of a failed run includes the minimal failing run, unless shrink
   const { directory, type } = createTestCli(t);
   const page = () => readFileSync(join(directory, "here", "report.html"), "utf8");
   await type("run", "two-breaks", "--seed", "7", "--out", "here", "--quiet");
-  t.regex(page(), /<h2>Why it failed<\/h2>.*\n.*are enough/);
+  t.regex(page(), /<h2>Why it failed<\/h2>.*\n.*reproduce the failure/);
   await type("run", "two-breaks", "--seed", "7", "--out", "here", "--quiet", "--no-shrink");
   t.notRegex(page(), /Why it failed/);
 });

@@ -54,7 +54,7 @@ test("the scenario's key metrics come first, and hidden metrics are counted", (t
   };
   const cases = [{ ...result.cases[0]!, measures }];
   const text = renderVerdictBlock({ ...result, figures: ["refusalP99"], cases }, look(100, false));
-  t.regex(text, /\n {2}refusalP99 +2.ms +acknowledged +7\n {2}1 more figure with --verbose\n$/);
+  t.regex(text, /\n {2}refusalP99 +2.ms +acknowledged +7\n {2}1 more metric with --verbose\n$/);
 });
 
 test("with faults, each request kind has a line of latency before, during and after them", (t) => {
@@ -74,7 +74,7 @@ test("with faults, each request kind has a line of latency before, during and af
     text,
     /\n {2}p99 latency +before faults +during +after\n {2}writes +2.50.ms +1.20.s +–\n$/,
   );
-  t.notRegex(text, /more figure/);
+  t.notRegex(text, /more metric/);
   t.notRegex(of({ acknowledged: measures.acknowledged }), /p99 latency/);
 });
 

@@ -26,13 +26,13 @@ test("the summary shows served requests, throttled requests by limit, latency an
   t.deepEqual(plain, [
     ["served", "2,406 of 5,950 requests, 40.4 %"],
     [
-      "refused",
+      "rejected",
       "3,544: 2,599 TableReadProvisionedThroughputExceeded, 945 TableWriteProvisionedThroughputExceeded",
     ],
-    ["waited", "writes 2.38 ms at the median, 1.65 s at p99, 4.53 s at most"],
+    ["latency", "writes: median 2.38 ms, p99 1.65 s, max 4.53 s"],
     ["lost", "1 update, overwritten by another Region"],
-    ["stream", "99 % of records read within 9.10 s of their writes"],
-    ["cost", "$0.25 for a million requests on demand"],
+    ["stream", "99 % of records were read within 9.10 s of being written"],
+    ["cost", "$0.25 per million requests in on-demand mode"],
   ]);
 });
 

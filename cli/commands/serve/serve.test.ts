@@ -63,7 +63,10 @@ test("network clients read their own writes until the server shuts down", async 
   client.destroy();
   end();
   t.is(await code, 0);
-  t.regex(io.written.out, /^http:\/\/127\.0\.0\.1:\d+, seed 7\n2 requests, 0 refused, 0 without/);
+  t.regex(
+    io.written.out,
+    /^http:\/\/127\.0\.0\.1:\d+, seed 7\n2 requests, 0 rejected, 0 failed or timed out/,
+  );
 });
 
 test("the control endpoint advances the clock, injects faults and reports invalid requests", async (t) => {
@@ -75,7 +78,7 @@ test("the control endpoint advances the clock, injects faults and reports invali
   const before = await age();
   await post("/clock", "10min");
   t.true((await age()) >= before + 600_000);
-  t.regex(await post("/clock", "soon"), /^expected a length of time such as 10min, got "soon"/);
+  t.regex(await post("/clock", "soon"), /^expected a duration such as 10min, got "soon"/);
   t.regex(await post("/faults", '[{"kind":"crush"}]'), /there is no kind "crush"; the nearest is/);
   const crash = { kind: "crash", machine: "storage-a-1", from: 0, until: 1_000_000 };
   t.regex(await post("/faults", JSON.stringify([crash])), /"machines"/);
@@ -180,9 +183,9 @@ test("invalid flags are rejected", async (t) => {
   const { type } = createTestCli(t);
   t.regex(
     (await type("serve", "--port", "http")).err,
-    /--port is "http": expected a number from 0/,
+    /invalid --port "http": expected a number from 0/,
   );
-  t.regex((await type("serve", "--lag", "long")).err, /--lag is "long": expected a length of time/);
+  t.regex((await type("serve", "--lag", "long")).err, /invalid --lag "long": expected a duration/);
 });
 
 const python = `

@@ -40,7 +40,7 @@ test("a shrunk scenario passes once its cause is removed", async (t) => {
   mend((file) => ({ ...file, faults: [{ says: "", fault: { kind: "crush" } }] }));
   const damaged = await type("replay", "least.json");
   t.is(damaged.code, 254);
-  t.true(damaged.err.includes('least.json is damaged: Fault 1: there is no kind "crush"'));
+  t.true(damaged.err.includes('least.json is invalid: Fault 1: there is no kind "crush"'));
 });
 
 test("a failure that cannot be shrunk is skipped for one that can, and is reported if it was selected", async (t) => {
@@ -56,7 +56,7 @@ test("a failure that cannot be shrunk is skipped for one that can, and is report
 test("a seed without failures has nothing to shrink", async (t) => {
   const { code, out } = await createTestCli(t).type("shrink", "all-well", "--seed", "1");
   t.is(code, 0);
-  t.is(out, "verdict: holds — no check fails on this seed: there is nothing to shrink.\n");
+  t.is(out, "verdict: holds — no check fails on this seed, so there is nothing to shrink.\n");
 });
 
 test("a failing sweep ends by shrinking its shortest failures", async (t) => {
@@ -108,7 +108,7 @@ test("pinned draws in an edited file take effect, and invalid ones are reported"
   });
   for (const [change, message] of [
     [{ pinnedDraws: [{ ...pin, kind: "mesage" }] }, /"pinnedDraws\[0\].kind" is "mesage".*message/],
-    [{ pinnedDraws: [{ ...pin, value: -1 }] }, /value" should be a whole number/],
+    [{ pinnedDraws: [{ ...pin, value: -1 }] }, /value" should be an integer/],
     [{ pinnedDraws: [{ ...pin, window: 0 }] }, /either "request" or "window"/],
     [{ operations: [put, put] }, /request ID \d+ is used twice/],
     [{ drawSeed: undefined }, /require a "drawSeed"/],

@@ -32,7 +32,7 @@ test("runs and sweeps of all versions are listed, and later results are added [l
   t.deepEqual(links[2], ["goes-wrong/20261223T090500.000Z/report.html", "goes-wrong"]);
   t.regex(list(), /2026-12-23 09:05:00/);
   const drawn = readFileSync(join(directory, "store/sweeps/shard/sweep.html"), "utf8");
-  t.regex(drawn, /Every check held in all 2 runs of 2 scenarios\. ?.*2 of 4 planned runs/s);
+  t.regex(drawn, /All checks passed in all 2 runs of 2 scenarios\. ?.*2 of 4 planned runs/s);
 
   await type("run", "all-well", "--seed", "8", "--quiet");
   t.regex(list(), /3 runs and 2 sweeps/);
@@ -68,7 +68,7 @@ test("a sweep's folder gets its page regenerated", async (t) => {
   const before = page();
   writeFileSync(
     join(directory, "mine/sweep.html"),
-    before.replace("Every check held", "Once upon a time"),
+    before.replace("All checks passed", "Once upon a time"),
   );
   t.deepEqual(await type("stored", "mine"), { code: 0, out: "open mine/sweep.html\n", err: "" });
   t.is(page(), before);
@@ -84,7 +84,7 @@ test("an invalid entry is listed with the reason, next to the valid entries", as
   t.is(code, 0);
   t.regex(
     out,
-    /^no page for a sweep: all\/bad\/results\.jsonl, line 3, .+\n2 sweeps\nopen all\/index\.html\n$/,
+    /^could not write the page for a sweep: all\/bad\/results\.jsonl, line 3, .+\n2 sweeps\nopen all\/index\.html\n$/,
   );
 });
 
@@ -92,13 +92,13 @@ test("a folder with no runs or with a user's index.html is rejected with one sen
   const { type, directory } = createTestCli(t);
   t.like(await type("stored"), {
     code: 254,
-    err: "quorate: nothing is stored in store: expected a folder that `quorate run` or `quorate sweep` wrote into\n",
+    err: "quorate: no stored runs in store: expected an output folder of `quorate run` or `quorate sweep`\n",
   });
   await type(...sweep, "--out", "all/good");
   writeFileSync(join(directory, "all/index.html"), "dear diary\n");
   t.like(await type("stored", "all"), {
     code: 254,
-    err: "quorate: all/index.html is no list of stored runs: expected a folder without an index.html\n",
+    err: "quorate: cannot overwrite all/index.html, because Quorate did not write it: expected a folder without an index.html\n",
   });
   t.is(readFileSync(join(directory, "all/index.html"), "utf8"), "dear diary\n");
 });

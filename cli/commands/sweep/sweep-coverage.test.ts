@@ -83,7 +83,10 @@ test("a search that depends on all earlier runs cannot be sharded", async (t) =>
     "1/2",
   );
   t.is(code, 254);
-  t.is(err, "quorate: --guided goes by what all runs before came to: expected no --shard\n");
+  t.is(
+    err,
+    "quorate: --guided cannot be used with --shard, because it depends on the results of all earlier runs\n",
+  );
 });
 
 test("--coverage lists the coverage points that no run reached", async (t) => {
@@ -96,5 +99,5 @@ test("--coverage lists the coverage points that no run reached", async (t) => {
     "1",
     "--coverage",
   );
-  t.regex(out, /\nreached +\d+ features.*\nnever .*stepped-down/s);
+  t.regex(out, /\nreached +\d+ features.*\nnot reached .*stepped-down/s);
 });

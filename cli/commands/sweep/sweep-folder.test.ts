@@ -40,12 +40,12 @@ test("only one sweep can use a folder at a time", async (t) => {
   const { type, directory } = createTestCli(t);
   mkdirSync(join(directory, "mine"));
   const lock = await lockFolder(join(directory, "mine"));
-  if (!("release" in lock)) return t.fail("nobody else is there");
+  if (!("release" in lock)) return t.fail("the new folder is already locked");
   const { code, err } = await type(...words);
   t.is(code, 254);
   t.is(
     err,
-    `quorate: mine is in use by another sweep, process ${process.pid} on ${currentProcess.host}: expected another --out, or to wait for its end\n`,
+    `quorate: mine is in use by another sweep (process ${process.pid} on ${currentProcess.host}): wait for it to finish, or choose another --out\n`,
   );
   lock.release();
   t.is((await type(...words)).code, 0);
@@ -91,7 +91,7 @@ test("a file at the folder's path is rejected with one sentence", async (t) => {
   writeFileSync(join(directory, "mine"), "");
   const { code, err } = await type(...words);
   t.is(code, 254);
-  t.regex(err, /^quorate: cannot write into mine: .+\n$/);
+  t.regex(err, /^quorate: cannot write to mine: .+\n$/);
 });
 
 if (existsSync("/dev/full")) {

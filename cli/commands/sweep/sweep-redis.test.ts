@@ -74,10 +74,13 @@ test("results match a local sweep even if a worker, the coordinator or the serve
   const wasOver = isOver;
   const { code, err } = await swept;
   t.is(code, 0, err);
-  t.false(wasOver, "it was over before the server was killed");
+  t.false(wasOver, "the sweep ended before the server was killed");
   const worked = await endOther();
   t.is(worked.code, 0);
-  t.regex(worked.err, /a sweep of quorate 99, .* is left to workers of its own version: /);
+  t.regex(
+    worked.err,
+    /skipping a sweep started by quorate 99 \(program other\): this worker runs /,
+  );
 
   t.is((await place.type(...words, "--jobs", "1", "--out", "here")).code, 0);
   t.is(results(place, "far"), results(place, "here"));
@@ -92,7 +95,7 @@ test("if the server is unreachable, nothing is written and no password is shown"
     const { code, out, err } = await type(...line, "--redis", url);
     t.is(code, 254);
     t.is(out, "");
-    t.is(err, `quorate: cannot use redis://127.0.0.1:${port}: nobody listens there\n`);
+    t.is(err, `quorate: cannot connect to redis://127.0.0.1:${port}: connection refused\n`);
   }
   for (const line of [
     ["sweep", url],

@@ -44,7 +44,7 @@ test("a killed and resumed sweep produces the same file as an uninterrupted one 
   const io = memoryIo({ directory });
   const code = await main([...words.slice(0, -1), "--jobs", "1", "--out", "killed"], io);
   t.is(code, 0, io.written.err + io.written.out);
-  t.regex(io.written.out, /\nresumed +\d+ runs were judged before\n/);
+  t.regex(io.written.out, /\nresumed +\d+ runs were already complete\n/);
   t.false(existsSync(journal));
 
   const other = memoryIo({ directory });

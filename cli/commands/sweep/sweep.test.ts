@@ -85,7 +85,7 @@ test("a control run must fail on at least one seed, and is reported if it never 
   t.is(one.code, 2);
   t.true(
     one.out.includes(
-      "two-cases: odd-seed was expected to fail on some seed (dynamodb, slow heartbeat)",
+      "two-cases: odd-seed was expected to fail on at least one seed, but never did (dynamodb, slow heartbeat)",
     ),
   );
   const both = await type("sweep", "two-cases", "--seeds", "1..8", "--jobs", "1");
@@ -126,7 +126,7 @@ test("merged shards are byte for byte identical to an unsharded sweep [long]", a
   t.true(out.endsWith("verdict: holds — no check failed in any of 6 runs.\n"));
   t.is(read(directory, "merged.jsonl"), read(directory, "whole/results.jsonl"));
   const part = await type("merge", files[0]!);
-  t.true(part.out.includes("\n3 of 6 planned runs are not among these\n"));
+  t.true(part.out.includes("\n3 of 6 planned runs are not included in these results\n"));
 });
 
 test("shards of different sweeps cannot be merged", async (t) => {
@@ -137,26 +137,26 @@ test("shards of different sweeps cannot be merged", async (t) => {
   t.is(code, 254);
   t.is(
     err,
-    "quorate: b/results.jsonl and a/results.jsonl are parts of different sweeps: they differ in options\n",
+    "quorate: b/results.jsonl and a/results.jsonl belong to different sweeps: they differ in options\n",
   );
   const none = await type("merge", "a/summary.json");
-  t.is(
-    none.err,
-    "quorate: a/summary.json is not the results of a sweep: expected a results.jsonl\n",
-  );
+  t.is(none.err, "quorate: a/summary.json is not a sweep results file: expected a results.jsonl\n");
 });
 
 for (const [words, message] of [
-  [["--shard", "3/2"], '--shard is "3/2": expected its number and how many there are, as in 2/4'],
-  [["--jobs", "0"], '--jobs is "0": expected a whole number from 1 to 1024'],
-  [["--jobs", "5000"], '--jobs is "5000": expected a whole number from 1 to 1024'],
+  [
+    ["--shard", "3/2"],
+    'invalid --shard "3/2": expected the shard number and the number of shards, such as 2/4',
+  ],
+  [["--jobs", "0"], 'invalid --jobs "0": expected an integer from 1 to 1024'],
+  [["--jobs", "5000"], 'invalid --jobs "5000": expected an integer from 1 to 1024'],
   [
     ["--seeds", "1..9007199254740991"],
-    '--seeds is "1..9007199254740991": expected at most 10000000 seeds at a time, as in 1..10000000',
+    'invalid --seeds "1..9007199254740991": expected at most 10000000 seeds at a time, as in 1..10000000',
   ],
-  [["--for", "5"], '--for is "5": expected a virtual length of time such as 5s or 500ms'],
-  [["--time-budget", "x"], '--time-budget is "x": expected a length of time such as 90s or 10min'],
-  [["--seeds", "9"], '--seeds is "9": expected a first and a last seed such as 1..1000'],
+  [["--for", "5"], 'invalid --for "5": expected a simulated duration such as 5s or 500ms'],
+  [["--time-budget", "x"], 'invalid --time-budget "x": expected a duration such as 90s or 10min'],
+  [["--seeds", "9"], 'invalid --seeds "9": expected a first and a last seed, such as 1..1000'],
 ] as const) {
   test(`${words.join(" ")} is rejected before anything is written`, async (t) => {
     const { type, directory } = createTestCli(t);
@@ -172,10 +172,10 @@ test("when the time budget expires, the remaining runs are left for the next inv
   const { type, directory } = createTestCli(t).with({ now: () => new Date((now += 250)) });
   const words = ["sweep", "all-well", "--seeds", "1..4", "--jobs", "1", "--out", "a"];
   const first = await type(...words, "--time-budget", "1s");
-  t.regex(first.out, /\n[12] of 4 planned runs are not among these\n/);
+  t.regex(first.out, /\n[12] of 4 planned runs are not included in these results\n/);
   t.true(existsSync(join(directory, "a/journal.jsonl")));
   const second = await type(...words);
-  t.regex(second.out, /\nresumed +[23] runs were judged before\n/);
+  t.regex(second.out, /\nresumed +[23] runs were already complete\n/);
   t.true(second.out.endsWith("verdict: holds — no check failed in any of 4 runs.\n"));
   await type(...words.slice(0, -1), "b");
   t.is(read(directory, "a/results.jsonl"), read(directory, "b/results.jsonl"));

@@ -46,7 +46,7 @@ test("an unknown request is a usage error", async (t) => {
   );
   t.is(code, 254);
   t.is(out, "");
-  t.regex(err, /^quorate: nothing in all-well with seed 7 matches: expected .+\n$/);
+  t.regex(err, /^quorate: no event of all-well with seed 7 matches the filters: check .+\n$/);
 });
 
 test("another case can be traced", async (t) => {

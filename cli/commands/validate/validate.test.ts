@@ -70,25 +70,31 @@ test("an error in a file names the field, the expected value and the nearest nam
     [{ rows: [{ ...figure, model: "pbz" }] }, /"rows\[0\].model" is "pbz": did you mean pbs\?/],
     [{ rows: [{ ...figure, measure: "freshRead" }] }, /"freshRead": did you mean freshReads\?/],
     [{ rows: [{ ...figure, with: { read: 1 } }] }, /no setting "read": did you mean reads\?/],
-    [{ rows: [{ ...figure, with: { reads: 4 } }] }, /at most 3 copies, got 4 and 1/],
-    [{ rows: [{ ...figure, with: { writeDelay: "fast" } }] }, /"writeDelay" is "fast": expected/],
-    [{ rows: [unmeasured] }, /"rows\[0\].measure" should be a text, found nothing/],
-    [{ rows: [{ ...figure, samples: 1e12 }] }, /a whole number from 1 to 10000000/],
+    [
+      { rows: [{ ...figure, with: { reads: 4 } }] },
+      /cannot exceed the replica count of 3, got R=4 and W=1/,
+    ],
+    [
+      { rows: [{ ...figure, with: { writeDelay: "fast" } }] },
+      /invalid value "fast" for "writeDelay": expected/,
+    ],
+    [{ rows: [unmeasured] }, /"rows\[0\].measure" should be a string, found nothing/],
+    [{ rows: [{ ...figure, samples: 1e12 }] }, /an integer from 1 to 10000000/],
     [
       { rows: [{ ...figure, published: 55 }] },
-      /"published" is 55, and freshReads is a share: expe/,
+      /"published" is 55, but freshReads is a fraction: expe/,
     ],
-    [{ rows: [{ ...figure, sample: 9 }] }, /there is no part "sample": did you mean samples\?/],
-    [{ rows: [figure], sed: 9 }, /mine.json: there is no part "sed": did you mean seed\?/],
+    [{ rows: [{ ...figure, sample: 9 }] }, /unknown field "sample": did you mean samples\?/],
+    [{ rows: [figure], sed: 9 }, /mine.json: unknown field "sed": did you mean seed\?/],
     [
       { rows: [{ ...figure, published: { model: "pbs", measure: "readLatency" } }] },
-      /freshReads cannot be held against readLatency: expected a figure of the same unit/,
+      /cannot compare freshReads with readLatency: expected metrics with the same unit/,
     ],
     [{ rows: [] }, /mine.json has no rows/],
-    [[figure], /mine.json is a list: expected an object with that list under "rows"/],
+    [[figure], /mine.json contains an array: expected an object with that array under "rows"/],
     ["", /mine.json is empty/],
-    [{}, /"rows" should be a list, found nothing/],
-    ["{", /mine.json is damaged/],
+    [{}, /"rows" should be an array, found nothing/],
+    ["{", /mine.json is not valid JSON/],
   ] as const) {
     const { code, out, err } = await validated(t, content);
     t.is(code, 254);
@@ -96,5 +102,5 @@ test("an error in a file names the field, the expected value and the nearest nam
     t.regex(err, sentence);
   }
   const missing = await createTestCli(t).type("validate", "none.json");
-  t.is(missing.err, "quorate: cannot read none.json: there is no such file or folder\n");
+  t.is(missing.err, "quorate: cannot read none.json: no such file or directory\n");
 });

@@ -28,7 +28,7 @@ for (const url of [
   test(`${url} is rejected without showing its password`, (t) => {
     t.throws(() => parseRedisUrl(url, nothing), {
       message:
-        '--redis is "queue:6379": expected the URL of a redis server such as redis://localhost:6379',
+        'invalid --redis "queue:6379": expected the URL of a Redis server, such as redis://localhost:6379',
     });
   });
 }

@@ -74,6 +74,6 @@ test("a batch that is no longer needed is withdrawn unless a worker is running i
 test("a batch that fails on every worker ends the sweep with an error that names it", (t) => {
   const { ledger, allAre } = setUpLedger();
   t.throws(() => ledger.settle(allAre({ kind: "failed", reason: "no memory" })), {
-    message: "no worker could judge s from seed 1: no memory",
+    message: "no worker could complete the batch of s that starts at seed 1: no memory",
   });
 });

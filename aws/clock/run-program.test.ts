@@ -136,5 +136,5 @@ test("code that escapes the simulation fails with an explanation", async (t) => 
   const { failure } = await run(() => new Promise((resolve) => keptFromBefore(resolve, 1)));
   t.regex(String(failure?.error), /set a real timer/);
   const still = await run(() => new Promise(() => {}));
-  t.regex(String(still.failure?.error), /waits for something that never comes/);
+  t.regex(String(still.failure?.error), /waiting for something that will never happen/);
 });

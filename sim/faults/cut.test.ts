@@ -36,11 +36,11 @@ test("a machine listed by name overrides the group of its zone", (t) => {
 test("a place in two groups is rejected", (t) => {
   t.throws(() => cut({ groups: [["a"], ["a", "b"]], ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'cut: "groups" has "a" twice; expected every place in one group.',
+    message: 'cut: "groups" lists "a" twice; expected each machine or zone in only one group.',
   });
 });
 
 test("a partition with an unknown place fails when it starts", (t) => {
   const error = t.throws(() => runPingCluster([cut({ groups: [["a"], ["d"]], ...faultWindow })]));
-  t.regex(error?.message ?? "", /"d", which does not exist/);
+  t.regex(error?.message ?? "", /unknown machine "d"/);
 });

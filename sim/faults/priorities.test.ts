@@ -22,6 +22,6 @@ test("during the fault, each receiver waits longer than the previous one, and th
 test("a place cannot appear twice in the order", (t) => {
   t.throws(() => priorities({ order: ["a", "b", "a"], ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'priorities: "order" has a twice; expected each place once.',
+    message: 'priorities: "order" lists a twice; expected each machine or zone only once.',
   });
 });

@@ -15,8 +15,8 @@ test("omitted fields get their defaults", (t) => {
 });
 
 const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
-  [{}, "A schedule is {}; expected a list of faults."],
-  [undefined, "A schedule is missing; expected a list of faults."],
+  [{}, "The fault schedule is {}; expected a list of faults."],
+  [undefined, "The fault schedule is missing; expected a list of faults."],
   [["crash"], 'Fault 1 is "crash"; expected an object with a "kind".'],
   [[[]], 'Fault 1 is []; expected an object with a "kind".'],
   [[{ kind: "crsh" }], 'Fault 1: there is no kind "crsh"; the nearest is "crash".'],
@@ -49,11 +49,11 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
   ],
   [
     [{ kind: "crash", machine: "a", from: 20, until: 20 }],
-    'Fault 1 (crash): "until" is 20; expected more than "from", which is 20.',
+    'Fault 1 (crash): "until" is 20; expected a time after "from", which is 20.',
   ],
   [
     [{ kind: "restart", machine: "a", from: 20, until: 10 }],
-    'Fault 1 (restart): "until" is 10; expected "from", which is 20, or more.',
+    'Fault 1 (restart): "until" is 10; expected at least "from", which is 20.',
   ],
   [
     [{ kind: "zone-outage", zone: "", ...spell }],
@@ -61,7 +61,7 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
   ],
   [
     [{ kind: "cut", groups: [["a"]], ...spell }],
-    'Fault 1 (cut): "groups" is [["a"]]; expected two groups of machines or zones, or more, such as [["a"],["b","c"]].',
+    'Fault 1 (cut): "groups" is [["a"]]; expected two or more groups of machines or zones, such as [["a"],["b","c"]].',
   ],
   [
     [{ kind: "one-way-cut", senders: [], receivers: ["b"], ...spell }],

@@ -22,16 +22,16 @@ test("an unknown machine is rejected with the closest match", (t) => {
   t.throws(() => validateFaultTargets(schedule, known), {
     instanceOf: RangeError,
     message:
-      'Fault 21 (crash): "machine" names "storage_b"; expected a machine that exists: the nearest is "storage-b".',
+      'Fault 21 (crash): "machine" refers to the unknown machine "storage_b"; the nearest is "storage-b".',
   });
 });
 
 test("a zone is not accepted as a machine, nor a machine as a zone", (t) => {
   t.throws(() => validateFaultTargets([crash({ machine: "a", ...spell })], known), {
-    message: /expected a machine that exists/,
+    message: /unknown machine "a"; expected storage-a, /,
   });
   t.throws(() => validateFaultTargets([zoneOutage({ zone: "storage-a", ...spell })], known), {
-    message: /expected a zone that exists: a, b or c/,
+    message: /unknown zone "storage-a"; expected a, b or c/,
   });
 });
 
@@ -42,10 +42,10 @@ test("places in nested lists are looked up among both machines and zones", (t) =
         [oneWayCut({ senders: ["storage-a"], receivers: ["b", "d"], ...spell })],
         known,
       ),
-    { message: /"receivers" names "d"; expected a machine or zone that exists/ },
+    { message: /"receivers" refers to the unknown machine or zone "d"; expected a, b, c, storage-a/ },
   );
   t.throws(
     () => validateFaultTargets([packetLoss({ between: [["a"], ["storage-z"]], ...spell })], known),
-    { message: /"between" names "storage-z"/ },
+    { message: /"between" refers to the unknown machine or zone "storage-z"/ },
   );
 });

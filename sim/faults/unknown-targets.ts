@@ -1,4 +1,4 @@
-import { findNearestName, oneOf } from "../parts/nearest.ts";
+import { suggestNearest } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
 import { parseFaultKind } from "./read-schedule.ts";
 import type { FaultSpec } from "./schedule.ts";
@@ -38,9 +38,7 @@ function requireKnownTarget(
   const known = { machine: machines, zone: zones, place: [...zones, ...machines] }[targetType];
   if (known.includes(target)) return;
   const kind = targetType === "place" ? "machine or zone" : targetType;
-  const near = findNearestName(target, known);
-  const choice = near === undefined ? oneOf(known) : `the nearest is "${near}"`;
-  const hint = known.length === 0 ? "none exists" : choice;
+  const hint = known.length === 0 ? "none exists" : suggestNearest(target, known);
   throw new RangeError(`${where} refers to the unknown ${kind} "${target}"; ${hint}.`);
 }
 

@@ -17,7 +17,7 @@ test("mutating a state array that was sent in a message is detected", (t) => {
   });
   t.regex(
     captureViolation(role),
-    /b changes what it may only read: .* an object that it has put into one/,
+    /b modified read-only data: .* an object that it stored in one of those/,
   );
 });
 
@@ -29,7 +29,7 @@ test("mutating an array in a later event after sending it is detected", (t) => {
   });
   t.regex(
     captureViolation(role),
-    /b changes what it may only read: a message, a record, .* put into one/,
+    /b modified read-only data: a message, a record, .* stored in one of those/,
   );
 });
 
@@ -43,7 +43,7 @@ test("mutating an array that is in both the state and a disk record is detected"
   });
   t.regex(
     captureViolation(role),
-    /b changes what it may only read: a message, a record, .* put into one/,
+    /b modified read-only data: a message, a record, .* stored in one of those/,
   );
 });
 
@@ -55,7 +55,7 @@ test("keeping and mutating an array from a received message is detected", (t) =>
   });
   t.regex(
     captureViolation(role),
-    /b changes what it may only read: a message, a record, .* put into one/,
+    /b modified read-only data: a message, a record, .* stored in one of those/,
   );
 });
 
@@ -70,7 +70,7 @@ test("mutating an object that is referenced twice in the state is detected", (t)
   });
   t.regex(
     captureViolation(role),
-    /^b at list from a: b, run twice on the same event, gives another state/,
+    /^b at list from a: b is nondeterministic: state differs between two executions of the same event/,
   );
 });
 
@@ -78,7 +78,7 @@ test("mutating a message is detected", (t) => {
   const role = createListRole((_, event) => {
     if (event.kind === "message") (event.message.list as number[]).push(3);
   });
-  t.regex(captureViolation(role), /b changes what it may only read/);
+  t.regex(captureViolation(role), /b modified read-only data/);
 });
 
 test("mutating the setup is detected", (t) => {
@@ -98,7 +98,7 @@ test("mutating the setup is detected", (t) => {
     ],
   };
   t.throws(() => runChecked(role, options).runUntil(at(ms(50))), {
-    message: /changes what it may only read: a message, a record, its setup/,
+    message: /modified read-only data: a message, a record, its setup/,
   });
 });
 
@@ -150,6 +150,6 @@ test("a message that wraps part of the state and differs between executions is d
   });
   t.regex(
     captureViolation(role),
-    /gives another effect 1: first .*"list":\[0\].*, then .*"list":\[1\]/,
+    /effect 1 differs between two executions of the same event: first .*"list":\[0\].*, then .*"list":\[1\]/,
   );
 });

@@ -40,7 +40,7 @@ test("a timer's bounds must be integers with min <= max", (t) => {
   for (const [min, max] of refused) {
     t.throws(() => buffer.setTimer("t", min as Duration, max as Duration), {
       instanceOf: InvariantViolation,
-      message: /^timer "t" is set for/,
+      message: /^invalid range .* for timer "t"/,
     });
   }
   t.is(buffer.count, 0);
@@ -48,6 +48,6 @@ test("a timer's bounds must be integers with min <= max", (t) => {
 
 test("picking from zero options is rejected", (t) => {
   for (const count of [0, -1, 1.5]) {
-    t.throws(() => new EffectBuffer().pick(count), { message: `cannot pick one of ${count}` });
+    t.throws(() => new EffectBuffer().pick(count), { message: `pick(${count}) is invalid: expected an integer of at least 1` });
   }
 });

@@ -167,7 +167,7 @@ test("check mode covers a hosted role, its setup and its initial disk", (t) => {
   const options = { mode: "check", hostable: [sly] } as const;
   const sender = createScriptedRole({ 1: hostGuest, 2: tell("g", "hello") });
   t.throws(() => simulateHosting({ a: sender }, 5, options), {
-    message: /^g, run twice .* another state/,
+    message: /^g is nondeterministic: state differs/,
   });
 
   const meddler = createTestRole({
@@ -181,7 +181,7 @@ test("check mode covers a hosted role, its setup and its initial disk", (t) => {
   });
   const checked = { mode: "check", hostable: [guest] } as const;
   t.throws(() => simulateHosting({ a: meddler }, 5, checked), {
-    message: /^a changes what it may only read/,
+    message: /^a modified read-only data/,
   });
 });
 
@@ -191,6 +191,6 @@ test("check mode detects a host that requests a different role on the second exe
     1: (effects) => effects.host({ address: address(`g${hidden++}`), role: "guest", setup: {} }),
   });
   t.throws(() => simulateHosting({ a: fickle }, 5, { mode: "check" }), {
-    message: /^a, run twice on the same event, gives another effect 1: first .*"g0"/,
+    message: /^a is nondeterministic: effect 1 differs between two executions of the same event: first .*"g0"/,
   });
 });

@@ -112,18 +112,18 @@ test("only hostable role types can be hosted, and only at a free address", (t) =
   const some = { hostable: [guest] };
   t.is(
     refusal(hostAt("x", "ghost"), some),
-    'a hosts a role "ghost", expected one of the hostable ones: guest',
+    'a tried to host role "ghost", expected one of the hostable roles: guest',
   );
-  t.is(refusal(hostAt("x")), 'a hosts a role "guest", expected one of the hostable ones: none');
-  t.is(refusal(hostAt("b"), some), 'a hosts "b", where a role is already');
-  t.is(refusal(hostAt("a"), some), 'a hosts "a", where a role is already');
+  t.is(refusal(hostAt("x")), 'a tried to host role "guest", expected one of the hostable roles: none');
+  t.is(refusal(hostAt("b"), some), 'a tried to host a role at "b", but that address is in use');
+  t.is(refusal(hostAt("a"), some), 'a tried to host a role at "a", but that address is in use');
   t.is(
     refusal((effects) => effects.unhost(address("b")), some),
-    'a ends "b", where a role of on-b is, expected one of on-a',
+    'a tried to unhost "b", but that role is on machine on-b; expected a role on machine on-a',
   );
   t.is(
     refusal((effects) => effects.unhost(guestAddress), some),
-    'a ends "g", where no role is, expected one of on-a',
+    'a tried to unhost "g", but no role exists there; expected a role on machine on-a',
   );
 });
 
@@ -252,6 +252,6 @@ test("the number of addresses in a run is limited by the trace format", (t) => {
     },
   });
   t.throws(() => simulateHosting({ a: babbler }, 1), {
-    message: 'a run has at most 65535 addresses, "nobody-65534" is one more',
+    message: 'cannot add address "nobody-65534": a run supports at most 65535 addresses',
   });
 });

@@ -130,7 +130,7 @@ test("the address of an unstarted lazy role cannot be hosted from another machin
   const here = { ...lazily("g"), machine: "on-a" };
   const acts = { 1: hostGuest };
   t.throws(() => world(acts, [lazily("g")], { hostable: [guest] }).runUntil(at(ms(2))), {
-    message: 'a hosts "g", where a role is already',
+    message: 'a tried to host a role at "g", but that address is in use',
   });
   const ending = {
     1: (effects: WordEffects) => effects.unhost(address("g")),

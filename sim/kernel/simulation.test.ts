@@ -149,7 +149,7 @@ test("a run that exceeds maxEvents is reported as nonterminating", (t) => {
     handle: (_, _event, effects) => effects.send(b, { kind: "echo" }),
   });
   const simulation = simulate({ b: echo }, { maxEvents: 1_000 });
-  t.throws(() => simulation.runUntil(at(seconds(1))), { message: /more than 1000 events by 0 µs/ });
+  t.throws(() => simulation.runUntil(at(seconds(1))), { message: /exceeded the limit of 1000 events at 0 µs/ });
 });
 
 test("a run in which time stops advancing is terminated", (t) => {
@@ -159,7 +159,7 @@ test("a run in which time stops advancing is terminated", (t) => {
   });
   t.throws(() => simulate({ a: again }).runUntil(at(seconds(1))), {
     instanceOf: InvariantViolation,
-    message: /^virtual time stands still at 0 µs/,
+    message: /^virtual time is stuck at 0 µs/,
   });
 });
 
@@ -168,18 +168,18 @@ test("unknown names are rejected before the run starts", (t) => {
   const zoneFault = { ...fault(0, 1, () => {}), zones: ["zone-x"] };
   t.throws(() => simulate({ a: role }, { faults: [zoneFault] }), {
     instanceOf: RangeError,
-    message: 'fault made-up names zone "zone-x", expected one of zone-a',
+    message: 'fault made-up refers to unknown zone "zone-x", expected one of zone-a',
   });
   const machineFault = { ...fault(0, 1, () => {}), machines: ["on-x"] };
   t.throws(() => simulate({ a: role }, { faults: [machineFault] }), {
-    message: 'fault made-up names machine "on-x", expected one of on-a',
+    message: 'fault made-up refers to unknown machine "on-x", expected one of on-a',
   });
   const twice = { name: "m", zone: "z" };
   t.throws(() => simulate({ a: role }, { machines: [twice, twice] }), {
     message: 'machine "m" is given twice',
   });
   t.throws(() => simulate({ a: role }, { faults: [fault(5, 3, () => {})] }), {
-    message: /lasts from 5000 to 3000 µs/,
+    message: /runs from 5000 to 3000 µs/,
   });
 });
 
@@ -197,6 +197,6 @@ test("a role handles an injected message as its next event", (t) => {
   t.deepEqual(simulation.world.at(address("a"), hears)?.state, [1, ms(5)]);
   t.throws(() => simulation.tell(address("z"), { kind: "word" }), {
     instanceOf: RangeError,
-    message: 'expected a role to tell, got "z"',
+    message: 'cannot deliver the message: no role has address "z"',
   });
 });

@@ -42,7 +42,7 @@ const examples: readonly {
   {
     text: "pareto 235us shape 10",
     value: pareto({ scale: us(235), shape: 10 }),
-    words: "Pareto, from 235us, shape 10",
+    words: "Pareto, min 235us, shape 10",
   },
   {
     text: "measured 1ms 2ms 9ms",
@@ -52,7 +52,7 @@ const examples: readonly {
   {
     text: "75ms + 100us/800us",
     value: shifted({ by: ms(75), of: network }),
-    words: "75ms more than (lognormal, median 100us, p99 800us)",
+    words: "75ms plus (lognormal, median 100us, p99 800us)",
   },
   {
     text: "0.9 of 1ms | 0.1 of exponential 5ms",
@@ -66,7 +66,7 @@ const examples: readonly {
       { weight: 1, of: shifted({ by: ms(2), of: constant(ms(3)) }) },
     ]),
     words:
-      "75 % (90 % (always 1ms), 10 % (exponential, mean 5ms)), 25 % (2ms more than (always 3ms))",
+      "75 % (90 % (always 1ms), 10 % (exponential, mean 5ms)), 25 % (2ms plus (always 3ms))",
   },
 ];
 

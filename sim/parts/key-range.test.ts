@@ -68,17 +68,17 @@ test("a range includes its lower bound and excludes its upper bound", (t) => {
 });
 
 const broken: readonly (readonly [ranges: readonly KeyRange[], why: RegExp])[] = [
-  [[], /end at "", not at the end/],
-  [[{ from: "", to: "5" }], /end at "5", not at the end/],
-  [[{ from: "5", to: undefined }], /nothing covers the keys from "" to "5"/],
+  [[], /end at "" instead of at the end/],
+  [[{ from: "", to: "5" }], /end at "5" instead of at the end/],
+  [[{ from: "5", to: undefined }], /no range covers the keys from "" to "5"/],
   [
     [
       { from: "", to: "5" },
       { from: "4", to: undefined },
     ],
-    /begins before "5"/,
+    /overlaps the previous range, which ends at "5"/,
   ],
-  [[wholeRange, { from: "4", to: "5" }], /begins before "the end"/],
+  [[wholeRange, { from: "4", to: "5" }], /overlaps the previous range, which ends at "the end"/],
   [
     [
       { from: "", to: "5" },
@@ -96,10 +96,10 @@ for (const [ranges, why] of broken) {
 }
 
 test("a split with an empty part, a fraction of 1 and a bound without a hash all throw", (t) => {
-  t.throws(() => splitAt({ from: "b", to: "d" }, "b"), { message: /a part would be empty/ });
-  t.throws(() => splitAt({ from: "b", to: "d" }, "d"), { message: /a part would be empty/ });
-  t.throws(() => pointAt(1), { message: /expected a share/ });
+  t.throws(() => splitAt({ from: "b", to: "d" }, "b"), { message: /one part would be empty/ });
+  t.throws(() => splitAt({ from: "b", to: "d" }, "d"), { message: /one part would be empty/ });
+  t.throws(() => pointAt(1), { message: /expected a fraction/ });
   t.throws(() => computeHashSpaceFraction({ from: "user7", to: undefined }), {
-    message: /no hash in hex digits/,
+    message: /to start with a hexadecimal hash/,
   });
 });

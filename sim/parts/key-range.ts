@@ -62,7 +62,7 @@ export function findCoverageError(
     reached = range.to;
   }
   if (reached === whole.to) return undefined;
-  return `the ranges end at ${formatUpperBound(reached)}, expected ${formatUpperBound(whole.to)}`;
+  return `the ranges end at ${formatUpperBound(reached)} instead of at ${formatUpperBound(whole.to)}`;
 }
 
 /** Returns the fraction of the hash space that the range covers, with 52 bits of precision. */

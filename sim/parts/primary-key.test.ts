@@ -148,7 +148,7 @@ test("one item collection can be split by sort key", (t) => {
 
 test("invalid numbers and invalid item keys are rejected", (t) => {
   t.throws(() => itemKey("p", Number.NaN), { message: /expected a finite number/ });
-  t.throws(() => parseItemKey(`${"0".repeat(32)}p`), { message: /its key's hash/ });
+  t.throws(() => parseItemKey(`${"0".repeat(32)}p`), { message: /the hash of its partition key/ });
 });
 
 testProp(

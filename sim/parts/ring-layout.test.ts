@@ -44,7 +44,7 @@ for (const strategy of strategies) {
 test("a ring with no owners is rejected", (t) => {
   t.throws(() => createRingLayout({ strategy: "random-tokens", names: [], tokens: 8 }), {
     instanceOf: RangeError,
-    message: "expected owners with tokens, got 0 with 8 each",
+    message: "a ring needs at least one owner and one token, got 0 owners with 8 tokens each",
   });
 });
 

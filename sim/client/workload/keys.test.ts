@@ -138,10 +138,10 @@ test("the keys known in advance are the hot keys followed by the most likely oth
 test("a hot spot with no keys or a fraction above 1 is rejected", (t) => {
   const others = uniformKeys({ keys: 5 });
   t.throws(() => hotSpot({ share: 0.5, of: [], others }), {
-    message: "expected the name of a hot key, got none",
+    message: "a hot spot needs at least one hot key",
   });
   t.throws(() => hotSpot({ share: 2, of: ["a"], others }), {
-    message: "expected a share of requests from 0 to 1, got 2",
+    message: "expected the hot keys' fraction of requests to be from 0 to 1, got 2",
   });
 });
 

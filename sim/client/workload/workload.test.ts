@@ -54,19 +54,19 @@ test("incomplete, contradictory or invalid workloads are rejected", (t) => {
     t.throws(make, { instanceOf: RangeError, message });
   refused(
     () => openLoop({ arrivals, keys }),
-    "expected the share of writes or a mix of requests, got neither",
+    'a workload needs exactly one of "writes" and "mix", got neither',
   );
   refused(
     () => openLoop({ arrivals, keys, writes: 0.5, mix: { get: 1 } }),
-    "expected the share of writes or a mix of requests, got both",
+    'a workload needs exactly one of "writes" and "mix", got both',
   );
   refused(
     () => openLoop({ arrivals, keys, writes: 1.5 }),
-    "expected a share of writes from 0 to 1, got 1.5",
+    "expected a write fraction from 0 to 1, got 1.5",
   );
   refused(
     () => openLoop({ arrivals, keys, writes: 1, reads: { strong: 2 } }),
-    "expected a share of strong reads from 0 to 1, got 2",
+    "expected a fraction of strong reads from 0 to 1, got 2",
   );
   refused(
     () => openLoop({ arrivals, keys, writes: 1, valueBytes: -1 }),

@@ -9,7 +9,7 @@ test("detects a handler that keeps a counter outside its state", (t) => {
   const role = createListRole((_, _event, effects) => effects.mark(`seen-${hidden++}`));
   t.regex(
     captureViolation(role),
-    /^b at list from a: b, run twice on the same event, gives another effect 1: first .*seen-0.*seen-1/,
+    /^b at list from a: b is nondeterministic: effect 1 differs between two executions of the same event: first .*seen-0.*seen-1/,
   );
 });
 
@@ -18,7 +18,7 @@ test("detects a handler whose state depends on hidden data", (t) => {
   const role = createListRole((state) => {
     state.count = hidden++;
   });
-  t.regex(captureViolation(role), /gives another state/);
+  t.regex(captureViolation(role), /is nondeterministic: state differs/);
 });
 
 test("detects a nondeterministic start", (t) => {
@@ -29,7 +29,7 @@ test("detects a nondeterministic start", (t) => {
   );
   t.regex(
     captureViolation(role),
-    /^b at start: b, run twice on the same event, gives another state/,
+    /^b at start: b is nondeterministic: state differs between two executions of the same event/,
   );
 });
 
@@ -38,7 +38,7 @@ test("detects a handler that requests more picks on the second execution", (t) =
   const role = createListRole((_, _event, effects) => {
     for (let left = hidden++; left > 0; left--) effects.pick(3);
   });
-  t.regex(captureViolation(role), /picks nothing more the first time and one of 3 the second/);
+  t.regex(captureViolation(role), /requested no further pick on the first execution and a pick from 3 values on the second/);
 });
 
 test("picks are the same in both executions of an event", (t) => {
@@ -58,7 +58,7 @@ test("detects a change made by only one of the two executions, promptly even in 
     },
   });
   const simulation = runChecked(role);
-  t.throws(() => simulation.runUntil(at(ms(1_000))), { message: /gives another state/ });
+  t.throws(() => simulation.runUntil(at(ms(1_000))), { message: /is nondeterministic: state differs/ });
   t.true(calls / 2 <= 102 / 4 + 1, `${calls / 2} events went by`);
 });
 
@@ -68,7 +68,7 @@ test("detects a reference to part of the state that is retained between events",
     if (kept !== undefined) kept.push(1);
     kept = state.list;
   });
-  t.regex(captureViolation(role), /b, run twice on the same event, gives another state/);
+  t.regex(captureViolation(role), /b is nondeterministic: state differs between two executions of the same event/);
 });
 
 test("detects a state that is not plain data", (t) => {
@@ -77,7 +77,7 @@ test("detects a state that is not plain data", (t) => {
   });
   t.regex(
     captureViolation(role),
-    /the state of b holds a Uint8Array, expected objects, arrays, Map and Set/,
+    /the state of b contains a Uint8Array, expected only plain objects, arrays, Map and Set/,
   );
 });
 

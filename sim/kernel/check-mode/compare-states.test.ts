@@ -107,6 +107,6 @@ test("a value that is not plain data is rejected when it enters the state", (t) 
   const bytes = { bytes: new Uint8Array(1) };
   t.throws(() => compareChanged("a", {}, bytes, bytes), {
     instanceOf: InvariantViolation,
-    message: /^the state of a holds a Uint8Array/,
+    message: /^the state of a contains a Uint8Array/,
   });
 });

@@ -26,7 +26,7 @@ test("a jump changes the wall-clock reading but not the monotonic count", (t) =>
 test("a clock cannot stop or run backward", (t) => {
   t.throws(() => new LocalClock().drift(-1_000_000, at(ms(0))), {
     instanceOf: InvariantViolation,
-    message: /cannot drift by -1000000 µs per second/,
+    message: /drift must be greater than -1,000,000 µs per second, got -1000000/,
   });
 });
 

@@ -166,7 +166,7 @@ test("every sent or duplicated message is delivered, dropped or in flight", (t) 
 test("sending to an unknown address is reported as a bug in the sender", (t) => {
   const lost = createTestRole({ start: (effects) => effects.send(address("x"), { kind: "word" }) });
   const error = t.throws(() => simulate({ a: lost }).runUntil(at(ms(1))));
-  t.is(error?.message, 'a sends to "x", where no role is');
+  t.is(error?.message, 'a sent a message to "x", but no role has that address');
 });
 
 test("a fault can still filter messages through the deprecated judge method", (t) => {

@@ -164,27 +164,27 @@ test("invalid distribution parameters are rejected with the expected range", (t)
     t.throws(make, { instanceOf: RangeError, message });
   refused(
     () => lognormal({ median: ms(2), p99: ms(1) }),
-    "expected a lognormal's p99 of at least its median, 2000us, got 1000us",
+    "expected the p99 of a lognormal distribution to be at least its median (2000us), got 1000us",
   );
-  refused(() => exponential({ mean: us(0) }), "expected an exponential's mean above 0us, got 0us");
-  refused(() => constant(us(-1)), "expected a constant of at least 0us, got -1us");
-  refused(() => constant(us(Number.NaN)), "expected a constant of at least 0us, got NaNus");
+  refused(() => exponential({ mean: us(0) }), "expected the mean of an exponential distribution to be greater than 0us, got 0us");
+  refused(() => constant(us(-1)), "expected a constant duration of at least 0us, got -1us");
+  refused(() => constant(us(Number.NaN)), "expected a constant duration of at least 0us, got NaNus");
   refused(
     () => uniform({ min: us(5), max: us(4) }),
-    "expected a uniform's max of at least its min, 5us, got 4us",
+    "expected the max of a uniform distribution to be at least its min (5us), got 4us",
   );
-  refused(() => pareto({ scale: us(5), shape: 0 }), "expected a Pareto's shape above 0, got 0");
+  refused(() => pareto({ scale: us(5), shape: 0 }), "expected the shape of a Pareto distribution to be greater than 0, got 0");
   refused(
     () => mixture([{ weight: 0, of: constant(us(1)) }]),
-    "expected a mixture's weights of 0 or more, one above 0, got 0",
+    "expected non-negative mixture weights with at least one greater than 0, got 0",
   );
   refused(() => empirical([us(1)]), "expected at least 2 measured quantiles, got 1");
   refused(
     () => empirical([us(2), us(1)]),
-    "expected quantile 1 of at least the one before it, 2us, got 1us",
+    "expected quantile 1 to be at least the previous quantile (2us), got 1us",
   );
   refused(
     () => shifted({ by: us(-1), of: constant(us(1)) }),
-    "expected a shift of at least 0us, got -1us",
+    "expected the offset of a shifted distribution to be at least 0us, got -1us",
   );
 });

@@ -72,9 +72,9 @@ test("a corrupt trace produces a descriptive error", (t) => {
   const bytes = encodeTrace(new Trace(roles, labels));
   bytes[20]! ^= 1;
   t.throws(() => decodeTrace(bytes), {
-    message: /^the trace is damaged: its checksum is [0-9a-f]{16}, expected [0-9a-f]{16}$/,
+    message: /^the trace is corrupt: its checksum is [0-9a-f]{16}, expected [0-9a-f]{16}$/,
   });
   t.throws(() => decodeTrace(new TextEncoder().encode("{}")), {
-    message: 'expected a trace, beginning with "quorate trace 1"',
+    message: 'not a trace file: expected it to begin with "quorate trace 1"',
   });
 });

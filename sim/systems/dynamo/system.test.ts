@@ -48,7 +48,7 @@ test("a joining node gets its share of the keys, and their previous owners drop 
 test("settings that conflict with each other or with the topology are rejected with a message", (t) => {
   t.throws(() => dynamo({ writes: 4 }), {
     instanceOf: RangeError,
-    message: "expected reads and writes of at most 3 copies, got 2 and 4",
+    message: "expected reads (R) and writes (W) to be at most copies (N = 3), got 2 and 4",
   });
   t.throws(() => dynamo().with({ strategy: "random" }), {
     message: /the nearest is random-tokens$/,

@@ -23,5 +23,5 @@ test("an unknown table produces an error that names it", (t) => {
   const error = t.throws(() => findInitialLeaderNode(zones, [], { table: "t", key: "k" }), {
     instanceOf: RangeError,
   });
-  t.regex(error.message, /called t,/);
+  t.regex(error.message, /unknown table "t"/);
 });

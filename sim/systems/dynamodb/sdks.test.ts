@@ -75,7 +75,7 @@ test("an unknown SDK is rejected with the closest match", (t) => {
   t.throws(() => of("jaava"), {
     instanceOf: RangeError,
     message:
-      'setting client.sdk cannot be "jaava": expected one of javascript, java, botocore-1.43; the nearest is java',
+      'invalid value "jaava" for setting client.sdk: expected one of javascript, java, botocore-1.43; the nearest is java',
   });
 });
 
@@ -84,6 +84,6 @@ test("the sdk setting does not exist for a system without SDKs", (t) => {
   t.deepEqual(plain, defaults(clientSettings));
   t.throws(() => applyClientChanges(plain, { sdk: "java" }), {
     instanceOf: RangeError,
-    message: /^setting client.sdk is "java", but this system has no SDKs/,
+    message: /^cannot set client.sdk to "java": this system has no SDK presets/,
   });
 });

@@ -28,7 +28,7 @@ test("unknown names and invalid values are rejected with an explanation", (t) =>
   });
   t.throws(() => system.with({ timeLimit: "long" }), {
     message:
-      'setting timeLimit cannot be "long": expected a length of time such as 2s, 150ms or 20us',
+      'invalid value "long" for setting timeLimit: expected a duration such as 2s, 150ms or 20us',
   });
 });
 

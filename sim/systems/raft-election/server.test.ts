@@ -95,7 +95,7 @@ test("a cluster has 1 to 26 servers", (t) => {
   for (const servers of [0, 27, 2.5]) {
     t.throws(() => build({ cluster: { servers } }), {
       instanceOf: RangeError,
-      message: `expected 1 to 26 servers, got ${servers}`,
+      message: `a Raft cluster needs 1 to 26 servers, got ${servers}`,
     });
   }
 });

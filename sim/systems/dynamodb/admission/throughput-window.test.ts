@@ -73,11 +73,11 @@ test("setting the clock back neither loses nor double-counts units", (t) => {
 
 test("a window has a length in whole seconds, and a mean cannot be longer than that", (t) => {
   t.throws(() => throughputWindow({ length: 0.5, threshold: 1 }, atSecond(0)), {
-    message: /expected a window of 1 or more whole seconds, got 0.5/,
+    message: /expected a window length of at least 1 whole second, got 0.5/,
   });
   const window = throughputWindow({ length: 3, threshold: 1 }, atSecond(0));
   t.throws(() => meanOver(window, atSecond(0), 4), {
-    message: /expected at most 3 seconds, got 4/,
+    message: /cannot average over 4 seconds: the window holds only 3/,
   });
 });
 

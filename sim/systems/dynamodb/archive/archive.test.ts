@@ -55,5 +55,5 @@ test("a long archive retains the records of its newest segments and can still de
 test("a gap is detected among segments whose records were discarded", (t) => {
   const { verdict, reason } = archived(...twelve(3));
   t.is(verdict, "broken");
-  t.is(reason, "the archive of orders goes on at 5004, expected 5001");
+  t.is(reason, "the archive of orders continues at position 5004, expected 5001");
 });

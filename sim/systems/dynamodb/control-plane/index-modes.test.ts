@@ -21,10 +21,10 @@ test("a GSI with a different mode, or without capacity on a provisioned table, r
   const found = [
     [
       warningsOf(onDemand, provisioned),
-      /index by-day of orders.*is provisioned, its table on demand/,
+      /index by-day of table orders.*is provisioned while its table is on-demand/,
     ],
-    [warningsOf(provisioned, onDemand), /its table is provisioned, this one is on demand/],
-    [warningsOf(provisioned), /has no capacity of its own, and so runs on demand/],
+    [warningsOf(provisioned, onDemand), /its table is provisioned while this GSI is on-demand/],
+    [warningsOf(provisioned), /specifies no capacity and so runs on-demand/],
   ] as const;
   for (const [warnings = [], expected] of found) {
     t.is(warnings.length, 1);

@@ -17,6 +17,6 @@ const warnings = (kind: "global" | "local", count: number) => {
 test("a table can have at most 20 GSIs and 5 LSIs", (t) => {
   t.deepEqual(warnings("global", 20), []);
   t.deepEqual(warnings("local", 5), []);
-  t.regex(warnings("global", 21)[0]!, /at most 20 global indexes, this one 21/);
-  t.regex(warnings("local", 6)[0]!, /at most 5 local indexes, this one 6/);
+  t.regex(warnings("global", 21)[0]!, /at most 20 global secondary indexes, but this one has 21/);
+  t.regex(warnings("local", 6)[0]!, /at most 5 local secondary indexes, but this one has 6/);
 });

@@ -12,7 +12,7 @@ const table = (name: string, read: number, tenant?: string): TableSpec => ({
 test("a provisioned table cannot exceed the table quota", (t) => {
   t.notThrows(() => checkQuotas([table("t", 40_000)], configure()));
   t.throws(() => checkQuotas([table("t", 40_001)], configure()), {
-    message: "expected at most 40000 units a second of t, got 40001 reads and 10 writes for t",
+    message: "provisioned capacity exceeds the quota: expected at most 40000 RCU and 40000 WCU for table t, got 40001 RCU and 10 WCU for table t",
   });
 });
 
@@ -21,7 +21,7 @@ test("the provisioned tables of an account together cannot exceed the account qu
   t.notThrows(() => checkQuotas(two, configure()));
   t.notThrows(() => checkQuotas([...two, table("v", 40_000, "bank")], configure()));
   t.throws(() => checkQuotas([...two, table("v", 1, "shop")], configure()), {
-    message: /^expected at most 80000 units a second of all tables of shop, got/,
+    message: /^provisioned capacity exceeds the quota: expected at most 80000 RCU and 80000 WCU for all tables of account shop, got/,
   });
 });
 

@@ -41,27 +41,27 @@ test("a global table requires a stream with images and at least two distinct Reg
   const { stream: _, ...bare } = orders;
   t.throws(() => expandGlobalTables([bare]), {
     message:
-      "expected a stream of new and old images for orders, which is replicated by it, got none",
+      "global table orders: replication requires a stream with new and old images, got none",
   });
   t.throws(() => expandGlobalTables([{ ...orders, regions: ["us", "us"] }]), {
-    message: "expected two Regions or more for orders, each once, got us, us",
+    message: "global table orders: expected at least two Regions with no duplicates, got us, us",
   });
 });
 
 test("global tables cannot be mixed with single-Region tables", (t) => {
   const other: TableSpec = { name: "books", capacity: { mode: "on-demand" } };
   t.throws(() => expandGlobalTables([orders, other]), {
-    message: "expected Regions for table books, as others have them, got none",
+    message: "table books lists no Regions: if one table is a global table, every table must list its Regions",
   });
 });
 
 test("errors name a Region that has no zones and a zone that has no Region", (t) => {
   const system = fleet({ tables: [{ ...orders, regions: ["us", "ap"] }] });
   t.throws(() => system.deploy({ zones: two, clients: 1 }), {
-    message: 'expected Regions of the plan, which has us, eu, got "ap"',
+    message: 'unknown Region "ap": the plan only has zones in us, eu',
   });
   t.throws(() => system.deploy({ zones: zones("a", "b", "c"), clients: 1 }), {
-    message: 'expected zones called "<Region>-<zone>", got "a"',
+    message: 'invalid zone name "a": expected "<Region>-<zone>"',
   });
 });
 

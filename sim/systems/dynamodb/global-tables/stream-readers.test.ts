@@ -18,7 +18,7 @@ test("a second stream reader causes a warning on a global table but not on other
   const regions = ["us", "eu"];
   t.is(warnings({ regions }, "us:orders", ["totals"]), undefined);
   t.deepEqual(warnings({ regions }, "us:orders", ["totals", "feed"]), [
-    "DynamoDB may throttle totals, feed: AWS recommends one reader of a global table's stream, us:orders has 2.",
+    "DynamoDB may throttle totals, feed: AWS recommends at most one reader for a global table's stream, but us:orders has 2.",
   ]);
   t.is(warnings({}, "orders", ["totals", "feed"]), undefined);
 });

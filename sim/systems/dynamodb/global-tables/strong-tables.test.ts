@@ -39,21 +39,21 @@ test("each partition has a member in every Region, and its leader is never in th
 
 test("unsupported features are rejected with an explanatory error", (t) => {
   t.throws(() => fleet({ tables: [{ ...orders, expiry: { attribute: "until" } }] }), {
-    message: "expected orders, which is strong over Regions, without a time to live",
+    message: "table orders: multi-Region strong consistency does not support TTL",
   });
   t.throws(() => fleet({ tables: [orders], transactions: true }), {
-    message: "expected orders, which is strong over Regions, without transactions",
+    message: "table orders: multi-Region strong consistency does not support transactions",
   });
   const two = fleet({ tables: [orders] });
   t.throws(
     () => two.deploy({ zones: [...zones.slice(0, 2), { name: "us-b", machines: 1 }], clients: 1 }),
     {
-      message: "expected zones of three Regions, equally many in each, got 2 in us, 1 in eu",
+      message: "multi-Region strong consistency requires three Regions with the same number of zones in each, got 2 in us, 1 in eu",
     },
   );
   const elsewhere = fleet({ tables: [{ ...orders, strong: { witness: "sa" } }] });
   t.throws(() => elsewhere.deploy({ zones, clients: 1 }), {
-    message: 'expected a witness in one of the plan\'s Regions, got "sa"',
+    message: 'unknown witness Region "sa": expected one of the Regions in the topology',
   });
 });
 

@@ -122,23 +122,23 @@ test("a map can start empty and reports which keys it does not cover", (t) => {
   t.is(findPartitionEntry(one, "orders", "a"), undefined);
   t.is(findPartitionEntry(one, "orders", "b")?.id, "p");
   t.is(findPartitionEntry(one, "orders", "c"), undefined);
-  t.is(describeCoverageGap(one, "orders"), 'expected p to begin at "", got "b"');
+  t.is(describeCoverageGap(one, "orders"), 'expected partition p to start at "", but it starts at "b"');
   const two = withEntries(one, "orders", [entryOf("first", "", "b")]);
-  t.is(describeCoverageGap(two, "orders"), 'no entry holds keys from "c" on');
+  t.is(describeCoverageGap(two, "orders"), 'no partition covers the keys from "c" onward');
   t.true(coversAll(withEntries(two, "orders", [entryOf("last", "c", undefined)]), "orders"));
 });
 
 test("entries that overlap or have an empty range are rejected", (t) => {
   const table = (...entries: PartitionEntry[]) => withTable(emptyPartitionMap, "orders", entries);
   t.throws(() => table(entryOf("p", "", "n"), entryOf("q", "m", undefined)), {
-    message: 'table orders: p ends at "n", after q begins at "m"',
+    message: 'table orders: partitions overlap: p ends at "n", but q starts at "m"',
   });
   t.throws(() => table(entryOf("q", "m", undefined), entryOf("p", "", undefined)), {
-    message: 'table orders: p ends at the end, after q begins at "m"',
+    message: 'table orders: partitions overlap: p ends at the end, but q starts at "m"',
   });
-  t.throws(() => table(entryOf("p", "", "")), { message: /p has no keys/ });
+  t.throws(() => table(entryOf("p", "", "")), { message: /p has an empty key range/ });
   t.throws(() => withEntries(table(), "orders", [entryOf("p", "n", "m")]), {
-    message: /p has no keys: "n" to "m"/,
+    message: /p has an empty key range: "n" to "m"/,
   });
 });
 

@@ -154,7 +154,7 @@ test("a split requires two distinct keys", (t) => {
   t.is(computeHottestShare(createKeySample()), 0);
   t.deepEqual(defaultSplitRules, { hottestShare: 0.5, movingShare: 0.8 });
   t.throws(() => recordKeyAccess(createKeySample(), "a", -1), {
-    message: /expected 0 units or more, got -1/,
+    message: /units must be 0 or more, got -1/,
   });
 });
 

@@ -176,7 +176,7 @@ test("unknown names are rejected before the run starts", (t) => {
   });
   const twice = { name: "m", zone: "z" };
   t.throws(() => simulate({ a: role }, { machines: [twice, twice] }), {
-    message: 'machine "m" is given twice',
+    message: 'duplicate machine "m"',
   });
   t.throws(() => simulate({ a: role }, { faults: [fault(5, 3, () => {})] }), {
     message: /runs from 5000 to 3000 µs/,

@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { basename, extname } from "node:path";
-import { resolveScenarioAlias } from "../../scenarios/catalog/aliases.ts";
+import { resolveScenarioAlias, scenarioAliases } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../scenarios/systems/databases.ts";
@@ -56,7 +56,7 @@ export async function findScenario(
     );
   }
   const all = (await loadAllScenarios(io)).map((each) => each.name);
-  const near = findNearestName(name, all);
+  const near = findNearestName(name, all) ?? scenarioAliases.get(findNearestName(name, [...scenarioAliases.keys()]) ?? "");
   const hint =
     near === undefined
       ? `expected one of the ${counted(all.length, "scenario")} that \`quorate list\` shows`

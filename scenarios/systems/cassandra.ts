@@ -16,6 +16,10 @@ import {
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
 import { cassandra as bare } from "../../sim/systems/cassandra/system.ts";
 
+/**
+ * A Cassandra ring.
+ * The options are the settings in docs/settings.md.
+ */
 export const cassandra = (changes: Partial<Config> = {}): SystemUnderTest =>
   withChecksAndDriver(bare(changes));
 

@@ -8,6 +8,10 @@ import { type DynamoOptions, dynamodb as groupAlone } from "../../sim/systems/dy
 
 export type { DynamoOptions, FleetOptions };
 
+/**
+ * One DynamoDB partition with its replicas and request routers, such as `dynamodb({ leaderLease: seconds(1) })`.
+ * The options are the settings in docs/settings.md.
+ */
 export const dynamodb = (options: DynamoOptions = {}): SystemUnderTest =>
   underTest(groupAlone(options), dynamodbChecks, dynamodbDriver);
 

@@ -6,6 +6,10 @@ import type { System } from "../../sim/kernel/system.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver.ts";
 import { mongodb as bare, type Options } from "../../sim/systems/mongodb/system.ts";
 
+/**
+ * A MongoDB replica set or sharded cluster, such as `mongodb({ writes: "majority" })`.
+ * The options are the settings in docs/settings.md.
+ */
 export const mongodb = (options: Options = {}): SystemUnderTest =>
   withChecksAndDriver(bare(options));
 

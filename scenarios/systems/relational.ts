@@ -6,6 +6,10 @@ import type { System } from "../../sim/kernel/system.ts";
 import { relationalDriver } from "../../sim/systems/relational/driver.ts";
 import { relational as bare, type Options } from "../../sim/systems/relational/system.ts";
 
+/**
+ * A relational primary with standbys, modeled on PostgreSQL and MySQL.
+ * The options are the settings in docs/settings.md.
+ */
 export const relational = (options: Options = {}): SystemUnderTest =>
   withChecksAndDriver(bare(options));
 

@@ -18,7 +18,7 @@ import {
 } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { listClaims, renderClaimsList } from "./list-claims.ts";
-import { matchesSearchWord } from "./search-words.ts";
+import { containsPhrase, matchesSearchWord } from "./search-words.ts";
 
 interface Flags {
   readonly claims?: true;
@@ -86,7 +86,18 @@ function formatScenarios(
 ): string {
   const found = searchScenarios(scenarios, words);
   if (flags.json) return `${printableJson(found, 2)}\n`;
-  return words.length === 0 ? renderOverview(io, flags, found) : renderDetails(io, flags, found);
+  if (words.length === 0) return renderOverview(io, flags, found);
+  return renderDetails(io, flags, sortByRelevance(found, words.join(" ")));
+}
+
+/** A match in the name ranks above one in the question, and the phrase itself above a synonym. */
+function sortByRelevance(scenarios: readonly ListedScenario[], phrase: string): readonly ListedScenario[] {
+  const score = ({ name, question }: ListedScenario): number =>
+    (containsPhrase(name, phrase) ? 8 : 0) +
+    (containsPhrase(question, phrase) ? 4 : 0) +
+    (matchesSearchWord(name, phrase) ? 2 : 0) +
+    (matchesSearchWord(question, phrase) ? 1 : 0);
+  return scenarios.toSorted((one, other) => score(other) - score(one) || one.name.length - other.name.length);
 }
 
 /**

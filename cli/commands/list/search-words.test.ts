@@ -69,3 +69,15 @@ test("each command has the same summary in the main help and in its own help", a
     t.regex(out, new RegExp(`  ${name} `));
   }
 });
+
+test("the closest match of a search is listed first [long]", async (t) => {
+  for (const [words, name] of [
+    ["hot key", "hot-partition"],
+    ["write skew", "write-skew"],
+    ["split brain", "network-partition"],
+    ["network partition", "network-partition"],
+  ] as const) {
+    const { out } = await createTestCli(t).with({ scenarios }).type("list", ...words.split(" "));
+    t.is(out.split("\n")[0], name, words);
+  }
+});

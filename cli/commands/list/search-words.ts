@@ -27,6 +27,7 @@ const synonymGroups: readonly (readonly string[])[] = [
   [
     "stale",
     "staleness",
+    "stale read",
     "eventually consistent",
     "older value",
     "eventual",
@@ -53,6 +54,9 @@ const synonymGroups: readonly (readonly string[])[] = [
   ["acid", "transaction"],
   ["lost update", "optimistic locking", "increment lost", "conditional"],
 ];
+
+/** Ignores case, hyphens and spaces. */
+export const containsPhrase = (text: string, phrase: string): boolean => normalize(text).includes(normalize(phrase));
 
 /** True if the text contains the word or a synonym. Ignores case, hyphens and spaces. */
 export function matchesSearchWord(text: string, word: string): boolean {

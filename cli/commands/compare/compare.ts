@@ -55,11 +55,11 @@ export const compareCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           type: "npx quorate compare network-partition --systems dynamodb,dynamo --seed 7",
-          get: ["…", "linearizable … yes … no", "…", "report: store/compare-minority-cut/…", "…"],
+          get: ["…", "linearizable … yes … no", "…", "report: store/compare-network-partition/…", "…"],
         },
         {
           type: "npx quorate compare hot-partition",
-          get: ["quorate: hot-partition is about tables of dynamodb alone: …"],
+          get: ["quorate: hot-partition uses table features specific to dynamodb …"],
         },
       ),
     )

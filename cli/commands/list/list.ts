@@ -42,7 +42,7 @@ export const listCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           type: "npx quorate list",
-          get: ["…", "leader-crash …  The leader's machine dies: who takes over, when, …", "…"],
+          get: ["…", "leader-crash …  How long does failover take when the leader crashes, …", "…"],
         },
         {
           type: "npx quorate list GSI lag",
@@ -54,7 +54,7 @@ export const listCommand: CommandFactory = (io, done) =>
         },
         {
           type: "npx quorate list --claims",
-          get: ["W   write path", "…", "F2  A lost leader …", "…"],
+          get: ["W   write path", "…", "F2  Losing a leader stops a …", "…"],
         },
       ),
     )
